@@ -20,7 +20,10 @@ import java.util.TreeMap;
 
 /**
  * Sends datagrams from node to node, on sockets that stand in the nodes' own namespaces: what a probe sees is what the
- * node's packets meet, and one direction is seen without the other. Safe for use by many threads, one after the other.
+ * node's packets meet, and one direction is seen without the other.
+ *
+ * <p>One thread opens it, asks one question and closes it. A probe of a slow or silent link takes seconds, and faults that
+ * overlap must not wait for each other's.
  */
 final class DatagramProber implements AutoCloseable {
     private static final Duration PERIOD = Duration.ofMillis(25);
@@ -31,7 +34,8 @@ final class DatagramProber implements AutoCloseable {
 
     private final Map<String, DatagramChannel> sockets = new HashMap<>();
     private final Selector selector;
-    private long round;
+    /** Tells its datagrams from late ones of a prober that had the same port before. */
+    private final long round = System.nanoTime();
 
     private DatagramProber(Selector selector) {
         this.selector = selector;
@@ -55,8 +59,7 @@ final class DatagramProber implements AutoCloseable {
     }
 
     /** Sends every few milliseconds over each link until one datagram has arrived or {@code patience} is over. */
-    synchronized Map<Link, Network.Probe> probe(Set<Link> links, Duration patience) throws IOException {
-        round++;
+    Map<Link, Network.Probe> probe(Set<Link> links, Duration patience) throws IOException {
         Map<Long, Link> open = new LinkedHashMap<>();
         links.forEach(link -> open.put((long) open.size(), link));
         Map<Link, Network.Probe> probes = new HashMap<>();
@@ -92,10 +95,9 @@ final class DatagramProber implements AutoCloseable {
      *
      * @param delay how long a link may hold one back
      */
-    synchronized Map<Link, Network.Sample> sample(Set<Link> links, int datagrams, Duration patience, Duration delay)
+    Map<Link, Network.Sample> sample(Set<Link> links, int datagrams, Duration patience, Duration delay)
             throws IOException {
         long quietNanos = QUIET.plus(delay).toNanos();
-        round++;
         List<Link> order = List.copyOf(links);
         List<Tally> tallies = order.stream().map(link -> new Tally(datagrams)).toList();
         long deadline = System.nanoTime() + patience.toNanos();
@@ -194,7 +196,7 @@ final class DatagramProber implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() throws IOException {
+    public void close() throws IOException {
         for (DatagramChannel socket : sockets.values()) {
             socket.close();
         }

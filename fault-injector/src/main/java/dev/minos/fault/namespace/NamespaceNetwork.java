@@ -68,7 +68,6 @@ public final class NamespaceNetwork implements Network {
     private final List<AutoCloseable> resources = new ArrayList<>();
     private final Rules rules = new Rules((link, troubles) -> treat(link, troubles));
     private Fabric fabric;
-    private DatagramProber prober;
 
     private NamespaceNetwork(Settings settings) throws IOException {
         this.settings = settings;
@@ -82,7 +81,6 @@ public final class NamespaceNetwork implements Network {
                     settings.carrier() == Carrier.BRIDGE
                             ? BridgeFabric.open(lan, namespaces)
                             : SwitchFabric.open(lan, namespaces, settings));
-            prober = hold(DatagramProber.open(lan, namespaces));
         } catch (IOException | RuntimeException e) {
             try {
                 close();
@@ -169,7 +167,9 @@ public final class NamespaceNetwork implements Network {
 
     @Override
     public Map<Link, Probe> probe(Set<Link> links, Duration patience) throws IOException {
-        return prober.probe(new TreeSet<>(links), patience);
+        try (DatagramProber prober = DatagramProber.open(lan, namespaces)) {
+            return prober.probe(new TreeSet<>(links), patience);
+        }
     }
 
     @Override
@@ -179,7 +179,9 @@ public final class NamespaceNetwork implements Network {
 
     @Override
     public Map<Link, Sample> sample(Set<Link> links, int datagrams, Duration patience) throws IOException {
-        return prober.sample(new TreeSet<>(links), datagrams, patience, Rule.longestDelay(links, rules()));
+        try (DatagramProber prober = DatagramProber.open(lan, namespaces)) {
+            return prober.sample(new TreeSet<>(links), datagrams, patience, Rule.longestDelay(links, rules()));
+        }
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.minos.fault.Network;
 import dev.minos.fault.Network.Rule;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Trouble;
+import dev.minos.fault.Waiting;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +60,39 @@ class PacketSwitchIT {
     @Test
     void aStalledLinkStillLetsConnectionsBeMade() throws Exception {
         Inside.run(Stalled.class);
+    }
+
+    @Test
+    void aProbeThatWaitsHoldsUpNoOther() throws Exception {
+        Inside.run(TwoProbes.class);
+    }
+
+    /** The first probe can arrive only when the second one has. */
+    static final class TwoProbes implements Inside.Body {
+        private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+        @Override
+        public void run() throws Exception {
+            try (NamespaceNetwork network = NamespaceNetworkIT.open(Carrier.SWITCH)) {
+                Link silent = new Link("n1", "n2");
+                Rule cut = new Rule(Set.of(silent), new Trouble.Cut());
+                network.impose(cut);
+                FutureTask<Network.Reach> first = new FutureTask<>(() -> reach(network, silent));
+                new Thread(first, "first-probe").start();
+                assertTrue(Waiting.until(() -> network.counters(silent).contains(" cut"), PATIENCE));
+                assertEquals(Network.Reach.OPEN, reach(network, new Link("n1", "n3")));
+                network.lift(cut);
+                assertEquals(Network.Reach.OPEN, first.get());
+            }
+        }
+
+        private static Network.Reach reach(Network network, Link link) throws IOException {
+            return network.probe(Set.of(link), PATIENCE)
+                    .values()
+                    .iterator()
+                    .next()
+                    .reach();
+        }
     }
 
     static final class EveryFault implements Inside.Body {
