@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * isolate leader                 a node, or each of several, cut from all others
  * cut n1&gt;n2 n3&lt;&gt;n4             directed links; all&gt;leader, n3 (= n3&lt;&gt;all)
  * slow n3 200ms jitter 20ms      also: throttle n3 64000B/s, stall n3, reset n3, slow-close n3 1s
+ * ramp n3 4s over 6s             a delay that rises to 4 s, little by little
  * flaky n3 300ms 200ms           open for 300 ms, cut for 200 ms, over and over
  * lose n1&gt;n2 20%               packets; also: duplicate, reorder, corrupt
  * kill leader                    also: pause, stop, restart, roll, wipe
@@ -34,6 +35,7 @@ public sealed interface Fault
                 Split,
                 Isolate,
                 LinkFault,
+                Ramp,
                 Flaky,
                 ProcessFault,
                 Strobe,
@@ -55,6 +57,7 @@ public sealed interface Fault
             "stall",
             "reset",
             "slow-close",
+            "ramp",
             "flaky",
             "lose",
             "duplicate",

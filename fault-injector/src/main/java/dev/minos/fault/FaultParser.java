@@ -33,6 +33,9 @@ final class FaultParser {
         if (verb.equals("isolate")) {
             return new Isolate(Target.parse(only(rest)));
         }
+        if (verb.equals("ramp")) {
+            return Ramp.parse(rest);
+        }
         if (verb.equals("flaky")) {
             return Flaky.parse(rest);
         }

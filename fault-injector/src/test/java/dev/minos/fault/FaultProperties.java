@@ -49,6 +49,8 @@ class FaultProperties {
                 Combinators.combine(targets(), diskTroubles()).as(DiskTroubleFault::new),
                 Combinators.combine(patterns().list().ofMinSize(1).ofMaxSize(3), phases(), phases())
                         .as(Flaky::new),
+                Combinators.combine(patterns().list().ofMinSize(1).ofMaxSize(3), phases(), phases())
+                        .as(Ramp::new),
                 Combinators.combine(targets(), phases(), phases()).as(Strobe::new)));
     }
 

@@ -145,6 +145,27 @@ class InjectorIT {
     }
 
     @Test
+    void aRampComesToItsDelayInSmallStepsAndLeavesNone() throws IOException {
+        Link link = new Link("n1", "n2");
+        Network network = cluster.network();
+        try (Injection ramp = injector.inject(Fault.parse("ramp n1>n2 200ms over 400ms"))) {
+            assertTrue(ramp.isInstalled(), ramp.entry().toString());
+            assertEquals(
+                    List.of("50ms", "50ms", "50ms", "50ms"),
+                    network.rules().stream()
+                            .map(rule -> rule.trouble().parameters())
+                            .toList());
+            for (Network.Probe probe :
+                    network.probe(Set.of(link), Duration.ofSeconds(30)).values()) {
+                assertEquals(Network.Reach.OPEN, probe.reach());
+                assertTrue(probe.after().toMillis() >= 200, probe::toString);
+            }
+        }
+        assertEquals(List.of(), List.copyOf(network.rules()));
+        assertEquals(Set.of("installed", "healed"), phases());
+    }
+
+    @Test
     void aFlakyLinkComesAndGoes() {
         Injection flaky = injector.inject(Fault.parse("flaky n1>n2 60ms 60ms"));
         assertTrue(flaky.isInstalled(), flaky.entry().toString());

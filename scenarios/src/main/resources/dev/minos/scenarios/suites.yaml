@@ -53,6 +53,7 @@ suites:
       - snapshot-install-crash
       - blocked-appends
       - vote-storm
+      - late-answers
       - slow-disk
   - name: findings
     description: Faults of other people's software that Minos shows; each is expected to show.

@@ -67,6 +67,7 @@ final class FaultTable {
         }
         Ability switched = Ability.unless(firstOf(namespaces, Carrier.packetsObstacle()));
         row("slow n1 200ms jitter 20ms", "bytes or packets that wait; tc's netem on hosts", YES, switched, YES);
+        row("ramp n1 4s over 6s", "the same, in small steps", YES, switched, YES);
         row("throttle n1 64000B/s", "bytes or packets that wait; tc's htb on hosts", YES, switched, YES);
         row("stall n1", "connections are made, and carry nothing", YES, switched, YES);
         row("reset n1", "streams that are reset", YES, NO_STREAMS, YES);

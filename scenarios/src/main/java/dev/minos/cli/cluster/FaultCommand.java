@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
             "  isolate leader     a node, or each of several, cut from all others",
             "  cut 'n1>n2'        one direction; also 'n1<>n2', 'all>leader'",
             "  slow n3 200ms      also: throttle n3 64000B/s, stall n3, reset n3,",
-            "                     slow-close n3 1s, flaky n3 300ms 200ms",
+            "                     slow-close n3 1s, flaky n3 300ms 200ms, ramp n3 4s over 6s",
             "  pause leader       also: kill, stop, restart, roll, wipe; strobe n3 20ms 80ms",
             "  flip-bit n3        also: truncate, tear, copy-chunk, lose-file, save, restore",
             "  transfer n2        also: remove n3, replace n3, snapshot all, purge leader",

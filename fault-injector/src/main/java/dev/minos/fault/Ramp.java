@@ -1,0 +1,60 @@
+package dev.minos.fault;
+
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Links that become slow little by little, as behind a queue that fills: {@code ramp n3 4s over 6s} is {@code slow n3 4s}
+ * after six seconds. A delay that comes at once begins with a silence of its own length, which failure detectors notice;
+ * here messages keep coming, and only grow old.
+ *
+ * @param delay of every byte in the end
+ * @param rise how long it takes to come to that; the fault is installed, and its time counts, from then on
+ */
+public record Ramp(List<LinkPattern> patterns, Duration delay, Duration rise) implements Fault {
+    /** Whoever stops a run waits for a fault that is being installed. */
+    private static final Duration LONGEST = Duration.ofSeconds(30);
+
+    public Ramp {
+        patterns = LinkPattern.checked(patterns);
+        for (Duration time : List.of(delay, rise)) {
+            if (time.toMillis() < 10 || time.compareTo(LONGEST) > 0) {
+                throw new IllegalArgumentException(
+                        "the delay of a ramp and its rise are 10ms to 30s, not " + Durations.text(time));
+            }
+        }
+    }
+
+    static Ramp parse(List<String> words) {
+        int links = words.size() - 3;
+        if (links < 1 || !words.get(links + 1).equals("over")) {
+            throw new IllegalArgumentException(
+                    "expected links, a delay and how long it rises, such as 'ramp n3 4s over 6s'");
+        }
+        return new Ramp(
+                LinkPattern.parseAll(words.subList(0, links)),
+                Durations.parse(words.get(links)),
+                Durations.parse(words.get(links + 2)));
+    }
+
+    @Override
+    public String line() {
+        return "ramp " + LinkPattern.text(patterns) + " " + Durations.text(delay) + " over " + Durations.text(rise);
+    }
+
+    @Override
+    public Fault resolve(Scope scope) throws CannotInjectException {
+        return new Ramp(LinkPattern.resolveAll(patterns, scope), delay, rise);
+    }
+
+    @Override
+    public @Nullable String obstacle(Cluster cluster) {
+        return cluster.network().obstacle(new Trouble.Delay(delay, Duration.ZERO));
+    }
+
+    @Override
+    public Effect on(Cluster cluster) throws CannotInjectException {
+        return new RampEffect(cluster.network(), LinkPattern.links(patterns, Scope.of(cluster)), delay, rise);
+    }
+}
