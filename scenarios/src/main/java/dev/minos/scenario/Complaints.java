@@ -99,8 +99,7 @@ final class Complaints {
 
     private List<String> ends() {
         List<String> ends = new ArrayList<>();
-        system.crashes()
-                .forEach(exit -> ends.add("node " + exit.node() + " ended by itself with exit code " + exit.code()));
+        system.crashes().forEach(exit -> ends.add(LogScan.ended(run.directory().nodes(), exit.node(), exit.code())));
         return ends;
     }
 

@@ -1,11 +1,9 @@
 package dev.minos.scenario;
 
 import dev.minos.system.LogRules;
+import dev.minos.system.NodeOutput;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,10 +24,7 @@ final class LogScan {
     static List<String> crashes(Path nodes, List<String> names, LogRules rules, Verbs faults) throws IOException {
         List<String> sentences = new ArrayList<>();
         for (String node : names) {
-            Path log = nodes.resolve(node).resolve("node.log");
-            if (Files.isRegularFile(log)) {
-                scan(node, log, rules, faults, sentences);
-            }
+            scan(node, new NodeOutput(nodes.resolve(node)), rules, faults, sentences);
         }
         return sentences;
     }
@@ -37,30 +32,28 @@ final class LogScan {
     /** Whether any of these nodes has a line with these words. */
     static boolean tells(Path nodes, List<String> names, String words) throws IOException {
         for (String node : names) {
-            Path log = nodes.resolve(node).resolve("node.log");
-            if (Files.isRegularFile(log)) {
-                try (BufferedReader reader = reader(log)) {
-                    if (reader.lines().anyMatch(line -> line.contains(words))) {
-                        return true;
-                    }
+            try (BufferedReader reader = new NodeOutput(nodes.resolve(node)).reader()) {
+                if (reader.lines().anyMatch(line -> line.contains(words))) {
+                    return true;
                 }
             }
         }
         return false;
     }
 
-    /** Whatever bytes a node has written, they are read as text. */
-    private static BufferedReader reader(Path log) throws IOException {
-        return new BufferedReader(new InputStreamReader(Files.newInputStream(log), StandardCharsets.UTF_8));
+    /** The sentence for a node that nobody has ended. */
+    static String ended(Path nodes, String node, int code) {
+        return "node " + node + " ended by itself with exit code " + code + " (the end of its log: "
+                + shown(new NodeOutput(nodes.resolve(node)).lastWords()) + ")";
     }
 
-    private static void scan(String node, Path log, LogRules rules, Verbs faults, List<String> sentences)
+    private static void scan(String node, NodeOutput log, LogRules rules, Verbs faults, List<String> sentences)
             throws IOException {
         Set<String> anywhere = faults.all();
         Set<String> here = faults.at(node);
         String first = "";
         int count = 0;
-        try (BufferedReader reader = reader(log)) {
+        try (BufferedReader reader = log.reader()) {
             int number = 0;
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
                 number++;

@@ -109,7 +109,7 @@ public final class Progress implements AutoCloseable {
                 expected.compareTo(Timing.ENDLESS) < 0 ? String.format(Locale.ROOT, ", %3d s left", left) : "",
                 rate,
                 leader.get()
-                        .map(status -> "leader " + status.node() + " term " + status.term())
+                        .map(status -> "leader " + status.node() + (status.term() > 0 ? " term " + status.term() : ""))
                         .orElse("no leader"),
                 fault == null ? state.phase() : fault);
     }

@@ -145,7 +145,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
             if (!crashes().isEmpty()) {
                 NodeProcess.Exit exit = crashes.get(0);
                 throw new IOException("Node " + exit.node() + " ended while it started (exit code " + exit.code()
-                        + "): " + lastWords(exit.node()));
+                        + "): " + new NodeOutput(home(exit.node())).lastWords());
             }
             String loss = loss();
             if (loss != null) {
@@ -197,15 +197,6 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
                     }
                 })
                 .collect(Collectors.joining(", "));
-    }
-
-    private String lastWords(String node) throws IOException {
-        Path log = home(node).resolve("node.log");
-        List<String> lines = Files.exists(log) ? Files.readAllLines(log) : List.of();
-        return lines.stream()
-                .filter(line -> !line.isBlank())
-                .reduce((first, second) -> second)
-                .orElse("it said nothing");
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.system.LogRules;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,6 +25,16 @@ final class LogScanTest {
 
     @TempDir
     private Path nodes = Path.of("");
+
+    @Test
+    void aNodeThatEndedIsToldWithItsLastWordsWhateverItWroteBefore() throws IOException {
+        Path log = Files.createDirectory(nodes.resolve("n1")).resolve("node.log");
+        Files.writeString(log, "café\n  the id is empty\n\n", StandardCharsets.ISO_8859_1);
+        assertEquals(
+                "node n1 ended by itself with exit code 1 (the end of its log: the id is empty)",
+                LogScan.ended(nodes, "n1", 1));
+        assertTrue(LogScan.ended(nodes, "n2", 137).endsWith("it said nothing)"));
+    }
 
     @Test
     void whatBreaksDownIsNamedByNodeAndLine() throws IOException {
