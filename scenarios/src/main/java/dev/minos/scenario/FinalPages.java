@@ -42,8 +42,7 @@ final class FinalPages {
     List<String> read() throws InterruptedException {
         List<String> wrong = new ArrayList<>();
         for (String mode : shift.workload().readModes()) {
-            String refused =
-                    mode.equals(Workload.OWN_STATE) ? null : CatchingUp.after(shift.state(), () -> refused(mode));
+            String refused = mode.equals(Workload.OWN_STATE) ? null : CatchingUp.after(shift, () -> refused(mode));
             if (refused != null) {
                 wrong.add(refused);
             }

@@ -4,7 +4,6 @@ import dev.minos.history.Outcome;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
-import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,8 +14,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** With everything healed and the clients gone, every node must serve again, and all must come to hold the same. */
-record LastQuestions(SystemUnderTest system, Supervisor supervisor, RunState state, LongSupplier clock) {
-    private static final Duration RECOVERY_PATIENCE = Duration.ofSeconds(30);
+record LastQuestions(Shift shift, Supervisor supervisor, LongSupplier clock) {
     private static final Duration WRITE_PATIENCE = Duration.ofSeconds(5);
     /** So many that every Raft group of a cluster has one. */
     private static final List<String> KEYS =
@@ -38,11 +36,11 @@ record LastQuestions(SystemUnderTest system, Supervisor supervisor, RunState sta
 
     /** Whether all nodes serve, or the run was stopped before it could be told. */
     private boolean recovered() throws IOException, InterruptedException {
-        state.enter("recovering");
-        long deadline = System.nanoTime() + RECOVERY_PATIENCE.toNanos();
-        while (!system.isReady() && !state.interrupted() && !supervisor.hasLost()) {
+        shift.state().enter("recovering");
+        long deadline = System.nanoTime() + shift.settleWithin().toNanos();
+        while (!shift.system().isReady() && !shift.state().interrupted() && !supervisor.hasLost()) {
             if (supervisor.startAgain(node -> false)) {
-                deadline = System.nanoTime() + RECOVERY_PATIENCE.toNanos();
+                deadline = System.nanoTime() + shift.settleWithin().toNanos();
             }
             if (System.nanoTime() > deadline) {
                 return false;
@@ -53,17 +51,18 @@ record LastQuestions(SystemUnderTest system, Supervisor supervisor, RunState sta
     }
 
     private List<String> notRecovered() {
-        return List.of("the cluster did not recover within " + RECOVERY_PATIENCE.toSeconds()
-                + " s after everything was healed: " + system.states());
+        return List.of(
+                "the cluster did not recover within " + shift.settleWithin().toSeconds()
+                        + " s after everything was healed: " + shift.system().states());
     }
 
     private List<String> reads(Crew crew) throws InterruptedException {
-        if (state.interrupted()) {
+        if (shift.state().interrupted()) {
             return List.of();
         }
-        state.enter("final reads");
+        shift.state().enter("final reads");
         List<String> wrong = new ArrayList<>();
-        String refused = CatchingUp.after(state, this::writesRefused);
+        String refused = CatchingUp.after(shift, this::writesRefused);
         if (refused != null) {
             wrong.add(refused);
         }
@@ -82,8 +81,8 @@ record LastQuestions(SystemUnderTest system, Supervisor supervisor, RunState sta
 
     private @Nullable String writeRefused(String key) {
         String error = "";
-        for (String node : system.members()) {
-            try (SystemClient client = system.client(node, WRITE_PATIENCE)) {
+        for (String node : shift.system().members()) {
+            try (SystemClient client = shift.system().client(node, WRITE_PATIENCE)) {
                 Reply reply = client.execute(new Request.Write(key, "written"));
                 if (reply.outcome() == Outcome.OK) {
                     return null;

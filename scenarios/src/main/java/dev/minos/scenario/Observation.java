@@ -172,7 +172,13 @@ final class Observation {
     /** Clients and faults, then everything healed, then the last questions. */
     private End drive(RunView view, FaultLog faults, Recorder recorder) throws IOException, InterruptedException {
         SplittableRandom random = new SplittableRandom(run.setup().seed());
-        Shift shift = new Shift(scenario.workload(), system, recorder, state, scenario.needs());
+        Shift shift = new Shift(
+                scenario.workload(),
+                system,
+                recorder,
+                state,
+                scenario.needs(),
+                scenario.timing().settleWithin());
         Crew crew = scenario.workload().kind().crew(shift);
         List<String> troubles = new ArrayList<>();
         long endNanos;
@@ -206,7 +212,7 @@ final class Observation {
         if (loss != null) {
             throw new IOException(loss);
         }
-        LastQuestions last = new LastQuestions(system, supervisor, state, run.clock());
+        LastQuestions last = new LastQuestions(shift, supervisor, run.clock());
         // Where a fault could not be undone, nobody can be expected to serve again: the testbed has failed.
         boolean isAsked = !state.interrupted() && !isBroken;
         return new End(troubles, isAsked ? last.ask(crew) : List.of(), endNanos, allStopped);

@@ -27,7 +27,7 @@ final class OwnStates {
     /** What is wrong already, and that the nodes come not to hold the same, if so. */
     static List<String> comparedAfter(List<String> wrong, Shift shift) throws InterruptedException {
         OwnStates states = new OwnStates(shift);
-        String difference = CatchingUp.after(shift.state(), states::difference);
+        String difference = CatchingUp.after(shift, states::difference);
         return difference == null
                 ? wrong
                 : Stream.concat(wrong.stream(), Stream.of(difference)).toList();
@@ -46,7 +46,7 @@ final class OwnStates {
             String difference = first == null ? null : difference(first, own);
             if (difference != null) {
                 return CatchingUp.difference(
-                        difference + " on " + node + " (the first is what " + firstNode + " holds)");
+                        shift, difference + " on " + node + " (the first is what " + firstNode + " holds)");
             }
             if (first == null) {
                 first = own;

@@ -50,7 +50,7 @@ public final class RecordedLoad {
         double rate;
         Duration recording;
         try (Recorder recorder = Recorder.create(file, () -> System.nanoTime() - origin)) {
-            Shift shift = new Shift(workload, system, recorder, state, Set.of());
+            Shift shift = new Shift(workload, system, recorder, state, Set.of(), Timing.SETTLE_WITHIN);
             try (Clients clients =
                     Clients.start(workload.kind().crew(shift), shift, List.of(node), new SplittableRandom(seed))) {
                 Thread.sleep(times.warmUp().toMillis());

@@ -4,7 +4,6 @@ import dev.minos.history.Outcome;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
-import dev.minos.system.SystemUnderTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,18 +22,14 @@ import org.jspecify.annotations.Nullable;
 final class Replicas {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    private final Workload workload;
-    private final SystemUnderTest system;
-    private final RunState state;
+    private final Shift shift;
     private final ClientLog log;
     private final List<String> keys;
     private final Function<Reply, @Nullable Object> result;
 
     /** @param result what a reply is recorded as */
     Replicas(Shift shift, List<String> keys, Function<Reply, @Nullable Object> result) {
-        this.workload = shift.workload();
-        this.system = shift.system();
-        this.state = shift.state();
+        this.shift = shift;
         this.log = shift.closingLog();
         this.keys = List.copyOf(keys);
         this.result = result;
@@ -43,18 +38,18 @@ final class Replicas {
     /** What is wrong with them, a sentence each. */
     List<String> read() throws InterruptedException {
         List<String> wrong = new ArrayList<>();
-        for (String mode : workload.readModes()) {
+        for (String mode : shift.workload().readModes()) {
             // With nothing broken any more every node must answer.
-            String refused = mode.equals(Workload.OWN_STATE) ? null : CatchingUp.after(state, () -> refused(mode));
+            String refused = mode.equals(Workload.OWN_STATE) ? null : CatchingUp.after(shift, () -> refused(mode));
             if (refused != null) {
                 wrong.add(refused);
             }
         }
         // Who reads them knows what the store has.
-        if (!system.showsReplicas() && !workload.readModes().contains(Workload.OWN_STATE)) {
+        if (!shift.system().showsReplicas() && !shift.workload().readModes().contains(Workload.OWN_STATE)) {
             return wrong;
         }
-        String difference = CatchingUp.after(state, this::difference);
+        String difference = CatchingUp.after(shift, this::difference);
         if (difference != null) {
             wrong.add(difference);
         }
@@ -62,7 +57,7 @@ final class Replicas {
     }
 
     private @Nullable String refused(String mode) {
-        for (String node : system.members()) {
+        for (String node : shift.system().members()) {
             for (Map.Entry<String, Reply> entry : all(node, mode).entrySet()) {
                 if (entry.getValue().outcome() != Outcome.OK) {
                     return "with everything healed, the " + mode + " read of " + entry.getKey() + " at " + node
@@ -74,19 +69,20 @@ final class Replicas {
     }
 
     private @Nullable String difference() {
-        String first = system.members().get(0);
+        String first = shift.system().members().get(0);
         Map<String, Reply> expected = new HashMap<>();
-        for (String node : system.members()) {
+        for (String node : shift.system().members()) {
             for (Map.Entry<String, Reply> entry : all(node, Workload.OWN_STATE).entrySet()) {
                 String key = entry.getKey();
                 Reply own = entry.getValue();
                 if (own.outcome() != Outcome.OK) {
-                    return CatchingUp.difference(key + " is not to be read on " + node + " (" + own.error() + ")");
+                    return CatchingUp.difference(
+                            shift, key + " is not to be read on " + node + " (" + own.error() + ")");
                 }
                 Reply other = expected.putIfAbsent(key, own);
                 if (other != null && !Objects.equals(other.value(), own.value())) {
                     return CatchingUp.difference(
-                            key + " is " + text(other) + " on " + first + " and " + text(own) + " on " + node);
+                            shift, key + " is " + text(other) + " on " + first + " and " + text(own) + " on " + node);
                 }
             }
         }
@@ -100,14 +96,14 @@ final class Replicas {
     /** What a node answers, key by key, until it fails once: it may take its time for every failure. */
     private Map<String, Reply> all(String node, String mode) {
         Map<String, Reply> replies = new LinkedHashMap<>();
-        try (SystemClient client = system.client(node, PATIENCE)) {
+        try (SystemClient client = shift.system().client(node, PATIENCE)) {
             for (String key : keys) {
-                if (state.interrupted()) {
+                if (shift.state().interrupted()) {
                     break;
                 }
                 Request request = new Request.Read(key, mode);
                 // A mode that no client used has no place in the history.
-                Reply reply = workload.readModes().contains(mode)
+                Reply reply = shift.workload().readModes().contains(mode)
                         ? log.record(ClientLog.Entry.of(request, node), () -> client.execute(request), result)
                         : client.execute(request);
                 replies.put(key, reply);

@@ -3,14 +3,22 @@ package dev.minos.scenario;
 import dev.minos.fault.Need;
 import dev.minos.history.Recorder;
 import dev.minos.system.SystemUnderTest;
+import java.time.Duration;
 import java.util.Set;
 
 /**
  * What the clients of one run share. Safe for use by many threads, as its parts are.
  *
  * @param needs what the faults of the run break beside processes and links
+ * @param settleWithin how long the cluster has for each of the last questions ({@link Timing#settleWithin})
  */
-record Shift(Workload workload, SystemUnderTest system, Recorder recorder, RunState state, Set<Need> needs) {
+record Shift(
+        Workload workload,
+        SystemUnderTest system,
+        Recorder recorder,
+        RunState state,
+        Set<Need> needs,
+        Duration settleWithin) {
     Shift {
         needs = Set.copyOf(needs);
     }

@@ -17,6 +17,8 @@ public record Timing(Duration warmUp, Duration time, Duration quiet, Duration re
 
     public static final Duration RECOVER_WITHIN = Duration.ofSeconds(15);
 
+    static final Duration SETTLE_WITHIN = Duration.ofSeconds(30);
+
     public Timing {
         if (recoverWithin.isNegative() || recoverWithin.isZero()) {
             throw new IllegalArgumentException("a cluster needs time to recover");
@@ -33,6 +35,11 @@ public record Timing(Duration warmUp, Duration time, Duration quiet, Duration re
 
     Timing withTime(Duration other) {
         return new Timing(warmUp, other, quiet, recoverWithin, endless);
+    }
+
+    /** In the end, how long every node has to serve again and to catch up: never less than a majority has meanwhile. */
+    Duration settleWithin() {
+        return recoverWithin.compareTo(SETTLE_WITHIN) > 0 ? recoverWithin : SETTLE_WITHIN;
     }
 
     Duration all() {

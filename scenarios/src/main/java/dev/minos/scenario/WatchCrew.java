@@ -1,14 +1,12 @@
 package dev.minos.scenario;
 
 import dev.minos.system.Request;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
 /** Writers and watchers of one run, and how the watchers come to its end. */
 final class WatchCrew implements Crew {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private final Shift shift;
     private final List<Watcher> watchers = new ArrayList<>();
@@ -47,9 +45,11 @@ final class WatchCrew implements Crew {
             }
         }
         for (Watcher watcher : watchers) {
-            if (!watcher.goOnUntil(last, System.nanoTime() + PATIENCE.toNanos())) {
+            if (!watcher.goOnUntil(
+                    last, System.nanoTime() + shift.settleWithin().toNanos())) {
                 wrong.add("with everything healed, the watch of client " + watcher.number()
-                        + " was not told of the last write within " + PATIENCE.toSeconds() + " s; it stands at "
+                        + " was not told of the last write within "
+                        + shift.settleWithin().toSeconds() + " s; it stands at "
                         + watcher.cursor());
             }
             String early = watcher.forgottenTooSoon();

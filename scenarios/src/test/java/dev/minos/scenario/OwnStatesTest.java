@@ -39,7 +39,8 @@ final class OwnStatesTest {
             ClientGroup group =
                     new ClientGroup(1, 0, java.util.Map.of(new OperationKind(OperationKind.Verb.WRITE, null), 1));
             Workload workload = new Workload(new RegisterWork(), 1, Duration.ofSeconds(1), List.of(group));
-            OwnStates states = new OwnStates(new Shift(workload, system, recorder, new RunState(), Set.of()));
+            OwnStates states = new OwnStates(
+                    new Shift(workload, system, recorder, new RunState(), Set.of(), Timing.SETTLE_WITHIN));
             @Nullable String difference = states.difference();
             while (difference != null && difference.contains("cannot be read")) {
                 difference = states.difference();

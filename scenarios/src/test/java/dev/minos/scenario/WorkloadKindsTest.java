@@ -131,7 +131,13 @@ final class WorkloadKindsTest {
         long origin = System.nanoTime();
         RunState state = new RunState();
         try (Recorder recorder = Recorder.create(file, () -> System.nanoTime() - origin)) {
-            Shift shift = new Shift(workload, new FakeSystem(new FakeStore(bug, seed)), recorder, state, Set.of());
+            Shift shift = new Shift(
+                    workload,
+                    new FakeSystem(new FakeStore(bug, seed)),
+                    recorder,
+                    state,
+                    Set.of(),
+                    Timing.SETTLE_WITHIN);
             Crew crew = workload.kind().crew(shift);
             List<String> wrong;
             try (Clients clients = Clients.start(crew, shift, new SplittableRandom(seed))) {
