@@ -11,14 +11,14 @@ import java.util.concurrent.ThreadLocalRandom;
  * Ports of the loopback for nodes that are about to start, none twice. From below those that the kernel gives to
  * outgoing connections, of which other tests make many meanwhile.
  */
-final class FreePorts {
+public final class FreePorts {
     private static final int FROM = 10_000;
     private static final int TO = 32_000;
     private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
 
     private FreePorts() {}
 
-    static int next() {
+    public static int next() {
         while (true) {
             int port = ThreadLocalRandom.current().nextInt(FROM, TO);
             if (isFree(port) && GIVEN.add(port)) {

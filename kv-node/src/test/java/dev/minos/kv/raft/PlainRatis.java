@@ -1,0 +1,154 @@
+package dev.minos.kv.raft;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.kv.FreePorts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.util.TimeDuration;
+
+/**
+ * Servers of Ratis in this JVM, with none of the settings and guards of Minos' nodes. The one named {@value #FIRST} is
+ * elected, and no election timeout passes after that: what happens is what the test brings about. Belongs to one thread.
+ */
+final class PlainRatis implements AutoCloseable {
+    static final String FIRST = "a";
+    static final RaftGroupId GROUP = RaftGroupId.randomId();
+    static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private final Path directory;
+    private final RaftProperties settings;
+    private final Map<String, Integer> ports = new HashMap<>();
+    private final Map<String, RaftServer> servers = new HashMap<>();
+    private volatile Predicate<Object> arrives = message -> true;
+
+    PlainRatis(Path directory, RaftProperties settings) {
+        this.directory = directory;
+        this.settings = settings;
+    }
+
+    /** Starts these members, on what their directories hold, and returns the one that leads. */
+    RaftServer.Division start(String... members) throws Exception {
+        List<RaftPeer> peers = Stream.of(members).map(this::peer).toList();
+        for (String id : members) {
+            if (!id.equals(FIRST)) {
+                launch(id, peers);
+            }
+        }
+        // When its voters are there: once refused, it would wait for a whole election timeout.
+        launch(FIRST, peers);
+        return leader(FIRST);
+    }
+
+    /** Starts a server that waits to be added. */
+    RaftPeer spare(String id) throws IOException {
+        launch(id, List.of());
+        return peer(id);
+    }
+
+    /** Waits until it is one. */
+    RaftServer.Division leader(String id) throws Exception {
+        RaftServer.Division member = Objects.requireNonNull(servers.get(id)).getDivision(GROUP);
+        await(id + " leads", () -> member.getInfo().isLeaderReady());
+        return member;
+    }
+
+    /** From now on a request is lost unless this says yes, and late by as long as it takes to say so. */
+    void deliver(Predicate<Object> requests) {
+        arrives = requests;
+    }
+
+    static void await(String what, Callable<Boolean> condition) throws Exception {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (!condition.call()) {
+            assertTrue(System.nanoTime() < deadline, "waited in vain until " + what);
+            LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+        }
+    }
+
+    private RaftPeer peer(String id) {
+        return RaftPeer.newBuilder()
+                .setId(id)
+                .setAddress("127.0.0.1:" + port(id))
+                .build();
+    }
+
+    private int port(String id) {
+        return ports.computeIfAbsent(id, unknown -> FreePorts.next());
+    }
+
+    private void launch(String id, List<RaftPeer> members) throws IOException {
+        Parameters parameters = new Parameters();
+        GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, types) -> builder.intercept(new Delivery()));
+        RaftServer server = RaftServer.newBuilder()
+                .setServerId(peer(id).getId())
+                .setGroup(RaftGroup.valueOf(GROUP, members))
+                .setOption(RaftStorage.StartupOption.RECOVER)
+                .setProperties(keys(id))
+                .setParameters(parameters)
+                .setStateMachine(new PlainCounter())
+                .build();
+        servers.put(id, server);
+        server.start();
+    }
+
+    private RaftProperties keys(String id) {
+        RaftProperties keys = new RaftProperties(settings);
+        GrpcConfigKeys.Server.setHost(keys, "127.0.0.1");
+        GrpcConfigKeys.Server.setPort(keys, port(id));
+        RaftServerConfigKeys.setStorageDir(keys, List.of(directory.resolve(id).toFile()));
+        RaftServerConfigKeys.Rpc.setTimeoutMin(keys, TimeDuration.valueOf(5, TimeUnit.MINUTES));
+        RaftServerConfigKeys.Rpc.setTimeoutMax(keys, TimeDuration.valueOf(6, TimeUnit.MINUTES));
+        if (id.equals(FIRST)) {
+            RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(keys, TimeDuration.valueOf(300, TimeUnit.MILLISECONDS));
+            RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(keys, TimeDuration.ONE_SECOND);
+        }
+        return keys;
+    }
+
+    private final class Delivery implements ServerInterceptor {
+        @Override
+        public <Q, A> ServerCall.Listener<Q> interceptCall(
+                ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+            return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
+                @Override
+                public void onMessage(Q message) {
+                    if (arrives.test(message)) {
+                        super.onMessage(message);
+                    }
+                }
+            };
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (RaftServer server : servers.values()) {
+            server.close();
+        }
+    }
+}
