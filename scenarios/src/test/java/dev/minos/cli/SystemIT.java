@@ -200,6 +200,13 @@ final class SystemIT {
 
     @Test
     @TakesLong
+    void consulServesLinearizableReadsWhenItsLeaderIsCutOff() throws IOException, InterruptedException {
+        assumeTrue(Tools.find("consul").isPresent(), "there is no consul on this machine");
+        servesLinearizableReads("consul.yaml");
+    }
+
+    @Test
+    @TakesLong
     void aLibraryIsServedByAProgramInItsDescription() throws IOException, InterruptedException {
         ProcessBuilder library = new ProcessBuilder("/usr/bin/python3", "-c", "import pysyncobj");
         boolean there = Files.isExecutable(Path.of("/usr/bin/python3"))
