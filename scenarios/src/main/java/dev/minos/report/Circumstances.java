@@ -45,7 +45,7 @@ final class Circumstances {
         NodeSpan own = spanOf(node, when);
         Optional<NodeSpan> other = leaderBeside(node, when);
         return faults.stream().anyMatch(fault -> fault.covers(when) && cuts(fault, node))
-                || (own != null && other.isPresent() && other.get().term() > own.term());
+                || (own != null && other.isPresent() && other.get().supersedes(own));
     }
 
     /** Sentences to follow the judge's own, or none where nothing is known. */
@@ -96,17 +96,17 @@ final class Circumstances {
     private String leaderSentence(String node, long when) {
         @Nullable NodeSpan own = spanOf(node, when);
         Optional<NodeSpan> other = leaderBeside(node, when);
-        if (own != null && own.leads() && other.isPresent() && other.get().term() > own.term()) {
-            return node + " still took itself for the leader of term " + own.term() + ", while "
-                    + other.get().node() + " had been leading term "
-                    + other.get().term() + " for "
+        if (own != null && own.leads() && other.isPresent() && other.get().supersedes(own)) {
+            return node + " still took itself for the leader" + own.termAfter(" of term ") + ", while "
+                    + other.get().node() + " had been leading"
+                    + other.get().termAfter(" term ") + " for "
                     + Words.duration(when - other.get().fromNanos()) + ".";
         }
         if (own == null || own.role().equals(NodeSpan.DOWN)) {
             return "";
         }
-        return node + (own.leads() ? " was the leader" : " was a " + Words.visible(own.role(), 20)) + " of term "
-                + own.term() + " then.";
+        return node + (own.leads() ? " was the leader" : " was a " + Words.visible(own.role(), 20))
+                + own.termAfter(" of term ") + " then.";
     }
 
     /** Of the other nodes the one that took itself for the leader of the highest term. */

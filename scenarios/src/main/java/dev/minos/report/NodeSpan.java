@@ -19,4 +19,14 @@ record NodeSpan(
     boolean leads() {
         return role.equals("leader");
     }
+
+    /** Its term behind these words; nothing where the store tells none. */
+    String termAfter(String words) {
+        return term > 0 ? words + term : "";
+    }
+
+    /** Whether this leader has come after what the other node knows of: by terms, or by time where none are told. */
+    boolean supersedes(NodeSpan other) {
+        return term > 0 ? term > other.term : other.leads() && fromNanos > other.fromNanos;
+    }
 }

@@ -312,8 +312,9 @@ final class ViolationPicture {
     /** What the node took itself and others for. */
     private static String said(NodeSpan span) {
         String leader = span.leader();
-        return span.role() + (leader == null || span.leads() ? "" : " of " + Words.visible(leader, 20)) + ", term "
-                + span.term();
+        return span.role()
+                + (leader == null || span.leads() ? "" : " of " + Words.visible(leader, 20))
+                + span.termAfter(", term ");
     }
 
     static String number(double value) {

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param role {@code leader}, {@code follower}, {@code candidate}, {@code listener}
  * @param leader whom it takes for the leader
+ * @param term 0 where the store tells none
  * @param ready whether it serves requests
  */
 public record NodeStatus(

@@ -124,7 +124,7 @@
       const role = node.role || "down";
       const group = drawing("g", { class: "node node-" + role, "data-node": node.name });
       group.append(drawing("circle", { cx: x, cy: y, r: 25 }), drawing("text", { x, y: y + 1 }, node.name));
-      group.append(drawing("text", { x, y: y + 13, class: "term" }, node.role ? "term " + node.term : ""));
+      group.append(drawing("text", { x, y: y + 13, class: "term" }, node.role && node.term > 0 ? "term " + node.term : ""));
       group.append(drawing("text", { x, y: y + (y < middle ? -31 : 40), class: "said" }, node.role ? role : "no answer"));
       svg.append(group);
     }
@@ -132,7 +132,7 @@
   }
 
   function words(state) {
-    const nodes = state.nodes.map(node => node.name + " " + (node.role ? node.role + " of term " + node.term : "does not answer"));
+    const nodes = state.nodes.map(node => node.name + " " + (node.role ? node.role + (node.term > 0 ? " of term " + node.term : "") : "does not answer"));
     const cut = state.links.filter(link => link.trouble === "cut").map(link => link.from + " to " + link.to);
     return nodes.join(", ") + (cut.length ? "; cut: " + cut.join(", ") : "; no link is cut");
   }

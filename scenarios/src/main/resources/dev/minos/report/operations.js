@@ -86,7 +86,7 @@
     const at = node.spans.find(([from, to]) => from <= time && time < to);
     if (!at) return "–";
     if (at[2] === "down") return "no answer";
-    return at[2] + (at[4] && at[2] !== "leader" ? " of " + at[4] : "") + " (term " + at[3] + ")";
+    return at[2] + (at[4] && at[2] !== "leader" ? " of " + at[4] : "") + (at[3] > 0 ? " (term " + at[3] + ")" : "");
   };
 
   /** Puts what is known of an operation at the end of {@code host}, in place of what was shown there before. */

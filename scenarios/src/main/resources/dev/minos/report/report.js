@@ -439,7 +439,7 @@
       u.ctx.stroke();
       u.ctx.setLineDash([]);
     }
-    const text = role === "leader" ? "term " + term : "";
+    const text = role === "leader" && term > 0 ? "term " + term : "";
     const shown = Math.max(x, u.bbox.left);
     if (text && u.ctx.measureText(text).width + 8 * devicePixelRatio < x + w - shown) {
       u.ctx.fillStyle = style("--paper");

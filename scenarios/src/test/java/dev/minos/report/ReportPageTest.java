@@ -47,6 +47,16 @@ class ReportPageTest {
     }
 
     @Test
+    void aStoreThatTellsNoTermsHasNoTwoLeadersOfTheSameOne() throws IOException {
+        Path run = Fixtures.violated(directory);
+        Path status = run.resolve("status.jsonl");
+        Files.writeString(status, Files.readString(status).replaceAll("\"term\":\\d+", "\"term\":0"));
+        String page = page(run);
+        assertTrue(page.contains("n3 still took itself for the leader, while n1 had been leading for 2.3 s."));
+        assertFalse(page.contains("term 0"));
+    }
+
+    @Test
     void anUnknownVerdictSaysHowFarTheJudgeGot() throws IOException {
         String page = page(Fixtures.unknown(directory));
         assertTrue(page.contains("could not be decided: 60 s were not enough: 11 of 24 keys are decided"));
