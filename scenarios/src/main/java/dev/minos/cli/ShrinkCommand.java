@@ -62,11 +62,13 @@ final class ShrinkCommand implements Callable<Integer> {
         atLeastOne("--times", times);
         atLeastOne("--trials", trials);
         Replay recorded = RecordedRun.of(run);
-        SoughtFailure sought = SoughtFailure.of(new RunDirectory(run), recorded.scenario());
+        // The trials will be runs/latest, which this one may be now.
+        RunDirectory original = new RunDirectory(run.toRealPath());
+        SoughtFailure sought = SoughtFailure.of(original, recorded.scenario());
         if (sought == null) {
             throw new UsageException("The store did nothing wrong in " + run + ", so there is nothing to shrink.");
         }
-        SystemChoice system = SystemChoice.ofRun(new RunDirectory(run));
+        SystemChoice system = SystemChoice.ofRun(original);
         Relaunch relaunch = Relaunch.of(spec, system, recorded);
         if (relaunch.isDue()) {
             return relaunch.call();
@@ -83,7 +85,7 @@ final class ShrinkCommand implements Callable<Integer> {
                 new ShrinkRun.Effort(times, trials),
                 terminal::println);
         try (Interruption interruption = Interruption.of(shrinking::interrupt)) {
-            int code = conclude(shrinking, shrinking.run(), terminal);
+            int code = conclude(shrinking, shrinking.run(), surroundings(original, recorded), terminal);
             interruption.exitCode(code);
             return code;
         }
@@ -98,14 +100,14 @@ final class ShrinkCommand implements Callable<Integer> {
                 new Progress.Display(terminal, Terminal.standardError(terminal).rewritable()));
     }
 
-    private int conclude(ShrinkRun shrinking, ShrinkRun.Outcome outcome, PrintWriter terminal)
+    private int conclude(ShrinkRun shrinking, ShrinkRun.Outcome outcome, String surroundings, PrintWriter terminal)
             throws IOException, InterruptedException {
         Scenario smallest = outcome.scenario();
         if (smallest == null) {
             terminal.println("It did not fail again with all its faults in " + times + " runs; try a larger --times.");
             return ExitCode.UNKNOWN;
         }
-        terminal.println("scenario minos run " + shrinking.write(smallest) + surroundings());
+        terminal.println("scenario minos run " + shrinking.write(smallest) + surroundings);
         if (!outcome.minimal()) {
             terminal.println("stopped before every smaller list was tried; it may not be the smallest.");
         } else {
@@ -117,8 +119,7 @@ final class ShrinkCommand implements Callable<Integer> {
     }
 
     /** What a scenario does not say of itself: the store, and where it ran. */
-    private String surroundings() throws IOException {
-        RunDirectory directory = new RunDirectory(run);
+    private static String surroundings(RunDirectory directory, Replay recorded) throws IOException {
         String store = "";
         if (Files.exists(directory.system())) {
             store = " --system " + directory.system();
@@ -126,7 +127,7 @@ final class ShrinkCommand implements Callable<Integer> {
             store = " --system " + Files.readString(directory.systemClass()).strip();
         }
         String hosts = Files.exists(directory.hosts()) ? " --hosts " + directory.hosts() : "";
-        return store + hosts + (RecordedRun.of(run).packets() ? " --network namespace" : "");
+        return store + hosts + (recorded.packets() ? " --network namespace" : "");
     }
 
     private static void atLeastOne(String option, int number) {
