@@ -148,7 +148,12 @@ public final class ScenarioRun {
         Scenario scenario = facts.scenario();
         List<ModeResult> modes = Judge.all(observed.history(), scenario);
         Traffic traffic = TrafficCount.of(
-                observed.history(), observed.voters(), observed.faults(), scenario.workload(), observed.endNanos());
+                        observed.history(),
+                        observed.voters(),
+                        observed.faults(),
+                        scenario.workload(),
+                        observed.endNanos())
+                .until(observed.online().stop());
         String untested = scenario.workload().kind().untested(observed.history(), traffic.windows());
         Verdicts.Found found = observed.found()
                 .and(stalls(observed), observed.machine())
@@ -180,9 +185,10 @@ public final class ScenarioRun {
                         List.of(), observed.found().untested(), observed.found().faulty())
                 : observed.found();
         Verdicts.Found found = seen.and(tally.stalls());
-        Verdicts.Said said = Verdicts.of(facts.scenario(), modes, tally.traffic(), found, false)
+        Traffic traffic = tally.traffic().until(observed.online().stop());
+        Verdicts.Said said = Verdicts.of(facts.scenario(), modes, traffic, found, false)
                 .after(observed.online(), modes, observed.begunNanos());
-        return result(said.conclusion(), said.sentence() + " " + tally.text() + ".", modes, tally.traffic(), observed);
+        return result(said.conclusion(), said.sentence() + " " + tally.text() + ".", modes, traffic, observed);
     }
 
     private RunResult result(

@@ -24,6 +24,17 @@ record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
         windows = List.copyOf(windows);
     }
 
+    /** The same of a run that a violation ended, if one did: that may be seen before a new leader has answered anybody. */
+    Traffic until(OnlineResult.@Nullable Stop stop) {
+        return stop == null
+                ? this
+                : new Traffic(
+                        whole,
+                        windows.stream()
+                                .map(window -> window.stoppedAt(stop.nanos()))
+                                .toList());
+    }
+
     /** What keeps the run from showing anything, a sentence each. */
     List<String> gaps(Scenario scenario) {
         List<String> gaps = new ArrayList<>();

@@ -23,6 +23,13 @@ public record Window(
                         kind.equals(Workload.OWN_STATE) || recovery.afterNanos().containsKey(kind));
     }
 
+    /** The same of a run that was ended at this moment: a fault that was cut short left no time that a store must use. */
+    Window stoppedAt(long nanos) {
+        return left == Left.A_SERVING_MAJORITY && toNanos >= nanos
+                ? new Window(id, fault, fromNanos, toNanos, traffic, Left.A_MAJORITY, recovery)
+                : this;
+    }
+
     /** What the faults in force left of the cluster. */
     public enum Left {
         /** Up and connected for long enough: it must have served. */

@@ -146,6 +146,14 @@ final class VerdictsTest {
                 Window.Left.A_SERVING_MAJORITY,
                 Recovery.NONE);
         assertEquals(Conclusion.UNKNOWN, of(Expectation.LINEARIZABLE, ModeResult.Word.LINEARIZABLE, readsOnly));
+        assertEquals(
+                Conclusion.EXPECTED,
+                of(Expectation.VIOLATION, ModeResult.Word.VIOLATED, readsOnly.stoppedAt(readsOnly.toNanos() - 1)),
+                "cut short by the violation that was sought");
+        assertEquals(
+                Conclusion.UNKNOWN,
+                of(Expectation.VIOLATION, ModeResult.Word.VIOLATED, readsOnly.stoppedAt(readsOnly.toNanos() + 1)),
+                "it had all its time");
     }
 
     @Test
