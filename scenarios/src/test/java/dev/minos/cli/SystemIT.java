@@ -38,17 +38,18 @@ final class SystemIT {
     private static final Path SYSTEMS = Path.of("..", "systems");
     private static final String SCENARIO = """
             name: short
-            description: A leader is cut off once.
+            description: A leader is cut off once, for longer than any of these stores takes to elect another.
             nodes: 3
             workload:
               keys: 5
+              timeout: 1s
               clients:
                 - {count: 3, rate: 50, mix: {write: 3, cas: 1, delete: 1, consistent-read: 3}}
                 - {count: 3, rate: 50, mix: {default-read: 2, consistent-read: 1, stale-read: 1}}
             warm-up: 1s
-            time: 5s
+            time: 8s
             schedule:
-              - {fault: isolate leader, for: 3s}
+              - {fault: isolate leader, for: 7s}
               - {wait: 1s}
             quiet: 1s
             expect: {consistent: linearizable, default: any, stale: any}
