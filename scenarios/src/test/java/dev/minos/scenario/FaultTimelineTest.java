@@ -78,8 +78,8 @@ final class FaultTimelineTest {
 
     private void add(int id, FaultLog.Phase phase, boolean proven, @Nullable String reason) {
         timeline.add(new FaultLog.Entry(
-                10 * id,
-                10 * id,
+                10L * id,
+                10L * id,
                 id,
                 phase,
                 "block appends n3",

@@ -160,7 +160,7 @@ public final class RemoteNetwork implements Network {
         filterings.put(link, wanted);
         if (wanted.kind() == Filtering.Kind.RESET) {
             // Connections that are idle would live until somebody says something; not every kernel can end them.
-            SshConnection.Output ended = receiver.execute(
+            SshConnection.Output unused = receiver.execute(
                     "ss -K -t dst " + host(link.from()).host().address().getHostAddress());
         }
     }

@@ -39,12 +39,10 @@ class HostDiskIT {
     Path directory;
 
     private static final class OneHost implements ClusterOfOne {
-        private final SshConnection ssh;
         private final Disk disk;
         private final NodeProcess process;
 
         OneHost(SshConnection ssh, Path root) throws IOException {
-            this.ssh = ssh;
             Path home = Files.createDirectories(ssh.path(root.toString()));
             ssh.atEnd("rm -rf " + SshConnection.quote(root.toString()));
             this.disk = HostDisk.over(ssh, Files.createDirectory(home.resolve("data")), home.resolve("disk"), 1);

@@ -358,7 +358,9 @@ class RemoteHostsIT {
         Files.delete(busy);
         Injection memory = injector.inject(Fault.parse("memory n3 32MB"));
         if (memory.outcome() == FaultLog.Phase.SKIPPED) {
-            assertTrue(String.valueOf(memory.entry().reason()).contains("control group"), memory.toString());
+            assertTrue(
+                    String.valueOf(memory.entry().reason()).contains("control group"),
+                    memory.entry().toString());
             return;
         }
         Path hungry = Files.createFile(directory.resolve("nodes/n3/hungry"));
