@@ -124,6 +124,8 @@ public final class NamespaceTestbed {
                 command.add(option);
             }
         }
+        // Every testbed is process 1 inside: two would share that file, and the JVM says so on standard output.
+        command.add("-XX:-UsePerfData");
         command.add("--enable-native-access=ALL-UNNAMED");
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
         command.addAll(arguments);
