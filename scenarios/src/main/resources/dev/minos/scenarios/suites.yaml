@@ -60,7 +60,7 @@ suites:
     scenarios: [ratis-linearizable-read]
   - name: machine
     description: What needs more of the machine than processes - disks that lose power, wrong clocks, bad packets; see 'minos list'.
-    scenarios: [unsync-drop, unsync-drop-all, torn-write, failing-disk, clock-skew, lossy-links]
+    scenarios: [unsync-drop, unsync-drop-all, torn-write, failing-disk, failed-fsync, clock-skew, lossy-links]
   - name: drawn
     description: Faults in an order that the seed draws - another one with every seed.
     scenarios: [swizzle, swarm]

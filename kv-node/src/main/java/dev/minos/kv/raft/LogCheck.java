@@ -79,6 +79,7 @@ final class LogCheck {
         long last = file.last();
         if (file.isOpen()) {
             OpenSegment segment = OpenSegment.read(file.file());
+            segment.writeAgain();
             last = segment.lastIndex();
             torn = segment.isTorn() ? segment : torn;
         }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -57,6 +58,23 @@ final class OpenSegment {
     /** Whether there are parts of a record that was never written as a whole. */
     boolean isTorn() {
         return torn;
+    }
+
+    /**
+     * Puts its whole records on the disk, for the node will answer for them. They may have been read from the kernel's cache
+     * alone; and after a write or an fsync that failed, Linux takes those pages for written, so that no fsync will do.
+     * The same bytes in the same place cannot be torn.
+     */
+    void writeAgain() throws IOException {
+        if (lastIndex < 0) {
+            return;
+        }
+        try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
+            out.write(bytes, 0, end);
+            out.getFD().sync();
+        } catch (IOException e) {
+            throw new IOException("the log file " + file + " cannot be written: " + e.getMessage(), e);
+        }
     }
 
     /** Leaves whole records only. */

@@ -1,0 +1,17 @@
+name: failed-fsync
+description: The leader's fsync fails, it starts again and reads what no disk has; later the power fails. Needs FUSE and namespaces.
+nodes: 3
+workload:
+  keys: 10
+  timeout: 1s
+  clients:
+    - {count: 3, rate: 20, mix: {write: 3, consistent-read: 1}}
+
+warm-up: 2s
+time: 20s
+plan:
+  # Its followers have the entry, and commit it under another leader; the kernel keeps it in its cache, as if it were written.
+  - 0s +3s disk-error leader fsync
+  - 16s +1s unsync-drop all
+quiet: 2s
+expect: {consistent: linearizable}

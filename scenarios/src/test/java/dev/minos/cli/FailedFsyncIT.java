@@ -1,0 +1,24 @@
+package dev.minos.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import dev.minos.TakesLong;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node that takes the kernel's cache for its disk has a hole in its log after this scenario, and does not start. */
+final class FailedFsyncIT {
+    @Test
+    @TakesLong
+    void whatANodeFindsInItsLogOutlivesThePower(@TempDir Path directory) throws IOException, InterruptedException {
+        String out = directory.resolve("runs").toString();
+        try (CommandProcess run = CommandProcess.start(directory, "run", "failed-fsync", "--seed", "1", "--out", out)) {
+            int code = run.exitCode();
+            assumeFalse(run.output().contains("its faults cannot be injected"), run::output);
+            assertEquals(ExitCode.AS_EXPECTED, code, run::output);
+        }
+    }
+}
