@@ -1,6 +1,7 @@
 name: left-behind
-description: A node that has missed a lot stands for election among nodes that start anew.
+description: A node that has missed a lot is the only one that stands for election.
 nodes: 3
+node-options: {failpoints: 'true'}
 workload:
   keys: 20
   clients:
@@ -11,7 +12,11 @@ workload:
       rate: 150
       mix: {consistent-read: 1, stale-read: 1}
 warm-up: 1s
-time: 12s
-plan: ['1s +3500ms isolate n3', '4s +1s kill n1,n2']
+time: 18s
+plan:
+  - '1s +6s kill n3'
+  # The leader of the other two has resigned when n3 comes back, and neither takes its place.
+  - '4s +11s block elections n1,n2'
+  - '5s +3s cut n1<>n2'
 quiet: 1s
 expect: {consistent: linearizable, stale: any}
