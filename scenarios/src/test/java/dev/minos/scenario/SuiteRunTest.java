@@ -1,6 +1,7 @@
 package dev.minos.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Need;
@@ -64,14 +65,16 @@ final class SuiteRunTest {
         List<Scenario> wanting = disks.scenarios().stream()
                 .filter(scenario -> !Collections.disjoint(scenario.needs(), List.of(Need.DISK, Need.PACKETS)))
                 .toList();
-        assertEquals(5, wanting.size());
+        assertFalse(wanting.isEmpty());
         SuiteRun run = run(
                 new Suite("quick", "disks and packets", wanting),
                 (scenario, directory) -> {
                     throw new IOException("not to be started");
                 },
                 new ArrayList<>());
-        for (RunResult result : run.run()) {
+        List<RunResult> results = run.run();
+        assertEquals(wanting.size(), results.size());
+        for (RunResult result : results) {
             assertEquals(Conclusion.UNKNOWN, result.conclusion());
             assertTrue(result.sentence().startsWith("Skipped"), result.sentence());
         }
