@@ -7,7 +7,6 @@ import java.util.SplittableRandom;
 
 /** Writers and watchers of one run, and how the watchers come to its end. */
 final class WatchCrew implements Crew {
-
     private final Shift shift;
     private final List<Watcher> watchers = new ArrayList<>();
 

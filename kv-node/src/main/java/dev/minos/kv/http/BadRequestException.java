@@ -17,6 +17,11 @@ final class BadRequestException extends RuntimeException {
         this.sentence = message;
     }
 
+    /** The heap holds no more large values that are on their way to or from clients. */
+    static BadRequestException busy() {
+        return new BadRequestException(503, "too many large values are on their way; ask again");
+    }
+
     String sentence() {
         return sentence;
     }

@@ -123,7 +123,9 @@ final class BodyReader {
                     isCounted = true;
                     // Of a body in chunks nobody knows how long it will be.
                     long length = exchange.getRequestContentLength();
-                    wrong = Allowance.EXCHANGES.takeFor(exchange, length < 0 ? most : length) ? null : Replies.BUSY;
+                    wrong = Allowance.EXCHANGES.takeFor(exchange, length < 0 ? most : length)
+                            ? null
+                            : BadRequestException.busy();
                 }
                 if (kept && wrong == null) {
                     byte[] bytes = new byte[read];

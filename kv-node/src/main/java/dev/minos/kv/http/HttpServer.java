@@ -103,7 +103,7 @@ public final class HttpServer implements AutoCloseable {
         Reads reads = new Reads(raft, replies, leaders, executor);
         KeyHandler keys = new KeyHandler(raft, replies, reads, limits, InstantSource.system());
         PageHandler pages = new PageHandler(raft, replies, reads);
-        StatusHandler status = new StatusHandler(raft, replies, metrics);
+        StatusHandler status = new StatusHandler(raft, metrics);
         MembershipHandler members = new MembershipHandler(raft, replies, leaders, peers, identity);
         SnapshotHandler snapshots = new SnapshotHandler(raft, replies);
         return List.of(

@@ -19,10 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes answers. Every error body says whether the request certainly had no effect. Any thread, once per request. */
 final class Replies {
-    /** The heap holds no more large values that are on their way to or from clients. */
-    static final BadRequestException BUSY =
-            new BadRequestException(503, "too many large values are on their way; ask again");
-
     /** In bytes; so much may stay in memory for each connection. */
     private static final int SHORT = 4 << 10;
 
@@ -76,7 +72,7 @@ final class Replies {
                 exchange.getStatusCode() == 412 || HttpServer.method(exchange).equals("GET");
         if (isHarmless && body.length > Allowance.LARGE && !Allowance.EXCHANGES.takeFor(exchange, body.length)) {
             exchange.getResponseHeaders().clear();
-            bad(exchange, BUSY);
+            bad(exchange, BadRequestException.busy());
             return;
         }
         if (body.length <= SHORT) {

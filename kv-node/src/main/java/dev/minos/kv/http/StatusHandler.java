@@ -16,13 +16,11 @@ import java.util.Objects;
 /** What a node says of itself. */
 final class StatusHandler {
     private final RaftNode raft;
-    private final Replies replies;
     private final Metrics metrics;
 
-    StatusHandler(RaftNode raft, Replies replies, Metrics metrics) {
+    StatusHandler(RaftNode raft, Metrics metrics) {
         this.metrics = metrics;
         this.raft = raft;
-        this.replies = replies;
     }
 
     /** Of the first group, which with one group is the node; where there are more, each has its own besides. */
