@@ -74,8 +74,8 @@ final class ShrinkCommand implements Callable<Integer> {
             return relaunch.call();
         }
         PrintWriter terminal = spec.commandLine().getErr();
-        terminal.println("sought   " + sought.text() + ", with fewer than "
-                + recorded.scenario().plan().steps().size() + " faults");
+        int faults = recorded.scenario().plan().steps().size();
+        terminal.println("sought   " + sought.text() + (faults > 1 ? ", with fewer than " + faults + " faults" : ""));
         RunDirectory directory = RunDirectory.create(out, "shrink", Instant.now(), recorded.seed());
         ShrinkRun shrinking = new ShrinkRun(
                 recorded,
