@@ -21,6 +21,7 @@ final class DiskTroubleEffect implements Effect {
     private final DiskTrouble trouble;
     private final List<String> aimedAt;
     private final Set<String> mayEnd = new TreeSet<>();
+    private final KilledNodes ended;
     /** Whose disk has this trouble of this fault; another one may have imposed the same. */
     private final Set<String> imposed = new TreeSet<>();
 
@@ -31,6 +32,7 @@ final class DiskTroubleEffect implements Effect {
         this.cluster = cluster;
         this.trouble = trouble;
         this.aimedAt = List.copyOf(nodes);
+        this.ended = new KilledNodes(cluster);
         for (String node : nodes) {
             Disks.of(cluster, node);
         }
@@ -78,16 +80,14 @@ final class DiskTroubleEffect implements Effect {
             }
             imposed.remove(node);
         });
-        Every.forEach(mayEnd, node -> {
-            if (cluster.process(node).endedByItself()) {
-                cluster.process(node).start();
-            }
-        });
+        mayEnd.forEach(ended::adoptIfEnded);
+        ended.startAgain();
     }
 
     @Override
     public Evidence undone() throws IOException {
-        return look(MOST_LOOKS_AFTERWARDS, (disk, look) -> !disk.troubles().isEmpty() || !shows(disk, look), false);
+        return look(MOST_LOOKS_AFTERWARDS, (disk, look) -> !disk.troubles().isEmpty() || !shows(disk, look), false)
+                .and(ended.told());
     }
 
     @Override

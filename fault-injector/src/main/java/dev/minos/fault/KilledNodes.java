@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Nodes that were killed so that something could be done to their disks, and are started again afterwards. */
+/** Nodes that were killed for what is done to their disks, or by it, and are started again afterwards. */
 final class KilledNodes {
     private static final Duration SETTLED = Duration.ofSeconds(30);
 
@@ -36,6 +36,13 @@ final class KilledNodes {
                 nodes.stream().filter(node -> cluster.process(node).isAlive()).toList();
         killed.addAll(alive);
         AtOnce.forEach(alive, node -> cluster.process(node).kill());
+    }
+
+    /** Counts it among them if it has ended by itself. */
+    void adoptIfEnded(String node) {
+        if (cluster.process(node).endedByItself() && !killed.contains(node)) {
+            killed.add(node);
+        }
     }
 
     List<String> nodes() {

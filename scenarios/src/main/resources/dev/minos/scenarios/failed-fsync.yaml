@@ -8,10 +8,11 @@ workload:
     - {count: 3, rate: 20, mix: {write: 3, consistent-read: 1}}
 
 warm-up: 2s
-time: 20s
-plan:
+time: 12s
+schedule:
   # Its followers have the entry, and commit it under another leader; the kernel keeps it in its cache, as if it were written.
-  - 0s +3s disk-error leader fsync
-  - 16s +1s unsync-drop all
+  - {fault: disk-error leader fsync, for: 3s}
+  # From when it is up again: it has to append behind that entry.
+  - {wait: 6s, fault: unsync-drop all, for: 1s}
 quiet: 2s
 expect: {consistent: linearizable}
