@@ -1,11 +1,14 @@
 package dev.minos.scenario;
 
+import dev.minos.fault.NodeProcess;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,10 +17,11 @@ import org.jspecify.annotations.Nullable;
  * a time.
  */
 final class Complaints {
-    /** Between looks at the logs and the disk of a run without end. */
-    private static final Duration LOOK = Duration.ofMinutes(1);
-
+    /** For so long a line may yet be excused, by a fault that is still being brought about. */
+    private static final Duration DOUBT = Duration.ofMinutes(1);
+    /** Logs grow, and are read from their begin: looking may take one such part of the time. */
     private static final int LOOKS_SHARE = 50;
+
     private static final long LEAST_ROOM = 1L << 30;
 
     private final RunFacts run;
@@ -26,16 +30,12 @@ final class Complaints {
     /** Whoever begins on a small disk knows it. */
     private final boolean hadRoom;
 
-    private long lookedNanos = System.nanoTime();
-    /** Logs grow, and are read from their begin: a look may take such a part of the time. */
-    private long lookTookNanos;
+    /** Lines that told of a crash before any signal, and since when. */
+    private final Map<LogScan.Place, Long> seenNanos = new HashMap<>();
+    /** Nodes that ended before any signal. */
+    private List<NodeProcess.Exit> ended = List.of();
 
-    /** Whether the last look found something: of a fault that is being brought about nobody knows yet that it excuses it. */
-    private boolean isSuspicious;
-
-    /** What was wrong with a run without end when it was ended for that. */
-    private List<String> news = List.of();
-
+    private long nextLookNanos;
     private @Nullable String shortage;
 
     Complaints(RunFacts run, SystemUnderTest system, RunState state) {
@@ -53,34 +53,35 @@ final class Complaints {
      * Whether there is a reason to end a run without end. The history and the nodes' data grow all the time, and a store must
      * not be blamed for a disk that the testbed has filled.
      */
-    boolean isReasonToEnd(RunningTally running) {
-        if (!system.crashes().isEmpty()) {
-            news = beforeAnySignal(ends());
+    boolean isReasonToEnd(Verbs faults) {
+        List<NodeProcess.Exit> exits = system.crashes();
+        if (!exits.isEmpty()) {
+            ended = beforeAnySignal(exits);
             return true;
         }
-        long now = System.nanoTime();
-        if (now - lookedNanos < Math.max(LOOK.toNanos(), LOOKS_SHARE * lookTookNanos)) {
-            return false;
-        }
-        lookedNanos = now;
         if (hadRoom && room() < LEAST_ROOM) {
             Path home = run.directory().path();
             shortage = "the run has filled the disk: less than " + (LEAST_ROOM >> 30) + " GiB are left in " + home;
             return true;
         }
+        return run.clock().getAsLong() >= nextLookNanos && logsLeaveNoDoubt(faults);
+    }
+
+    private boolean logsLeaveNoDoubt(Verbs faults) {
+        long now = run.clock().getAsLong();
+        List<LogScan.Place> places;
         try {
-            List<String> told = logged(running.verbs());
-            lookTookNanos = System.nanoTime() - now;
-            boolean wasSuspicious = isSuspicious;
-            isSuspicious = !told.isEmpty();
-            if (!wasSuspicious || !isSuspicious) {
-                return false;
-            }
-            news = beforeAnySignal(told);
-            return true;
+            system.fetchLogs();
+            places = List.copyOf(logged(faults).keySet());
         } catch (IOException e) {
+            // They are read again at the end, where this is told.
             return false;
+        } finally {
+            nextLookNanos = now + LOOKS_SHARE * (run.clock().getAsLong() - now);
         }
+        seenNanos.keySet().retainAll(places);
+        beforeAnySignal(places).forEach(place -> seenNanos.putIfAbsent(place, now));
+        return seenNanos.values().stream().anyMatch(since -> now - since >= DOUBT.toNanos());
     }
 
     /** Why the testbed could not go on, when a run without end was ended for that; null otherwise. */
@@ -89,26 +90,26 @@ final class Complaints {
         return shortage;
     }
 
-    /** A sentence for each; of a run that somebody has stopped, what was known before. */
+    /** A sentence for each, from logs that have been fetched; of a run that somebody has stopped, what was seen before. */
     List<String> atTheEnd(Verbs faults) throws IOException, InterruptedException {
-        List<String> wrong = ends();
-        wrong.addAll(logged(faults));
-        wrong = state.unlessInterrupted(wrong);
-        return state.interrupted() ? news : wrong;
+        List<NodeProcess.Exit> exits = system.crashes();
+        Map<LogScan.Place, String> lines = logged(faults);
+        if (!(exits.isEmpty() && lines.isEmpty()) && state.interruptedSoon()) {
+            exits = ended;
+            lines.keySet().retainAll(seenNanos.keySet());
+        }
+        List<String> wrong = new ArrayList<>();
+        exits.forEach(exit -> wrong.add(LogScan.ended(run.directory().nodes(), exit.node(), exit.code())));
+        wrong.addAll(lines.values());
+        return wrong;
     }
 
-    private List<String> ends() {
-        List<String> ends = new ArrayList<>();
-        system.crashes().forEach(exit -> ends.add(LogScan.ended(run.directory().nodes(), exit.node(), exit.code())));
-        return ends;
-    }
-
-    private List<String> logged(Verbs faults) throws IOException {
+    private Map<LogScan.Place, String> logged(Verbs faults) throws IOException {
         return LogScan.crashes(run.directory().nodes(), system.nodes(), system.logRules(), faults);
     }
 
     /** Whoever stops the run after that does not undo it. */
-    private List<String> beforeAnySignal(List<String> wrong) {
+    private <T> List<T> beforeAnySignal(List<T> wrong) {
         try {
             return state.unlessInterrupted(wrong);
         } catch (InterruptedException e) {

@@ -16,6 +16,7 @@ final class FaultTimeline {
     /** What was begun and given up; it may have held the cluster up for long. */
     private final Map<Integer, Span> attempts = new LinkedHashMap<>();
 
+    private final Verbs verbs = new Verbs();
     private final List<String> skipped = new ArrayList<>();
     private final List<String> unshown = new ArrayList<>();
     /** By the fault's id. */
@@ -49,7 +50,10 @@ final class FaultTimeline {
 
     synchronized void add(FaultLog.Entry entry) {
         switch (entry.phase()) {
-            case INSTALLED -> spans.put(entry.id(), Span.of(entry));
+            case INSTALLED -> {
+                spans.put(entry.id(), Span.of(entry));
+                verbs.add(entry.fault(), entry.nodes());
+            }
             case HEALED -> {
                 end(entry);
                 unhealed.remove(entry.id());
@@ -84,7 +88,12 @@ final class FaultTimeline {
     }
 
     private void attempted(FaultLog.Entry entry) {
-        if (!forgetful && entry.begunNanos() < entry.nanos()) {
+        if (entry.begunNanos() >= entry.nanos()) {
+            return;
+        }
+        // What was given up may have done its damage all the same.
+        verbs.add(entry.fault(), entry.nodes());
+        if (!forgetful) {
             attempts.putIfAbsent(
                     entry.id(),
                     new Span(
@@ -132,11 +141,9 @@ final class FaultTimeline {
                 new Span(0, MajorityHealth.ATTEMPT + " lose " + node, 0, Long.MAX_VALUE, List.of(), List.of(node)));
     }
 
-    /** Faults and attempts. */
-    synchronized List<Span> all() {
-        List<Span> all = new ArrayList<>(spans.values());
-        all.addAll(attempts.values());
-        return all;
+    /** Of all faults and attempts so far, also of the forgotten ones. */
+    synchronized Verbs verbs() {
+        return verbs.copy();
     }
 
     /** Faults that were skipped or failed, a sentence each. */

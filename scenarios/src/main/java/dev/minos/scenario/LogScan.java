@@ -5,8 +5,9 @@ import dev.minos.system.NodeOutput;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Looks through what the nodes of a run logged for lines that tell of a crash. */
@@ -15,14 +16,17 @@ final class LogScan {
 
     private LogScan() {}
 
+    /** The first such line of a node's log, counted from 1. */
+    record Place(String node, int line) {}
+
     /**
-     * A sentence for each node with such lines.
+     * A sentence for each node with such lines, in the order of the names.
      *
      * @param nodes the directory that holds one for each node, with {@code node.log} in it
      * @param faults those of the run
      */
-    static List<String> crashes(Path nodes, List<String> names, LogRules rules, Verbs faults) throws IOException {
-        List<String> sentences = new ArrayList<>();
+    static Map<Place, String> crashes(Path nodes, List<String> names, LogRules rules, Verbs faults) throws IOException {
+        Map<Place, String> sentences = new LinkedHashMap<>();
         for (String node : names) {
             scan(node, new NodeOutput(nodes.resolve(node)), rules, faults, sentences);
         }
@@ -47,25 +51,28 @@ final class LogScan {
                 + shown(new NodeOutput(nodes.resolve(node)).lastWords()) + ")";
     }
 
-    private static void scan(String node, NodeOutput log, LogRules rules, Verbs faults, List<String> sentences)
+    private static void scan(String node, NodeOutput log, LogRules rules, Verbs faults, Map<Place, String> sentences)
             throws IOException {
         Set<String> anywhere = faults.all();
         Set<String> here = faults.at(node);
         String first = "";
+        int firstNumber = 0;
         int count = 0;
         try (BufferedReader reader = log.reader()) {
             int number = 0;
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
                 number++;
-                if (rules.isCrash(line, anywhere, here)) {
-                    first = count == 0 ? "line " + number + ": " + shown(line) : first;
-                    count++;
+                if (rules.isCrash(line, anywhere, here) && count++ == 0) {
+                    first = shown(line);
+                    firstNumber = number;
                 }
             }
         }
         if (count > 0) {
             String more = count == 1 ? "" : " (and " + (count - 1) + " more such lines)";
-            sentences.add("the log of " + node + " tells of a crash, " + first + more);
+            sentences.put(
+                    new Place(node, firstNumber),
+                    "the log of " + node + " tells of a crash, line " + firstNumber + ": " + first + more);
         }
     }
 

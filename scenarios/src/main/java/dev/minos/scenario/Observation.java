@@ -232,7 +232,7 @@ final class Observation {
         try (Lookout lookout = tally == null
                 ? null
                 : Lookout.start(
-                        () -> complaints.isReasonToEnd(tally)
+                        () -> complaints.isReasonToEnd(timeline.verbs())
                                 || !clients.failures().isEmpty(),
                         state)) {
             nemesis.follow(scenario, run.setup().seed());
@@ -276,14 +276,13 @@ final class Observation {
                             + " the others should have served without it");
             timeline.loses(node);
         }
-        Verbs verbs = tally == null ? Verbs.of(timeline.all()) : tally.verbs();
         system.fetchLogs();
         for (String words : scenario.evidence()) {
             if (!LogScan.tells(run.directory().nodes(), system.nodes(), words)) {
                 untested.add("no node's log tells of '" + words + "'");
             }
         }
-        return new Verdicts.Found(troubles, untested, complaints.atTheEnd(verbs))
+        return new Verdicts.Found(troubles, untested, complaints.atTheEnd(timeline.verbs()))
                 .and(state.unlessInterrupted(end.late()), machine);
     }
 

@@ -37,7 +37,6 @@ final class RunningTally {
     private final Map<Integer, Open> open = new LinkedHashMap<>();
     private final Deque<Window> windows = new ArrayDeque<>();
     private Verdicts.Found stalls = Verdicts.Found.nothing();
-    private final Verbs verbs = new Verbs();
     private @Nullable MachineLoad machine;
     private @Nullable Injector injector;
     private long faults;
@@ -93,7 +92,6 @@ final class RunningTally {
         if (entry.phase() == FaultLog.Phase.INSTALLED) {
             FaultTimeline.Span span = FaultTimeline.Span.of(entry);
             faults++;
-            verbs.add(span);
             Open opened = new Open(span, Window.Left.NO_MAJORITY);
             kinds.forEach(kind -> opened.counts.put(kind, new long[4]));
             open.put(entry.id(), opened);
@@ -242,11 +240,6 @@ final class RunningTally {
     /** Where nothing went on although it should have; the first of them. */
     synchronized Verdicts.Found stalls() {
         return stalls;
-    }
-
-    /** Of all faults so far. */
-    synchronized Verbs verbs() {
-        return verbs.copy();
     }
 
     /** So far, in a few words. */

@@ -11,12 +11,6 @@ final class Verbs {
     private final Set<String> all = new TreeSet<>();
     private final Map<String, Set<String>> byNode = new TreeMap<>();
 
-    static Verbs of(Collection<FaultTimeline.Span> faults) {
-        Verbs verbs = new Verbs();
-        faults.forEach(verbs::add);
-        return verbs;
-    }
-
     Verbs copy() {
         Verbs copy = new Verbs();
         copy.all.addAll(all);
@@ -24,16 +18,13 @@ final class Verbs {
         return copy;
     }
 
-    void add(FaultTimeline.Span fault) {
-        // What was given up may have done its damage all the same.
-        String line = fault.fault().replaceFirst("^" + MajorityHealth.ATTEMPT + " ", "");
+    void add(String line, Collection<String> nodes) {
         // Of the failpoints that fail only this one damages anything; others turn messages away.
         boolean isRefusal = line.startsWith("fail ") && !line.startsWith("fail log-sync");
         String verb = isRefusal ? "refuse" : line.split(" ", 2)[0];
         all.add(verb);
-        fault.nodes()
-                .forEach(node ->
-                        byNode.computeIfAbsent(node, unused -> new TreeSet<>()).add(verb));
+        nodes.forEach(
+                node -> byNode.computeIfAbsent(node, unused -> new TreeSet<>()).add(verb));
     }
 
     /** Of all faults. */

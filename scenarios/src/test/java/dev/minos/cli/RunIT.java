@@ -165,6 +165,18 @@ final class RunIT {
     }
 
     @Test
+    @TakesLong
+    void endlessRunThatIsStoppedGivesItsVerdict() throws IOException, InterruptedException {
+        Process run = runOf(SHORT + "endless: true\n", "1h");
+        Path faults = directory.resolve("runs/latest/faults.jsonl");
+        await(() -> read(faults).contains("\"phase\":\"healed\""));
+        run.destroy();
+        assertTrue(run.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS), this::output);
+        assertEquals(ExitCode.AS_EXPECTED, run.exitValue(), this::output);
+        assertGone();
+    }
+
+    @Test
     void killedTestbedLeavesNoProcessAndAHistoryThatCanBeJudged() throws IOException, InterruptedException {
         Process run = run("60s");
         awaitTraffic();
@@ -253,8 +265,12 @@ final class RunIT {
     }
 
     private String output() {
+        return read(directory.resolve("output"));
+    }
+
+    private static String read(Path file) {
         try {
-            return Files.readString(directory.resolve("output"));
+            return Files.readString(file);
         } catch (IOException e) {
             return e.toString();
         }

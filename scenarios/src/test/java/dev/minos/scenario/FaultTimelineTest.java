@@ -55,6 +55,28 @@ final class FaultTimelineTest {
     void whatWasGivenUpHalfWayIsRemembered() {
         add(1, FaultLog.Phase.SKIPPED, true, "there was nobody to hit");
         assertEquals(List.of(), timeline.attempts());
+        giveUp();
+        FaultTimeline.Span attempt = timeline.attempts().get(0);
+        assertEquals(List.of(10L, 30L), List.of(attempt.fromNanos(), attempt.toNanos()));
+        List<String> nodes = List.of("n1", "n2", "n3");
+        assertEquals(MajorityHealth.Health.HAMPERED, MajorityHealth.during(nodes, timeline.attempts()));
+        assertEquals(Set.of("torn-write"), timeline.verbs().at("n1"));
+        timeline.loses("n3");
+        assertTrue(MajorityHealth.stretches(nodes, timeline.attempts(), 0, 1_000_000_000_000L)
+                .isEmpty());
+    }
+
+    @Test
+    void whatIsForgottenOrWasGivenUpExcusesComplaintsInARunWithoutEnd() {
+        timeline = new FaultTimeline(true);
+        add(1, FaultLog.Phase.INSTALLED, true, null);
+        add(1, FaultLog.Phase.HEALED, true, null);
+        giveUp();
+        assertEquals(Set.of("block", "torn-write"), timeline.verbs().all());
+        assertEquals(Set.of("block"), timeline.verbs().at("n3"));
+    }
+
+    private void giveUp() {
         timeline.add(new FaultLog.Entry(
                 30,
                 10,
@@ -66,14 +88,6 @@ final class FaultTimelineTest {
                 List.of("n1", "n2"),
                 new Evidence(false, new TreeMap<>()),
                 "nothing was written"));
-        FaultTimeline.Span attempt = timeline.attempts().get(0);
-        assertEquals(List.of(10L, 30L), List.of(attempt.fromNanos(), attempt.toNanos()));
-        List<String> nodes = List.of("n1", "n2", "n3");
-        assertEquals(MajorityHealth.Health.HAMPERED, MajorityHealth.during(nodes, timeline.attempts()));
-        assertEquals(Set.of("torn-write"), Verbs.of(timeline.all()).at("n1"));
-        timeline.loses("n3");
-        assertTrue(MajorityHealth.stretches(nodes, timeline.all(), 0, 1_000_000_000_000L)
-                .isEmpty());
     }
 
     private void add(int id, FaultLog.Phase phase, boolean proven, @Nullable String reason) {

@@ -98,9 +98,6 @@ final class LivenessTest {
             assertEquals(new Window.Counts(1, 1, 0, 0), window.traffic().get("write"));
             assertEquals(new Window.Counts(1, 0, 1, 0), window.traffic().get("consistent"));
             assertEquals(Window.Left.A_MAJORITY, window.left());
-            assertEquals(Set.of("kill"), tally.verbs().all());
-            assertEquals(Set.of("kill"), tally.verbs().at("n1"));
-            assertEquals(Set.of(), tally.verbs().at("n2"));
             assertEquals(List.of(), tally.stalls().faulty());
             tally.completed("consistent", Outcome.INFO, 260, 499);
             assertEquals(List.of(), tally.stalls().faulty());

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -40,7 +41,8 @@ final class LogScanTest {
     void whatBreaksDownIsNamedByNodeAndLine() throws IOException {
         log("n1", "ready", "level=warn msg=slow", "level=info msg=\"a panic: nothing of the kind\"");
         log("n2", "ready", "Exception in thread \"main\" java.lang.IllegalStateException", "level=error msg=bad");
-        List<String> found = LogScan.crashes(nodes, List.of("n1", "n2", "n3"), RULES, faults("n1", "kill"));
+        List<String> found = List.copyOf(LogScan.crashes(nodes, List.of("n1", "n2", "n3"), RULES, faults("n1", "kill"))
+                .values());
         assertEquals(1, found.size(), found::toString);
         assertTrue(
                 found.get(0).startsWith("the log of n2 tells of a crash, line 2: Exception in thread"),
@@ -51,7 +53,7 @@ final class LogScanTest {
     @Test
     void whatAFaultExplainsIsNoCrashWhereTheFaultWas() throws IOException {
         log("n1", "level=error msg=\"no space on disk\"");
-        assertEquals(List.of(), LogScan.crashes(nodes, List.of("n1"), RULES, faults("n1", "disk-full", "kill")));
+        assertEquals(Map.of(), LogScan.crashes(nodes, List.of("n1"), RULES, faults("n1", "disk-full", "kill")));
         assertEquals(
                 1,
                 LogScan.crashes(nodes, List.of("n1"), RULES, faults("n1", "kill"))
@@ -63,9 +65,9 @@ final class LogScanTest {
     }
 
     private static Verbs faults(String node, String... verbs) {
-        return Verbs.of(Stream.of(verbs)
-                .map(verb -> new FaultTimeline.Span(1, verb + " " + node, 0, 1, List.of(), List.of(node)))
-                .toList());
+        Verbs faults = new Verbs();
+        Stream.of(verbs).forEach(verb -> faults.add(verb + " " + node, List.of(node)));
+        return faults;
     }
 
     @Test
