@@ -56,6 +56,10 @@ final class RunState {
 
     /** Somebody wants the run to end now: heal, stop, judge what there is. */
     void interrupt() {
+        RunningTally follower = tally;
+        if (follower != null) {
+            follower.interrupt(clock.getAsLong());
+        }
         interrupted = true;
     }
 

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,7 @@ final class RunningTally {
     private final Set<String> stalled = new TreeSet<>();
     private long longestStallNanos;
     private long slowestRecoveryNanos;
+    private long interruptedNanos = Long.MAX_VALUE;
 
     /** A fault that is in force, or was a moment ago. */
     private static final class Open {
@@ -62,6 +64,13 @@ final class RunningTally {
         private Open(FaultTimeline.Span begun, Window.Left left) {
             this.begun = begun;
             this.left = left;
+        }
+
+        private Window window() {
+            Map<String, Window.Counts> traffic = new LinkedHashMap<>();
+            counts.forEach((kind, count) -> traffic.put(kind, counts(count)));
+            Recovery recovery = new Recovery(stallNanos, afterNanos);
+            return new Window(begun.id(), begun.fault(), begun.fromNanos(), healedNanos, traffic, left, recovery);
         }
     }
 
@@ -85,6 +94,11 @@ final class RunningTally {
     /** Faults come from there; what one that takes long has taken away already is known only when it is logged. */
     synchronized void follow(Injector faults) {
         injector = faults;
+    }
+
+    /** Somebody stops the run: a fault that is cut short by that need not have met anybody. */
+    synchronized void interrupt(long nanos) {
+        interruptedNanos = Math.min(interruptedNanos, nanos);
     }
 
     /** The next entry of the log of faults. */
@@ -207,23 +221,18 @@ final class RunningTally {
     }
 
     private boolean close(Open fault) {
-        Recovery recovery = new Recovery(fault.stallNanos, fault.afterNanos);
-        slowestRecoveryNanos = Math.max(slowestRecoveryNanos, recovery.slowestNanos());
-        Map<String, Window.Counts> counts = new LinkedHashMap<>();
-        fault.counts.forEach((kind, count) -> counts.put(kind, counts(count)));
-        idle += counts.values().stream().anyMatch(count -> count.invocations() == 0) ? 1 : 0;
-        windows.add(new Window(
-                fault.begun.id(),
-                fault.begun.fault(),
-                fault.begun.fromNanos(),
-                fault.healedNanos,
-                counts,
-                fault.left,
-                recovery));
+        Window window = fault.window();
+        slowestRecoveryNanos = Math.max(slowestRecoveryNanos, window.recovery().slowestNanos());
+        idle += isIdle(window) ? 1 : 0;
+        windows.add(window);
         if (windows.size() > MOST_WINDOWS) {
             windows.remove();
         }
         return true;
+    }
+
+    private static boolean isIdle(Window window) {
+        return window.traffic().values().stream().anyMatch(counts -> counts.invocations() == 0);
     }
 
     private static Window.Counts counts(long[] count) {
@@ -234,7 +243,15 @@ final class RunningTally {
     synchronized Traffic traffic() {
         Map<String, Window.Counts> all = new LinkedHashMap<>();
         whole.forEach((kind, count) -> all.put(kind, counts(count)));
-        return new Traffic(all, List.copyOf(windows));
+        Stream<Window> recovering = open.values().stream()
+                .filter(fault -> fault.healedNanos != Long.MAX_VALUE)
+                .map(Open::window);
+        return new Traffic(
+                all,
+                Stream.concat(windows.stream(), recovering)
+                        .filter(window -> window.toNanos() < interruptedNanos || !isIdle(window))
+                        .map(window -> window.stoppedAt(interruptedNanos))
+                        .toList());
     }
 
     /** Where nothing went on although it should have; the first of them. */
@@ -247,11 +264,14 @@ final class RunningTally {
         long operations = whole.values().stream().mapToLong(count -> count[0]).sum();
         return String.format(
                 Locale.ROOT,
-                "%d operations, %d faults%s, never longer than %.1f s without a write, recovered within %.1f s",
+                "%d operations, %d %s%s, never longer than %.1f s without a write%s",
                 operations,
                 faults,
+                faults == 1 ? "fault" : "faults",
                 idle == 0 ? "" : " (" + idle + " without traffic)",
                 longestStallNanos / 1e9,
-                slowestRecoveryNanos / 1e9);
+                slowestRecoveryNanos == 0
+                        ? ""
+                        : String.format(Locale.ROOT, ", recovered within %.1f s", slowestRecoveryNanos / 1e9));
     }
 }

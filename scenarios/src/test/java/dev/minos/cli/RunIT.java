@@ -167,7 +167,7 @@ final class RunIT {
     @Test
     @TakesLong
     void endlessRunThatIsStoppedGivesItsVerdict() throws IOException, InterruptedException {
-        Process run = runOf(SHORT + "endless: true\n", "1h");
+        Process run = runOf(SHORT.replace("isolate leader", "isolate follower") + "endless: true\n", "1h");
         Path faults = directory.resolve("runs/latest/faults.jsonl");
         await(() -> read(faults).contains("\"phase\":\"healed\""));
         run.destroy();

@@ -1,6 +1,7 @@
 package dev.minos.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Evidence;
@@ -105,6 +106,29 @@ final class LivenessTest {
             tally.completed("consistent", Outcome.INFO, 260, 510);
             assertEquals(1, tally.stalls().faulty().size());
         }
+    }
+
+    @Test
+    void theTallyHasAFaultFromWhichNobodyHasRecoveredYet() {
+        assertFalse(windowsWhenStoppedAt(300, Set.of()).get(0).recovered());
+    }
+
+    @Test
+    void aFaultThatASignalCutShortCountsOnlyIfItMetEveryKindOfRequest() {
+        assertEquals(List.of(), windowsWhenStoppedAt(150, Set.of("write")));
+        assertEquals(1, windowsWhenStoppedAt(150, KINDS).size());
+    }
+
+    /** Of one fault from 100 to 200, in which these kinds were answered. */
+    private static List<Window> windowsWhenStoppedAt(long nanos, Set<String> answered) {
+        RunningTally tally = new RunningTally(NODES, KINDS, Set.of(), Duration.ofSeconds(1));
+        tally.fault(entry(FaultLog.Phase.INSTALLED, 100));
+        answered.forEach(kind -> tally.completed(kind, Outcome.OK, 110, 120));
+        tally.fault(entry(FaultLog.Phase.HEALED, 200));
+        RunState state = new RunState();
+        state.tellOf(tally, () -> nanos);
+        state.interrupt();
+        return tally.traffic().windows();
     }
 
     private static FaultLog.Entry entry(FaultLog.Phase phase, long nanos) {
