@@ -74,6 +74,7 @@ final class FaultTimelineTest {
         giveUp();
         assertEquals(Set.of("block", "torn-write"), timeline.verbs().all());
         assertEquals(Set.of("block"), timeline.verbs().at("n3"));
+        assertEquals(Set.of(), timeline.verbs().at("n4"));
     }
 
     private void giveUp() {

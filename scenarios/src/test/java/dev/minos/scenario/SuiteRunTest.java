@@ -1,7 +1,6 @@
 package dev.minos.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Need;
@@ -65,7 +64,7 @@ final class SuiteRunTest {
         List<Scenario> wanting = disks.scenarios().stream()
                 .filter(scenario -> !Collections.disjoint(scenario.needs(), List.of(Need.DISK, Need.PACKETS)))
                 .toList();
-        assertFalse(wanting.isEmpty());
+        assertEquals(6, wanting.size());
         SuiteRun run = run(
                 new Suite("quick", "disks and packets", wanting),
                 (scenario, directory) -> {
