@@ -1,5 +1,6 @@
 package dev.minos.checker.measure;
 
+import static dev.minos.checker.KeyHistory.ANY;
 import static dev.minos.checker.KeyHistory.EQUALS;
 import static dev.minos.checker.KeyHistory.NEVER;
 
@@ -35,6 +36,15 @@ final class Key {
             out[f] = (byte) (history.functions().get(f).equals(Operation.READ) ? 1 : 0);
         }
         return out;
+    }
+
+    /** The same key as if every compare-and-set that sets a value were a write of it. */
+    Key withCasAsWrites() {
+        byte[] guards = new byte[h.size];
+        for (int op = 0; op < h.size; op++) {
+            guards[op] = h.readOnly(op) ? h.guard[op] : ANY;
+        }
+        return new Key(history, h.withGuards(guards), reads);
     }
 
     boolean isRead(int op) {

@@ -140,6 +140,7 @@ class ConsistencyProperties {
             Key key = key(history);
             Budget budget = Budget.unlimited();
             assertEquals(Answer.YES, VersionSearch.decide(key.h, bounds.atMost(), budget));
+            assertEquals(Answer.NO, VersionSearch.decide(key.h, bounds.atLeast() - 1, budget));
             assertEquals(LatestVersions.bound(key) >= bounds.atMost(), true, () -> "an order does better than search");
         }
     }

@@ -211,6 +211,18 @@ class ConsistencyTest {
     }
 
     @Test
+    void whatACompareAndSetExpectedDoesNotRaiseTheNumberOfVersions() {
+        // Only the cas says that "a" was written before "c" and "d".
+        history.invoke(1, "write", "x", "a").info(1);
+        history.invokeCas(2, "x", "a", "b").ok(2);
+        ModeConsistency measured = write(2, "c").write(2, "d").read(2, "a").measured();
+
+        assertEquals(1, measured.violatedKeys());
+        assertEquals(1, measured.staleness().stale());
+        assertEquals(VersionBounds.ONE, measured.versions());
+    }
+
+    @Test
     void readFromTheFutureCannotBeRelaxedByEarlierReads() {
         ModeConsistency measured = read(1, "a").write(2, "a").measured();
 
