@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class Complaints {
     /** For so long a line may yet be excused, by a fault that is still being brought about. */
     private static final Duration DOUBT = Duration.ofMinutes(1);
-    /** Logs grow, and are read from their begin: looking may take one such part of the time. */
+    /** Nodes may log much, and on hosts far away: looking may take one such part of the time. */
     private static final int LOOKS_SHARE = 50;
 
     private static final long LEAST_ROOM = 1L << 30;
@@ -27,6 +27,7 @@ final class Complaints {
     private final RunFacts run;
     private final SystemUnderTest system;
     private final RunState state;
+    private final LogScan logs;
     /** Whoever begins on a small disk knows it. */
     private final boolean hadRoom;
 
@@ -42,6 +43,7 @@ final class Complaints {
         this.run = run;
         this.system = system;
         this.state = state;
+        this.logs = new LogScan(run.directory().nodes(), system.logRules());
         this.hadRoom = room() > 2 * LEAST_ROOM;
     }
 
@@ -105,7 +107,7 @@ final class Complaints {
     }
 
     private Map<LogScan.Place, String> logged(Verbs faults) throws IOException {
-        return LogScan.crashes(run.directory().nodes(), system.nodes(), system.logRules(), faults);
+        return logs.crashes(system.nodes(), faults);
     }
 
     /** Whoever stops the run after that does not undo it. */

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -136,11 +135,7 @@ final class HostGround implements Ground {
     @Override
     public void fetchLogs(Path directory) throws IOException {
         for (String node : connections.keySet()) {
-            Path log = home(node).resolve("node.log");
-            if (Files.exists(log)) {
-                Path copy = Files.createDirectories(directory.resolve(node)).resolve("node.log");
-                Files.copy(log, copy, StandardCopyOption.REPLACE_EXISTING);
-            }
+            new NodeOutput(home(node)).copyTo(new NodeOutput(directory.resolve(node)));
         }
     }
 

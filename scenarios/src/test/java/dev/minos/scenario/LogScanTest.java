@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,7 +42,8 @@ final class LogScanTest {
     void whatBreaksDownIsNamedByNodeAndLine() throws IOException {
         log("n1", "ready", "level=warn msg=slow", "level=info msg=\"a panic: nothing of the kind\"");
         log("n2", "ready", "Exception in thread \"main\" java.lang.IllegalStateException", "level=error msg=bad");
-        List<String> found = List.copyOf(LogScan.crashes(nodes, List.of("n1", "n2", "n3"), RULES, faults("n1", "kill"))
+        List<String> found = List.copyOf(new LogScan(nodes, RULES)
+                .crashes(List.of("n1", "n2", "n3"), faults("n1", "kill"))
                 .values());
         assertEquals(1, found.size(), found::toString);
         assertTrue(
@@ -53,15 +55,61 @@ final class LogScanTest {
     @Test
     void whatAFaultExplainsIsNoCrashWhereTheFaultWas() throws IOException {
         log("n1", "level=error msg=\"no space on disk\"");
-        assertEquals(Map.of(), LogScan.crashes(nodes, List.of("n1"), RULES, faults("n1", "disk-full", "kill")));
+        assertEquals(Map.of(), new LogScan(nodes, RULES).crashes(List.of("n1"), faults("n1", "disk-full", "kill")));
         assertEquals(
                 1,
-                LogScan.crashes(nodes, List.of("n1"), RULES, faults("n1", "kill"))
+                new LogScan(nodes, RULES)
+                        .crashes(List.of("n1"), faults("n1", "kill"))
                         .size());
         assertEquals(
                 1,
-                LogScan.crashes(nodes, List.of("n1"), RULES, faults("n2", "disk-full"))
+                new LogScan(nodes, RULES)
+                        .crashes(List.of("n1"), faults("n2", "disk-full"))
                         .size());
+    }
+
+    @Test
+    void aLaterLookDoesNotReadHarmlessLinesAgain() throws IOException {
+        LogScan scan = new LogScan(nodes, RULES);
+        log("n1", "all is well");
+        assertEquals(Map.of(), scan.crashes(List.of("n1"), faults("n1")));
+        // As long as the line that it replaces: only who reads that again finds it.
+        log("n1", "panic: here", "panic: behind");
+        assertEquals(
+                Set.of(new LogScan.Place("n1", 2)),
+                scan.crashes(List.of("n1"), faults("n1")).keySet());
+    }
+
+    @Test
+    void aLogThatWasBegunAnewIsReadFromItsBegin() throws IOException {
+        LogScan scan = new LogScan(nodes, RULES);
+        log("n1", "ready", "all is well");
+        assertEquals(Map.of(), scan.crashes(List.of("n1"), faults("n1")));
+        log("n1", "panic: no");
+        assertEquals(
+                Set.of(new LogScan.Place("n1", 1)),
+                scan.crashes(List.of("n1"), faults("n1")).keySet());
+    }
+
+    /** Amid a word, a letter or the end of a line, before the fault that excuses a line or after it. */
+    @Test
+    void whereverALookFallsTheLastOneFindsTheSame() throws IOException {
+        byte[] all = "café\r\nlevel=error disk\n\n50%\rpanic: né\nno panic: yes\nlevel=error"
+                .getBytes(StandardCharsets.UTF_8);
+        Path log = Files.createDirectory(nodes.resolve("n1")).resolve("node.log");
+        Verbs full = faults("n1", "disk-full");
+        for (Verbs before : List.of(faults("n1"), full)) {
+            for (int written = 0; written <= all.length; written++) {
+                LogScan scan = new LogScan(nodes, RULES);
+                Files.write(log, Arrays.copyOf(all, written));
+                scan.crashes(List.of("n1"), before);
+                Files.write(log, all);
+                assertEquals(
+                        List.of("the log of n1 tells of a crash, line 5: panic: né (and 1 more such lines)"),
+                        List.copyOf(scan.crashes(List.of("n1"), full).values()),
+                        "after " + written + " bytes");
+            }
+        }
     }
 
     private static Verbs faults(String node, String... verbs) {
@@ -82,7 +130,9 @@ final class LogScanTest {
             log("n1", line);
             assertEquals(
                     1,
-                    LogScan.crashes(nodes, List.of("n1"), RULES, faults("n1")).size(),
+                    new LogScan(nodes, RULES)
+                            .crashes(List.of("n1"), faults("n1"))
+                            .size(),
                     line);
         }
     }
