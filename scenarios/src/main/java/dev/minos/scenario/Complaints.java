@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 final class Complaints {
     /** For so long a line may yet be excused, by a fault that is still being brought about. */
     private static final Duration DOUBT = Duration.ofMinutes(1);
-    /** Nodes may log much, and on hosts far away: looking may take one such part of the time. */
-    private static final int LOOKS_SHARE = 50;
 
     private static final long LEAST_ROOM = 1L << 30;
 
@@ -36,7 +34,6 @@ final class Complaints {
     /** Nodes that ended before any signal. */
     private List<NodeProcess.Exit> ended = List.of();
 
-    private long nextLookNanos;
     private @Nullable String shortage;
 
     Complaints(RunFacts run, SystemUnderTest system, RunState state) {
@@ -66,7 +63,7 @@ final class Complaints {
             shortage = "the run has filled the disk: less than " + (LEAST_ROOM >> 30) + " GiB are left in " + home;
             return true;
         }
-        return run.clock().getAsLong() >= nextLookNanos && logsLeaveNoDoubt(faults);
+        return logsLeaveNoDoubt(faults);
     }
 
     private boolean logsLeaveNoDoubt(Verbs faults) {
@@ -78,8 +75,6 @@ final class Complaints {
         } catch (IOException e) {
             // They are read again at the end, where this is told.
             return false;
-        } finally {
-            nextLookNanos = now + LOOKS_SHARE * (run.clock().getAsLong() - now);
         }
         seenNanos.keySet().retainAll(places);
         beforeAnySignal(places).forEach(place -> seenNanos.putIfAbsent(place, now));

@@ -35,6 +35,7 @@ final class ComplaintsTest {
     private final Verbs faults = new Verbs();
     private final RunState state = new RunState();
     private long nanos;
+    private Duration fetching = Duration.ZERO;
     private SystemUnderTest system;
     private Complaints complaints;
 
@@ -49,7 +50,10 @@ final class ComplaintsTest {
                     case "nodes" -> List.of("n1");
                     case "logRules" -> RULES;
                     case "crashes" -> List.copyOf(exits);
-                    case "fetchLogs" -> Files.write(copy, log);
+                    case "fetchLogs" -> {
+                        nanos += fetching.toNanos();
+                        yield Files.write(copy, log);
+                    }
                     default -> throw new UnsupportedOperationException(method.getName());
                 });
         Progress.Display display = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
@@ -70,6 +74,15 @@ final class ComplaintsTest {
     void aCrashInTheLogCountsWhenASignalComesFirst() throws Exception {
         log.add("panic: no");
         assertFalse(endsAt(1));
+        assertEquals(List.of("the log of n1 tells of a crash, line 2: panic: no"), stopped());
+    }
+
+    @Test
+    void aSlowLookDoesNotPutOffTheNextOne() throws Exception {
+        fetching = Duration.ofSeconds(2);
+        assertFalse(endsAt(1));
+        log.add("panic: no");
+        assertFalse(endsAt(4));
         assertEquals(List.of("the log of n1 tells of a crash, line 2: panic: no"), stopped());
     }
 
