@@ -27,13 +27,14 @@ import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer.Division;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Entries of docs/track-record.md that no scenario shows, since Minos' nodes keep away from them. Each test asserts what is
+ * Entries of docs/track-record.md that no scenario shows, since Minos' nodes keep away from them or they are too rare. Each test asserts what is
  * wrong: one that fails with a newer Ratis says that its entry is history.
  */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
@@ -58,7 +59,7 @@ final class RatisFindingsIT {
             assertEquals("2", answer(heir, write(heir, "")));
 
             // No read has been confirmed before, so it is the lease that answers, and not an acknowledged index.
-            assertEquals("1", answer(old, request(old, RaftClientRequest.readRequestType(), "")));
+            assertEquals("1", answer(old, request(old, RaftClientRequest.readRequestType(), Message.EMPTY)));
         }
     }
 
@@ -95,11 +96,50 @@ final class RatisFindingsIT {
             assertEquals("1", answer(leader, once));
             assertEquals("1", answer(leader, once));
 
-            succeeded(leader.getRaftServer()
-                    .snapshotManagement(SnapshotManagementRequest.newCreate(
-                            ClientId.randomId(), leader.getId(), GROUP, 1, PATIENCE.toMillis())));
+            snapshot(leader);
             leader.getRaftServer().close();
             assertEquals("2", answer(ratis.start("a"), once));
+        }
+    }
+
+    @Test
+    void aWriteThatIsAppliedWhileItsLeaderStepsDownIsNeverAnswered() throws Exception {
+        RaftServerConfigKeys.Snapshot.setCreationGap(settings, 1);
+        try (PlainRatis ratis = new PlainRatis(directory, settings)) {
+            Division leader = ratis.start("a");
+            Held write = new Held();
+            CompletableFuture<RaftClientReply> reply = leader.getRaftServer()
+                    .submitClientRequestAsync(request(leader, RaftClientRequest.writeRequestType(), write));
+            write.applied.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            succeeded(leader.getRaftServer()
+                    .transferLeadership(new TransferLeadershipRequest(
+                            ClientId.randomId(), leader.getId(), GROUP, 1, null, PATIENCE.toMillis())));
+            write.goesOn.complete(true);
+
+            // Taken by the thread that would answer, when it is done with the write.
+            snapshot(leader);
+            assertFalse(reply.isDone());
+        }
+    }
+
+    /** Holds up the thread that answers it: that asks for its size between forgetting the request and releasing its permit. */
+    private static final class Held implements Message {
+        private final CompletableFuture<Boolean> applied = new CompletableFuture<>();
+        private final CompletableFuture<Boolean> goesOn =
+                new CompletableFuture<Boolean>().completeOnTimeout(false, PATIENCE.toSeconds(), TimeUnit.SECONDS);
+
+        @Override
+        public ByteString getContent() {
+            return ByteString.EMPTY;
+        }
+
+        @Override
+        public int size() {
+            if (Thread.currentThread().getName().endsWith("StateMachineUpdater")) {
+                applied.complete(true);
+                goesOn.join();
+            }
+            return 0;
         }
     }
 
@@ -154,18 +194,24 @@ final class RatisFindingsIT {
         }
     }
 
-    private static RaftClientRequest write(Division at, String text) {
-        return request(at, RaftClientRequest.writeRequestType(), text);
+    private static void snapshot(Division at) throws IOException {
+        succeeded(at.getRaftServer()
+                .snapshotManagement(SnapshotManagementRequest.newCreate(
+                        ClientId.randomId(), at.getId(), GROUP, 1, PATIENCE.toMillis())));
     }
 
-    private static RaftClientRequest request(Division at, RaftClientRequest.Type type, String text) {
+    private static RaftClientRequest write(Division at, String text) {
+        return request(at, RaftClientRequest.writeRequestType(), Message.valueOf(text));
+    }
+
+    private static RaftClientRequest request(Division at, RaftClientRequest.Type type, Message message) {
         return RaftClientRequest.newBuilder()
                 .setClientId(ClientId.randomId())
                 .setCallId(1)
                 .setServerId(at.getId())
                 .setGroupId(GROUP)
                 .setType(type)
-                .setMessage(Message.valueOf(text))
+                .setMessage(message)
                 .build();
     }
 
