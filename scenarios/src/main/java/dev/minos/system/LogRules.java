@@ -100,6 +100,13 @@ public record LogRules(List<Pattern> crashes, List<Allowed> allowed) {
                                         false,
                                         "Ratis calls it an error when it refuses a message of a group that it is still starting"),
                                 new Allowed(
+                                        Pattern.compile("IllegalStateException: available = -\\d+ < 0.*"
+                                                + "PendingRequests\\$RequestMap\\.remove\\("),
+                                        Set.of(),
+                                        false,
+                                        "Ratis drops the answer to a write that it applies while it steps down;"
+                                                + " the node says at its deadline that the outcome is unknown"),
+                                new Allowed(
                                         Pattern.compile(
                                                 "XNIO0.*\\b(ClosedChannelException|RejectedExecutionException)\\b"),
                                         Set.of(),

@@ -21,4 +21,17 @@ final class LogRulesTest {
                 Set.of()));
         assertTrue(rules.isCrash(ACCEPT + "java.io.IOException: Too many open files\"", Set.of(), Set.of()));
     }
+
+    /** Shortened from {@code standard --seed 226}; see docs/track-record.md. */
+    @Test
+    void anAnswerThatRatisDropsWhileItStepsDownIsNoCrashAndOtherErrorsOfApplyingAre() {
+        String line = "level=error at=StateMachineUpdater msg=\"Exception while n2: applying txn index=812\""
+                + " error=\"java.lang.IllegalStateException: available = -1 < 0\""
+                + " stack=\"org.apache.ratis.util.ResourceSemaphore.release(ResourceSemaphore.java:51)"
+                + " < org.apache.ratis.server.impl.PendingRequests$RequestMap.remove(PendingRequests.java:176)\"";
+        LogRules rules = LogRules.minos();
+        assertFalse(rules.isCrash(line, Set.of(), Set.of()));
+        assertTrue(rules.isCrash(line.replace("available = -1 < 0", "permits = 9 > limit = 8"), Set.of(), Set.of()));
+        assertTrue(rules.isCrash(line.replace("RequestMap.remove", "RequestMap.tryAcquire"), Set.of(), Set.of()));
+    }
 }
