@@ -9,7 +9,10 @@ workload:
     - {count: 3, rate: 40, mix: {write: 6, delete: 3}}
     - {count: 3, rate: 150, mix: {consistent-read: 3, stale-read: 1}}
 warm-up: 2s
-time: 9s
-plan: ['1s +5s kill n3']
+time: 10s
+plan:
+  # A store is on the disk only as far as its last snapshot. Without one n3 would come back empty, with nothing to resurrect.
+  - 1s +500ms snapshot n3
+  - 2s +5s kill n3
 quiet: 1s
 expect: {consistent: linearizable, stale: any}
