@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.io.entity.StringEntity;
@@ -26,6 +27,7 @@ final class MinosClient implements SystemClient {
     private static final String NOT_FOUND = "not_found";
 
     private static final int MOST_REDIRECTS = 3;
+    private static final Pattern VERSION = Pattern.compile("\"\\d{1,18}\"");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final String home;
@@ -158,7 +160,7 @@ final class MinosClient implements SystemClient {
 
     /** {@code "117"}, as an ETag is written; -1 where there is none or it is no number. */
     private static long version(@Nullable String etag) {
-        if (etag == null || !etag.matches("\"\\d{1,18}\"")) {
+        if (etag == null || !VERSION.matcher(etag).matches()) {
             return -1;
         }
         return Long.parseLong(etag.substring(1, etag.length() - 1));
