@@ -40,6 +40,9 @@
     <jna.version>5.19.1</jna.version>
     <sshd.version>2.20.0</sshd.version>
     <eddsa.version>0.3.0</eddsa.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <prometheus.version>1.10.0</prometheus.version>
+    <fastcsv.version>4.1.0</fastcsv.version>
     <jspecify.version>1.0.1</jspecify.version>
     <uplot.version>1.6.30</uplot.version>
     <byte-buddy.version>1.18.14</byte-buddy.version>
@@ -85,6 +88,11 @@
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId><version>${jna.version}</version></dependency>
       <dependency><groupId>net.i2p.crypto</groupId><artifactId>eddsa</artifactId><version>${eddsa.version}</version></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
+      <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId><version>${prometheus.version}</version></dependency>
+      <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>
+      <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${fastcsv.version}</version></dependency>
       <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-core</artifactId><version>${sshd.version}</version></dependency>
       <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-sftp</artifactId><version>${sshd.version}</version></dependency>
       <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>${byte-buddy.version}</version></dependency>

@@ -1,6 +1,5 @@
 package dev.minos.kv.http;
 
-import dev.minos.kv.http.Route.Access;
 import dev.minos.kv.raft.GroupClosedException;
 import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.security.Tls;
@@ -13,7 +12,6 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -50,7 +48,7 @@ public final class HttpServer implements AutoCloseable {
     private HttpServer(HttpSettings settings, IdentityHandler identity, PeerHttp peers, Executor executor) {
         this.settings = settings;
         this.identity = identity;
-        this.early = earlyRoutes(identity);
+        this.early = Routes.early(identity);
         this.executor = executor;
         this.peers = peers;
         this.guard = new Guard(settings.tokens());
@@ -82,70 +80,6 @@ public final class HttpServer implements AutoCloseable {
         this.undertow = builder.build();
     }
 
-    /** What a node can be asked from the first moment on. */
-    static List<Route> earlyRoutes(IdentityHandler identity) {
-        return List.of(
-                Route.plain(Access.NODE, "GET", "/identity", (e, target, body) -> identity.get(e)),
-                Route.withBody(Access.NODE, "POST", "/identity", (e, target, body) -> identity.post(e, body)));
-    }
-
-    /** Everything else that a node can be asked; {@code openapi.json} says the same, and a test sees to it. */
-    static List<Route> routes(
-            RaftNode raft,
-            Replies replies,
-            Limits limits,
-            WatchHandler watches,
-            Metrics metrics,
-            PeerHttp peers,
-            IdentityHandler identity,
-            Executor executor) {
-        LeaderClient leaders = new LeaderClient(raft, peers);
-        Reads reads = new Reads(raft, replies, leaders, executor);
-        KeyHandler keys = new KeyHandler(raft, replies, reads, limits, InstantSource.system());
-        PageHandler pages = new PageHandler(raft, replies, reads);
-        StatusHandler status = new StatusHandler(raft, metrics);
-        MembershipHandler members = new MembershipHandler(raft, replies, leaders, peers, identity);
-        SnapshotHandler snapshots = new SnapshotHandler(raft, replies);
-        return List.of(
-                Route.plain(Access.READ, "GET", "/key/{key}", (e, target, body) -> keys.get(e, target), "level"),
-                Route.withBody(Access.WRITE, "PUT", "/key/{key}", keys::put, "prevValue", "ttl"),
-                Route.plain(
-                        Access.WRITE, "DELETE", "/key/{key}", (e, target, body) -> keys.delete(e, target), "prevValue"),
-                Route.plain(
-                        Access.READ,
-                        "GET",
-                        "/key",
-                        (e, target, body) -> pages.get(e, target),
-                        "prefix",
-                        "after",
-                        "limit",
-                        "level"),
-                Route.withBody(Access.WRITE, "POST", "/key", (e, target, body) -> keys.post(e, body)),
-                Route.plain(
-                        Access.READ, "GET", "/watch", (e, target, body) -> watches.get(e, target), "prefix", "after"),
-                Route.withBody(
-                        Access.ADMIN, "POST", "/join", (e, target, body) -> members.join(e, target, body), "group"),
-                Route.withBody(
-                        Access.ADMIN, "POST", "/remove", (e, target, body) -> members.remove(e, target, body), "group"),
-                Route.withBody(
-                        Access.ADMIN,
-                        "POST",
-                        "/transfer",
-                        (e, target, body) -> members.transfer(e, target, body),
-                        "group"),
-                Route.plain(Access.ADMIN, "POST", "/snapshot", (e, target, body) -> snapshots.post(e, target), "purge"),
-                Route.plain(
-                        Access.ANY_TOKEN,
-                        "GET",
-                        "/read-index",
-                        (e, target, body) -> reads.readIndex(e, target),
-                        "group"),
-                Route.plain(Access.ANY_TOKEN, "GET", "/metrics", (e, target, body) -> status.metrics(e)),
-                Route.plain(Access.ANY_TOKEN, "GET", "/status", (e, target, body) -> status.status(e)),
-                Route.plain(Access.EVERYBODY, "GET", "/health", (e, target, body) -> status.health(e)),
-                Route.plain(Access.EVERYBODY, "GET", "/openapi.json", (e, target, body) -> status.openApi(e)));
-    }
-
     /**
      * Listens; until {@link #serve} it answers the other nodes, and everybody else with 503.
      *
@@ -175,8 +109,8 @@ public final class HttpServer implements AutoCloseable {
                 : new Forwarder(raft.id(), peers, settings.writeTimeout().plusSeconds(3), executor);
         Replies replies = new Replies(raft, peers, forwarder);
         WatchHandler watches = new WatchHandler(raft, replies, executor);
-        List<Route> all =
-                new ArrayList<>(routes(raft, replies, settings.limits(), watches, metrics, peers, identity, executor));
+        List<Route> all = new ArrayList<>(
+                Routes.serving(raft, replies, settings.limits(), watches, metrics, peers, identity, executor));
         all.addAll(early);
         serving = new Serving(raft, replies, watches, List.copyOf(all));
     }

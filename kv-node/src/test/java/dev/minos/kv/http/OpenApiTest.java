@@ -18,9 +18,8 @@ import org.junit.jupiter.api.Test;
 final class OpenApiTest {
     private static List<Route> served() {
         return Stream.concat(
-                        HttpServer.earlyRoutes(null).stream(),
-                        HttpServer.routes(
-                                null, null, Limits.DEFAULT, null, new Metrics(null), null, null, Runnable::run)
+                        Routes.early(null).stream(),
+                        Routes.serving(null, null, Limits.DEFAULT, null, new Metrics(null), null, null, Runnable::run)
                                 .stream())
                 .toList();
     }
