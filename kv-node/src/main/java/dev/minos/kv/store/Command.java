@@ -39,6 +39,9 @@ public sealed interface Command {
         static final int AT_ONCE = 1000;
     }
 
+    /** Records a fact about the cluster, for {@link Store#meta}. The first value for a name stays. */
+    record SetMeta(String name, byte[] value) implements Command {}
+
     /** Changes nothing. Once it is applied, everything acknowledged before it was proposed is applied too. */
     record Barrier() implements Command {}
 }

@@ -20,6 +20,7 @@ public final class CommandCodec {
     private static final int BARRIER = 2;
     private static final int EXPIRE = 3;
     private static final int TOGETHER = 4;
+    private static final int SET_META = 5;
 
     private CommandCodec() {}
 
@@ -39,6 +40,10 @@ public final class CommandCodec {
             } else if (command instanceof Command.Expire expire) {
                 out.writeByte(EXPIRE);
                 out.writeLong(expire.nowMillis());
+            } else if (command instanceof Command.SetMeta meta) {
+                out.writeByte(SET_META);
+                out.writeUTF(meta.name());
+                writeBytes(meta.value(), out);
             } else {
                 out.writeByte(BARRIER);
             }
@@ -61,6 +66,7 @@ public final class CommandCodec {
                 case BARRIER -> new Command.Barrier();
                 case TOGETHER -> decodeTogether(in);
                 case EXPIRE -> new Command.Expire(in.readLong());
+                case SET_META -> new Command.SetMeta(in.readUTF(), requiredBytes(in));
                 default -> throw new IOException("a log entry of unknown kind " + kind);
             };
         }

@@ -11,6 +11,8 @@ final class Spaces {
     static final byte EVENT = 3;
     static final byte SESSION = 4;
     static final byte SESSION_AGE = 5;
+    /** What {@link Command.SetMeta} recorded. */
+    static final byte CLUSTER = 6;
 
     private Spaces() {}
 

@@ -2,6 +2,7 @@ package dev.minos.kv.store;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -93,6 +94,19 @@ public final class Store implements AutoCloseable {
         } catch (RocksDBException e) {
             throw new StoreException("reading a key failed", e);
         }
+    }
+
+    /** The value that {@link Command.SetMeta} recorded under this name, or null. */
+    public byte @Nullable [] meta(String name) {
+        try {
+            return db.get(metaKey(name));
+        } catch (RocksDBException e) {
+            throw new StoreException("reading " + name + " failed", e);
+        }
+    }
+
+    private static byte[] metaKey(String name) {
+        return Spaces.prefixed(Spaces.CLUSTER, name.getBytes(StandardCharsets.UTF_8));
     }
 
     /**
@@ -189,6 +203,13 @@ public final class Store implements AutoCloseable {
                 ordinal += write.changes().size();
             }
             return new Result.Each(index, results);
+        }
+        if (command instanceof Command.SetMeta meta) {
+            boolean existed = meta(meta.name()) != null;
+            if (!existed) {
+                batch.put(metaKey(meta.name()), meta.value());
+            }
+            return new Result.Done(index, existed, false);
         }
         if (command instanceof Command.Expire expire) {
             expire(index, expire.nowMillis(), batch);
