@@ -19,7 +19,7 @@ final class BadRequestException extends RuntimeException {
 
     /** The heap holds no more large values that are on their way to or from clients. */
     static BadRequestException busy() {
-        return new BadRequestException(503, "too many large values are on their way; ask again");
+        return new BadRequestException(503, "this node is overloaded: too many large values are in transit; try again");
     }
 
     String sentence() {

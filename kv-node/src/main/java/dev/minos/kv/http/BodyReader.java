@@ -1,12 +1,16 @@
 package dev.minos.kv.http;
 
+import dev.minos.kv.internal.body.Transfer;
+import dev.minos.kv.internal.memory.Heap;
+import dev.minos.kv.internal.memory.Pool;
+import dev.minos.kv.internal.memory.Share;
 import io.undertow.connector.PooledByteBuffer;
 import io.undertow.server.Connectors;
 import io.undertow.server.HttpServerExchange;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -19,17 +23,26 @@ import org.xnio.channels.StreamSourceChannel;
  *
  * <p>A client that is refused may still be sending, and a connection closed in its face would take the answer with it: so
  * some more of the body is read and thrown away, but not for ever. Nor is a client waited for that stops in the middle.
+ *
+ * <p>A body is charged to {@link Heap#REQUESTS} once it exceeds {@link #UNCOUNTED}. Reading pauses until the memory is free.
  */
 final class BodyReader {
+    /** A request holds its body and one copy, parsed or forwarded, until the exchange completes. */
+    private static final int COPIES = 2;
+
+    static final int UNCOUNTED = Pool.UNCOUNTED / COPIES;
+
     private static final long THROWN_AWAY = 8 << 20;
 
     private final HttpServerExchange exchange;
     private final int most;
     private final boolean kept;
     private final Consumer<byte[]> whole;
-    private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+    private byte[] body = new byte[0];
     private long total;
-    private boolean isCounted;
+    private Share share = Share.NONE;
+    private boolean isWaiting;
+    private boolean isEnded;
     private @Nullable BadRequestException wrong;
 
     private BodyReader(HttpServerExchange exchange, int most, boolean kept, Consumer<byte[]> whole) {
@@ -67,8 +80,11 @@ final class BodyReader {
                 late.remove();
                 ready.suspendReads();
                 Connectors.executeRootHandler(same -> reader.end(), exchange);
+            } else if (reader.isWaiting) {
+                ready.suspendReads();
             }
         });
+        // Also while it waits for memory: Undertow ends an exchange that neither reads nor is dispatched.
         channel.resumeReads();
     }
 
@@ -105,8 +121,11 @@ final class BodyReader {
         try (PooledByteBuffer pooled =
                 exchange.getConnection().getByteBufferPool().allocate()) {
             ByteBuffer buffer = pooled.getBuffer();
-            while (true) {
+            while (!isWaiting) {
                 buffer.clear();
+                if (share == Share.NONE && kept && wrong == null) {
+                    buffer.limit((int) Math.min(buffer.capacity(), UNCOUNTED + 1 - total));
+                }
                 int read = channel.read(buffer);
                 if (read <= 0) {
                     return read < 0;
@@ -119,20 +138,14 @@ final class BodyReader {
                     }
                     continue;
                 }
-                if (kept && !isCounted && total > Allowance.LARGE) {
-                    isCounted = true;
-                    // Of a body in chunks nobody knows how long it will be.
-                    long length = exchange.getRequestContentLength();
-                    wrong = Allowance.EXCHANGES.takeFor(exchange, length < 0 ? most : length)
-                            ? null
-                            : BadRequestException.busy();
-                }
                 if (kept && wrong == null) {
-                    byte[] bytes = new byte[read];
-                    buffer.flip().get(bytes);
-                    body.write(bytes, 0, read);
+                    keep(buffer.flip());
+                    if (share == Share.NONE && total > UNCOUNTED) {
+                        charge(channel);
+                    }
                 }
             }
+            return false;
         } catch (IOException e) {
             // The client may still read, and must not take silence for success.
             wrong = new BadRequestException("the body ended before its announced length, or its chunks are malformed");
@@ -140,10 +153,65 @@ final class BodyReader {
         }
     }
 
+    private void keep(ByteBuffer bytes) {
+        int count = bytes.remaining();
+        if (total > body.length) {
+            long announced = exchange.getRequestContentLength();
+            long wanted = announced < 0 ? Math.min(2 * total, most) : announced;
+            body = Arrays.copyOf(body, (int) (share == Share.NONE ? Math.min(wanted, UNCOUNTED + 1) : wanted));
+        }
+        bytes.get(body, (int) total - count, count);
+        if (share != Share.NONE) {
+            share.awaitsClient(Transfer.disconnecting(exchange));
+        }
+    }
+
+    /** The length of a chunked body is not known, so it is charged at the limit until it ends. */
+    private void charge(StreamSourceChannel channel) {
+        long announced = exchange.getRequestContentLength();
+        long bytes = COPIES * (announced < 0 ? most : announced);
+        Share free = Heap.REQUESTS.tryTake(bytes);
+        if (free != null) {
+            hold(free);
+            return;
+        }
+        isWaiting = true;
+        Heap.REQUESTS
+                .take(bytes, Heap.PATIENCE)
+                .whenCompleteAsync(
+                        (granted, timeout) -> {
+                            isWaiting = false;
+                            if (timeout == null) {
+                                hold(granted);
+                            } else if (!isEnded) {
+                                wrong = BadRequestException.busy();
+                            }
+                            if (isEnded) {
+                                share.close();
+                            } else {
+                                channel.wakeupReads();
+                            }
+                        },
+                        exchange.getIoThread());
+    }
+
+    private void hold(Share granted) {
+        share = granted;
+        share.awaitsClient(Transfer.disconnecting(exchange));
+        Responses.closeWith(exchange, granted);
+    }
+
     private void end() {
+        isEnded = true;
+        byte[] read = body;
+        // The connection keeps this reader until its next request.
+        body = new byte[0];
+        share.awaitsServer();
         if (wrong == null) {
-            whole.accept(body.toByteArray());
+            share.shrinkTo(COPIES * total);
+            whole.accept(!kept || read.length == total ? read : Arrays.copyOf(read, (int) total));
         } else {
+            share.close();
             leave(exchange);
             exchange.setPersistent(false);
             Replies.bad(exchange, wrong);

@@ -15,9 +15,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The conditions of a write, from its headers and parameters. All of them must hold. */
 final class Conditions {
-    private static final Pattern ETAG = Pattern.compile("\\s*\"([^\"]*)\"\\s*(?:,|$)");
+    private static final Pattern ETAG = Pattern.compile("\\G[\\s,]*+(W/)?\"([^\"]*)\"\\s*+(?:,[\\s,]*+|$)");
     /** A version that no key ever has, for an entity tag that is none of ours. */
     private static final long NEVER = -1;
+
+    /** How a weak entity tag compares (RFC 9110 §8.8.3.2). A write rejects it. */
+    enum Weak {
+        REJECTED,
+        NEVER_MATCHES,
+        MATCHES
+    }
 
     private Conditions() {}
 
@@ -39,12 +46,6 @@ final class Conditions {
         return conditions;
     }
 
-    /** The versions that whoever reads has already (RFC 9110 §13.1.2); none where any would do. */
-    static Set<Long> known(HttpServerExchange exchange) {
-        String header = header(exchange, Headers.IF_NONE_MATCH);
-        return header == null || header.equals("*") ? Set.of() : versions(header.replace("W/\"", "\""));
-    }
-
     /** For a request that cannot be conditional: to ignore a condition would be to write what was not wanted. */
     static void refuse(HttpServerExchange exchange, String sentence) {
         for (HttpString name : List.of(Headers.IF_MATCH, Headers.IF_NONE_MATCH)) {
@@ -61,12 +62,16 @@ final class Conditions {
 
     /** The versions of a list of entity tags, {@code "17", "18"}. */
     static Set<Long> versions(String header) {
+        return versions(header, Weak.REJECTED);
+    }
+
+    static Set<Long> versions(String header, Weak weak) {
         Set<Long> versions = new HashSet<>();
         Matcher tag = ETAG.matcher(header);
         int end = 0;
-        while (tag.find() && tag.start() == end) {
+        while (tag.find() && (tag.group(1) == null || weak != Weak.REJECTED)) {
             end = tag.end();
-            versions.add(version(tag.group(1)));
+            versions.add(tag.group(1) == null || weak == Weak.MATCHES ? version(tag.group(2)) : NEVER);
         }
         if (end != header.length() || versions.isEmpty()) {
             throw new BadRequestException("'" + header + "' is no list of entity tags like \"17\"");
@@ -76,7 +81,9 @@ final class Conditions {
 
     private static long version(String tag) {
         try {
-            return Long.parseLong(tag);
+            long version = Long.parseLong(tag);
+            // Tags are compared as text: "017" is not "17".
+            return version >= 0 && Long.toString(version).equals(tag) ? version : NEVER;
         } catch (NumberFormatException e) {
             return NEVER;
         }

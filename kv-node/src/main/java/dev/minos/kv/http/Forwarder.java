@@ -68,6 +68,13 @@ final class Forwarder {
     /** Keeps the body of a request that may have to be forwarded. */
     static void keep(HttpServerExchange exchange, byte[] body) {
         exchange.putAttachment(BODY, body);
+        if (body.length > BodyReader.UNCOUNTED && !exchange.isComplete()) {
+            // An idle connection can still refer to its last exchange.
+            exchange.addExchangeCompleteListener((over, next) -> {
+                over.removeAttachment(BODY);
+                next.proceed();
+            });
+        }
     }
 
     static boolean isForwarded(HttpServerExchange exchange) {
@@ -86,18 +93,17 @@ final class Forwarder {
             Replies.sendError(exchange, 503, "overloaded", AT_ONCE + " requests are being forwarded already", true);
             return;
         }
-        CompletableFuture<HttpResponse<byte[]>> asked =
-                peers.client().sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
+        CompletableFuture<HttpResponse<Relay>> asked = peers.client().sendAsync(request, Relay::subscriber);
         // The request's own time ends when the headers are there, and a link may fail behind them.
         asked.copy()
                 .orTimeout(timeout.plus(Patience.LONGEST).toMillis(), TimeUnit.MILLISECONDS)
                 .whenCompleteAsync(
                         (reply, failure) -> {
-                            asked.cancel(true);
-                            room.release();
                             if (failure == null) {
-                                answer(exchange, reply);
+                                exchange.getIoThread().execute(() -> answer(exchange, reply));
                             } else {
+                                asked.cancel(true);
+                                room.release();
                                 lost(exchange, Replies.cause(failure), leaderAddress);
                             }
                         },
@@ -134,19 +140,13 @@ final class Forwarder {
                         String.join(",", connection).toLowerCase(Locale.ROOT).split("\\s*,\\s*")));
     }
 
-    private static void answer(HttpServerExchange exchange, HttpResponse<byte[]> reply) {
-        if (!exchange.isInIoThread()) {
-            exchange.getIoThread().execute(() -> answer(exchange, reply));
-            return;
-        }
+    private void answer(HttpServerExchange exchange, HttpResponse<Relay> reply) {
         reply.headers().map().forEach((name, values) -> {
             if (!NOT_FORWARDED.contains(name.toLowerCase(Locale.ROOT))) {
                 exchange.getResponseHeaders().putAll(new HttpString(name), values);
             }
         });
-        Patience.withReader(exchange, reply.body().length);
-        exchange.setStatusCode(reply.statusCode());
-        Replies.sendBody(exchange, reply.body());
+        reply.body().send(exchange, reply.statusCode(), room::release);
     }
 
     private static void lost(HttpServerExchange exchange, Throwable failure, String leaderAddress) {

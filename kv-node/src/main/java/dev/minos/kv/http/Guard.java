@@ -71,14 +71,14 @@ final class Guard {
     }
 
     /** For a batch, whose keys are in its body. */
-    void admitBody(HttpServerExchange exchange, Route route, byte[] body) {
+    void admitBody(HttpServerExchange exchange, Route route, byte[] body, Limits limits) {
         Grant grant = exchange.getAttachment(GRANT);
         if (grant == null
                 || grant.prefixes().isEmpty()
                 || !(route.body() && route.path().equals("/key"))) {
             return;
         }
-        for (String key : Json.strings(body).keySet()) {
+        for (String key : Json.batch(body, limits.batchKeys()).keySet()) {
             requireCovered(grant, Json.utf8(key), "every key of the batch");
         }
     }

@@ -1,5 +1,6 @@
 package dev.minos.kv.http;
 
+import dev.minos.kv.internal.memory.Heap;
 import dev.minos.kv.raft.GroupClosedException;
 import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.security.Tls;
@@ -107,8 +108,8 @@ public final class HttpServer implements AutoCloseable {
         Forwarder forwarder = settings.onFollower() == OnFollower.REDIRECT
                 ? null
                 : new Forwarder(raft.id(), peers, settings.writeTimeout().plusSeconds(3), executor);
-        Replies replies = new Replies(raft, peers, forwarder);
-        WatchHandler watches = new WatchHandler(raft, replies, executor);
+        Replies replies = new Replies(raft, peers, settings.limits(), forwarder);
+        WatchHandler watches = new WatchHandler(raft, replies);
         List<Route> all = new ArrayList<>(
                 Routes.serving(raft, replies, settings.limits(), watches, metrics, peers, identity, executor));
         all.addAll(early);
@@ -179,9 +180,14 @@ public final class HttpServer implements AutoCloseable {
     private void run(HttpServerExchange exchange, Target target, Route route, byte[] body, @Nullable Serving now) {
         try {
             target.allow(route.parameters());
-            guard.admitBody(exchange, route, body);
-            Forwarder.keep(exchange, body);
-            route.action().run(exchange, target, body);
+            if (body.length <= BodyReader.UNCOUNTED) {
+                act(exchange, target, route, body);
+            } else {
+                Heap.PARSING.call(parsingBytes(route, body), () -> {
+                    act(exchange, target, route, body);
+                    return null;
+                });
+            }
         } catch (BadRequestException e) {
             Replies.bad(exchange, e);
         } catch (RuntimeException e) {
@@ -196,6 +202,20 @@ public final class HttpServer implements AutoCloseable {
                 now.replies().writeFailed(exchange, now.raft().groups().get(0), e);
             }
         }
+    }
+
+    private void act(HttpServerExchange exchange, Target target, Route route, byte[] body) {
+        guard.admitBody(exchange, route, body, settings.limits());
+        Forwarder.keep(exchange, body);
+        route.action().run(exchange, target, body);
+    }
+
+    /** A raw value is copied into its command. JSON also becomes characters, strings, bytes and an object for each key. */
+    private long parsingBytes(Route route, byte[] body) {
+        return route.method().equals("PUT")
+                ? 4L * body.length
+                : 8L * body.length
+                        + 256L * Math.min(body.length / 8, settings.limits().batchKeys());
     }
 
     /** Lets running requests end, for a while. */

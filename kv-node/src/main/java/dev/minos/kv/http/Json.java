@@ -1,99 +1,149 @@
 package dev.minos.kv.http;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
-import java.io.ByteArrayOutputStream;
+import dev.minos.kv.internal.body.Encoding;
+import dev.minos.kv.internal.body.JsonBody;
+import dev.minos.kv.internal.body.Utf8;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** JSON in and out of plain maps and lists. Jackson's streams alone start much faster than its data binding. */
 final class Json {
+    /** Field names are keys of users, which a table of canonical names would keep on the heap. */
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
             .build();
+
+    private static final int MOST_FIELDS = 100;
+
+    /** Reads one JSON value, starting before its first token. */
+    interface Reading<T> {
+        T from(JsonParser json) throws IOException;
+    }
 
     private Json() {}
 
+    /** For small objects; a response goes through {@link Replies#sendJson}, which makes no encoded copy. */
     static byte[] bytes(Map<String, ?> object) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream(256);
-        try (JsonGenerator json = FACTORY.createGenerator(out)) {
-            write(object, json);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
-        return out.toByteArray();
+        return JsonBody.of(object).toArray();
     }
 
-    private static void write(@Nullable Object value, JsonGenerator json) throws IOException {
-        if (value instanceof Map<?, ?> object) {
-            json.writeStartObject();
-            for (Map.Entry<?, ?> field : object.entrySet()) {
-                json.writeFieldName(String.valueOf(field.getKey()));
-                write(field.getValue(), json);
-            }
-            json.writeEndObject();
-        } else if (value instanceof List<?> array) {
-            json.writeStartArray();
-            for (Object element : array) {
-                write(element, json);
-            }
-            json.writeEndArray();
-        } else if (value instanceof Number number) {
-            json.writeNumber(number.longValue());
-        } else if (value instanceof Boolean flag) {
-            json.writeBoolean(flag);
-        } else if (value == null) {
-            json.writeNull();
-        } else {
-            json.writeString(value.toString());
-        }
-    }
-
-    /** An object whose values are all strings. */
-    static Map<String, String> strings(byte[] body) {
-        Map<String, String> strings = new LinkedHashMap<>();
+    /**
+     * Parses a request body.
+     *
+     * @throws BadRequestException if it is not valid text, is not JSON, repeats a field or continues after the value
+     */
+    static <T> T read(byte[] body, Reading<T> reading) {
+        requireText(body);
         try (JsonParser json = FACTORY.createParser(body)) {
-            if (json.nextToken() != JsonToken.START_OBJECT) {
-                throw new BadRequestException("the body must be a JSON object like {\"key\":\"value\"}");
-            }
-            while (json.nextToken() == JsonToken.FIELD_NAME) {
-                String name = json.currentName();
-                if (json.nextToken() != JsonToken.VALUE_STRING) {
-                    throw new BadRequestException("the value of \"" + name + "\" must be a JSON string");
-                }
-                strings.put(name, json.getText());
-            }
+            T value = reading.from(json);
             if (json.nextToken() != null) {
                 throw new BadRequestException("the body goes on after its JSON object");
             }
-        } catch (JsonParseException e) {
+            return value;
+        } catch (JsonProcessingException e) {
             throw new BadRequestException("the body is no JSON: " + e.getOriginalMessage());
         } catch (IOException e) {
             throw new BadRequestException("the body is no JSON: " + e.getMessage());
         }
+    }
+
+    /** Jackson accepts or replaces malformed text. It detects UTF-16 and UTF-32 from the first bytes (RFC 4627 §3). */
+    private static void requireText(byte[] body) {
+        int first =
+                body.length < 2 ? -1 : Short.toUnsignedInt(ByteBuffer.wrap(body).getShort());
+        boolean wide = body.length >= 4 && (first == 0 || (body[2] == 0 && body[3] == 0));
+        Charset charset = StandardCharsets.UTF_8;
+        if (first == 0xFEFF || (first >= 0 && body[0] == 0)) {
+            charset = wide ? Charset.forName("UTF-32BE") : StandardCharsets.UTF_16BE;
+        } else if (first == 0xFFFE || (first >= 0 && body[1] == 0)) {
+            charset = wide ? Charset.forName("UTF-32LE") : StandardCharsets.UTF_16LE;
+        }
+        int offset = Utf8.firstMalformed(body, charset);
+        if (offset >= 0) {
+            throw new BadRequestException("the body is not valid " + charset + " at byte " + offset);
+        }
+    }
+
+    /** An object of strings that has only the known fields. */
+    static Map<String, String> fields(byte[] body, Collection<String> known) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        readStrings(body, MOST_FIELDS, name -> requireKnown(name, known), fields);
+        return fields;
+    }
+
+    /** @throws BadRequestException which names the nearest known field, or all of them */
+    static void requireKnown(String field, Collection<String> known) {
+        if (!known.contains(field)) {
+            String shown = Names.shortened(field);
+            throw new BadRequestException("unknown field \"" + shown + "\"." + Names.hint(shown, known));
+        }
+    }
+
+    /** A small object of strings with any field names. */
+    static Map<String, String> strings(byte[] body) {
+        Map<String, String> strings = new LinkedHashMap<>();
+        if (readStrings(body, MOST_FIELDS, name -> {}, strings) > MOST_FIELDS) {
+            throw new BadRequestException("the body has more than " + MOST_FIELDS + " fields");
+        }
         return strings;
     }
 
-    /** Bytes as a JSON string where they are UTF-8, else in Base64 under a name that says so. */
+    /** Keys and their values. */
+    static Map<String, String> batch(byte[] body, int mostKeys) {
+        Map<String, String> batch = new LinkedHashMap<>();
+        int count = readStrings(body, mostKeys, name -> {}, batch);
+        if (count > mostKeys) {
+            throw new BadRequestException(413, "the body sets " + count + " keys; " + mostKeys + " are allowed");
+        }
+        return batch;
+    }
+
+    /** Returns the number of fields. Those after {@code most} are only counted: a tiny field takes 20 times its size. */
+    private static int readStrings(byte[] body, int most, Consumer<String> check, Map<String, String> into) {
+        return read(body, json -> {
+            if (json.nextToken() != JsonToken.START_OBJECT) {
+                throw new BadRequestException("the body must be a JSON object like {\"key\":\"value\"}");
+            }
+            int count = 0;
+            while (json.nextToken() == JsonToken.FIELD_NAME) {
+                String name = json.currentName();
+                check.accept(name);
+                if (json.nextToken() != JsonToken.VALUE_STRING) {
+                    throw new BadRequestException(
+                            "the value of \"" + Names.shortened(name) + "\" must be a JSON string");
+                }
+                if (++count <= most) {
+                    into.put(name, json.getText());
+                } else {
+                    json.disable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+                }
+            }
+            return count;
+        });
+    }
+
+    /** Bytes as a JSON string where they are UTF-8, else in Base64 under a name that says so. They are not copied. */
     static void put(Map<String, Object> object, String name, byte[] bytes) {
-        String text = text(bytes);
-        if (text != null) {
-            object.put(name, text);
+        if (Utf8.isValid(bytes)) {
+            object.put(name, new JsonBody.Stored(bytes, Encoding.JSON_STRING));
         } else {
-            object.put(name + "Base64", Base64.getEncoder().encodeToString(bytes));
+            object.put(name + "Base64", new JsonBody.Stored(bytes, Encoding.BASE64));
         }
     }
 

@@ -5,32 +5,29 @@ import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Command;
 import dev.minos.kv.store.Condition;
-import dev.minos.kv.store.Entry;
 import dev.minos.kv.store.Result;
 import dev.minos.kv.store.Session;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.Headers;
 import io.undertow.util.HttpString;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes of keys. Called on worker threads, which may block for a moment; answers come from any thread. */
 final class KeyHandler {
     private static final HttpString IDEMPOTENCY_KEY = new HttpString("Idempotency-Key");
     private static final HttpString REPEATED = new HttpString("Minos-Repeated");
-    private static final HttpString EXPIRES = new HttpString("Minos-Expires");
 
     private final RaftNode raft;
     private final Replies replies;
     private final Reads reads;
+    private final ValueResponses values;
     private final Limits limits;
     private final InstantSource clock;
 
@@ -38,6 +35,7 @@ final class KeyHandler {
         this.raft = raft;
         this.replies = replies;
         this.reads = reads;
+        this.values = new ValueResponses(replies, limits);
         this.limits = limits;
         this.clock = clock;
     }
@@ -45,49 +43,12 @@ final class KeyHandler {
     void get(HttpServerExchange exchange, Target target) {
         byte[] key = key(target);
         KvGroup group = raft.groupOf(key);
-        Set<Long> known = Conditions.known(exchange);
-        reads.at(Level.parse(target.text("level")), group, exchange, () -> answer(exchange, group, key, known));
-    }
-
-    /** @param known versions that the client has already */
-    private void answer(HttpServerExchange exchange, KvGroup group, byte[] key, Set<Long> known) {
-        long index = group.appliedIndex();
-        Entry entry = group.read(store -> store.get(key));
-        replies.mark(exchange, group, index);
-        if (entry == null) {
-            Replies.sendError(exchange, 404, "not_found", "the key has no value", true);
-            return;
-        }
-        exchange.getResponseHeaders().put(Headers.ETAG, Replies.etag(entry.version()));
-        if (entry.expiresMillis() != Change.NEVER) {
-            exchange.getResponseHeaders()
-                    .put(EXPIRES, Instant.ofEpochMilli(entry.expiresMillis()).toString());
-        }
-        if (known.contains(entry.version())) {
-            replies.unchanged(exchange);
-            return;
-        }
-        if (wantsBytes(exchange)) {
-            Replies.sendBytes(exchange, 200, "application/octet-stream", entry.value());
-            return;
-        }
-        String name = Json.text(key);
-        String value = Json.text(entry.value());
-        if (name == null || value == null) {
-            Replies.sendError(
-                    exchange,
-                    406,
-                    "not_text",
-                    "key or value is no UTF-8 text; ask with Accept: application/octet-stream",
-                    true);
-            return;
-        }
-        Replies.sendJson(exchange, 200, Map.of(name, value));
-    }
-
-    private static boolean wantsBytes(HttpServerExchange exchange) {
-        String accept = exchange.getRequestHeaders().getFirst(Headers.ACCEPT);
-        return accept != null && accept.contains("application/octet-stream");
+        ReadConditions conditions = ReadConditions.of(exchange);
+        reads.at(
+                Level.parse(target.text("level")),
+                group,
+                exchange,
+                () -> values.read(exchange, group, key, conditions));
     }
 
     void put(HttpServerExchange exchange, Target target, byte[] body) {
@@ -121,7 +82,7 @@ final class KeyHandler {
     void post(HttpServerExchange exchange, byte[] body) {
         Conditions.refuse(exchange, "a batch has no conditions");
         List<Change> changes = new ArrayList<>();
-        Json.strings(body).forEach((name, value) -> {
+        Json.batch(body, limits.batchKeys()).forEach((name, value) -> {
             byte[] key = Json.utf8(name);
             byte[] bytes = Json.utf8(value);
             limits.checkKey(key);
@@ -138,10 +99,6 @@ final class KeyHandler {
         if (bytes > limits.batchBytes()) {
             throw new BadRequestException(
                     413, "the batch has " + bytes + " bytes; " + limits.batchBytes() + " are allowed");
-        }
-        if (changes.size() > limits.batchKeys()) {
-            throw new BadRequestException(
-                    413, "the body sets " + changes.size() + " keys; " + limits.batchKeys() + " are allowed");
         }
         write(exchange, changes, List.of());
     }
@@ -160,6 +117,7 @@ final class KeyHandler {
             return;
         }
         group.write(new Command.Write(changes, conditions, session))
+                .thenApply(result -> ValueResponses.charged(exchange, result))
                 .thenAcceptAsync(result -> written(exchange, group, changes, result), exchange.getIoThread())
                 .exceptionally(failure -> {
                     replies.writeFailed(exchange, group, Replies.cause(failure));
@@ -206,7 +164,7 @@ final class KeyHandler {
     private void written(HttpServerExchange exchange, KvGroup group, List<Change> changes, Result result) {
         replies.mark(exchange, group, result.index());
         if (result instanceof Result.Refused refused) {
-            refused(exchange, refused);
+            refused(exchange, group, changes.get(0).key(), refused);
             return;
         }
         if (result instanceof Result.BadSequence bad) {
@@ -248,7 +206,7 @@ final class KeyHandler {
         }
     }
 
-    private void refused(HttpServerExchange exchange, Result.Refused refused) {
+    private void refused(HttpServerExchange exchange, KvGroup group, byte[] key, Result.Refused refused) {
         if (refused.repeated()) {
             // What the key holds now says nothing about why this was refused then.
             exchange.getResponseHeaders().put(REPEATED, "true");
@@ -256,18 +214,6 @@ final class KeyHandler {
                     exchange, 412, "condition_failed", "the condition did not hold when this was first tried", true);
             return;
         }
-        Entry actual = refused.actual();
-        Map<String, Object> body = Replies.errorBody(
-                "condition_failed",
-                actual == null ? "the key has no value" : "the key has another value or version",
-                true);
-        if (actual == null) {
-            body.put("actual", null);
-        } else {
-            Json.put(body, "actual", actual.value());
-            body.put("version", actual.version());
-            exchange.getResponseHeaders().put(Headers.ETAG, Replies.etag(actual.version()));
-        }
-        Replies.sendJson(exchange, 412, body);
+        values.conflict(exchange, group, key, refused);
     }
 }

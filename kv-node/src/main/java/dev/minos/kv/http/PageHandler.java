@@ -1,14 +1,15 @@
 package dev.minos.kv.http;
 
+import dev.minos.kv.http.Responses.Response;
 import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.store.Page;
 import io.undertow.server.HttpServerExchange;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Keys by prefix, in the order of their bytes, a page at a time. Called on worker threads. */
@@ -31,10 +32,19 @@ final class PageHandler {
         byte[] prefix = target.bytes("prefix");
         byte[] after = target.bytes("after");
         int limit = limit(target.text("limit"));
+        ReadConditions conditions = ReadConditions.of(exchange);
+        Supplier<Response> read = () -> {
+            MergedPage page = read(exchange, prefix == null ? new byte[0] : prefix, after, limit);
+            return conditions.apply(ReadConditions.UNTAGGED, () -> json(page));
+        };
         reads.atAll(
                 Level.parse(target.text("level")),
                 exchange,
-                () -> answer(exchange, prefix == null ? new byte[0] : prefix, after, limit));
+                () -> Responses.load(
+                        exchange,
+                        read,
+                        Load.ofPage(replies.limits()),
+                        failure -> replies.readFailed(exchange, raft.groups().get(0), failure)));
     }
 
     private static int limit(@Nullable String text) {
@@ -52,25 +62,30 @@ final class PageHandler {
         throw new BadRequestException("limit=" + text + " is no number between 1 and " + MAX_KEYS);
     }
 
-    private void answer(HttpServerExchange exchange, byte[] prefix, byte @Nullable [] after, int limit) {
-        List<Page> pages = new ArrayList<>();
-        long share = MAX_BYTES / raft.groups().size();
-        for (KvGroup group : raft.groups()) {
-            pages.add(Objects.requireNonNull(group.read(store -> store.page(prefix, after, limit, share))));
+    private MergedPage read(HttpServerExchange exchange, byte[] prefix, byte @Nullable [] after, int limit) {
+        List<KvGroup> groups = raft.groups();
+        long share = MAX_BYTES / groups.size();
+        MergedPage merged = MergedPage.of(List.of(), limit, MAX_BYTES);
+        for (KvGroup group : groups) {
+            Page page = Objects.requireNonNull(group.read(store -> store.page(prefix, after, limit, share)));
+            merged = merged.and(page, limit, MAX_BYTES);
         }
-        if (pages.size() == 1) {
-            replies.mark(exchange, raft.groups().get(0), pages.get(0).index());
+        if (groups.size() == 1) {
+            replies.mark(exchange, groups.get(0), merged.indexes().get(0));
         } else {
-            replies.mark(exchange, raft.groups());
+            replies.mark(exchange, groups);
         }
-        MergedPage page = MergedPage.of(pages, limit, MAX_BYTES);
+        return merged;
+    }
+
+    private static Response json(MergedPage page) {
         List<Map<String, Object>> keys =
                 page.items().stream().map(PageHandler::json).toList();
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("keys", keys);
         body.put("more", page.more());
         body.put("index", page.index());
-        Replies.sendJson(exchange, 200, body);
+        return Response.json(200, body);
     }
 
     private static Map<String, Object> json(Page.Item item) {

@@ -10,20 +10,14 @@ import org.xnio.XnioExecutor;
 /** How long a client may take to send what it has announced and to read what it has asked for. Any thread. */
 final class Patience {
     static final Duration LONGEST = Duration.ofMinutes(1);
-    /** More than a connection takes at once; what a client does not read stays in this node's memory. */
-    private static final int LARGE = 64 << 10;
 
     private Patience() {}
 
-    /** Before an answer is sent. */
-    static void withReader(HttpServerExchange exchange, int bytes) {
-        if (bytes > LARGE) {
-            closeLater(exchange);
-        }
-    }
-
     /** Closes the connection unless the exchange is over in time, its request read and its answer sent. */
     static void closeLater(HttpServerExchange exchange) {
+        if (exchange.isComplete()) {
+            return;
+        }
         XnioExecutor.Key late;
         try {
             late = exchange.getIoThread()

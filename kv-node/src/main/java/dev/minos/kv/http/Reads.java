@@ -1,5 +1,7 @@
 package dev.minos.kv.http;
 
+import dev.minos.kv.internal.memory.Heap;
+import dev.minos.kv.raft.Failure;
 import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.raft.SharedRounds;
@@ -11,7 +13,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Lets a read be answered when this node may answer it at the level that was asked for. Any thread. */
 final class Reads {
@@ -19,6 +23,10 @@ final class Reads {
     /** More entries than a node applies in that time. */
     private static final long FAR_BEHIND = 100_000;
 
+    /** More confirmed reads than this are queued only when the node cannot keep up. */
+    private static final int BACKLOG = 100;
+
+    private final ThreadPoolExecutor answers = ReadThreads.pool("minos-reads", 4);
     private final RaftNode raft;
     private final Replies replies;
     private final Executor executor;
@@ -65,13 +73,24 @@ final class Reads {
     }
 
     private void when(CompletableFuture<Void> confirmed, KvGroup group, HttpServerExchange exchange, Runnable answer) {
-        confirmed
-                .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .thenRunAsync(answer, executor)
-                .exceptionally(failure -> {
-                    replies.readFailed(exchange, group, Replies.cause(failure));
-                    return null;
-                });
+        confirmed.thenRunAsync(answer, answers).exceptionally(failure -> {
+            failed(exchange, group, Replies.cause(failure));
+            return null;
+        });
+    }
+
+    /** A timeout on an overloaded node says nothing about the majority. */
+    private void failed(HttpServerExchange exchange, KvGroup group, Throwable cause) {
+        boolean overloaded = Heap.RESPONSES.isExhausted() || answers.getQueue().size() > BACKLOG;
+        if (overloaded && Failure.ofRead(cause).reason() == Failure.Reason.TIMEOUT) {
+            replies.mark(exchange, group, group.appliedIndex());
+            Replies.bad(
+                    exchange,
+                    new BadRequestException(
+                            503, "this node is overloaded and could not confirm the read in time; try again"));
+        } else {
+            replies.readFailed(exchange, group, cause);
+        }
     }
 
     /** The leader confirms by its majority; a follower lets the leader do so, and then waits for its own apply. */
@@ -79,13 +98,21 @@ final class Reads {
         CompletableFuture<Long> index = group.leads()
                 ? group.readIndex()
                 : askingTheLeaders.computeIfAbsent(group, this::rounds).join();
-        return index.thenCompose(confirmed -> {
-            long missing = confirmed - group.appliedIndex();
-            return missing > FAR_BEHIND
-                    ? CompletableFuture.failedFuture(new UnconfirmedReadException(
-                            "this node has " + missing + " log entries to apply before it can answer"))
-                    : group.awaitApplied(confirmed);
-        });
+        return index.thenCompose(confirmed -> applied(group, confirmed))
+                .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        failure instanceof TimeoutException && index.isDone() && !index.isCompletedExceptionally()
+                                ? new UnconfirmedReadException("the read was confirmed at log index " + index.join()
+                                        + ", but this node has applied only " + group.appliedIndex())
+                                : failure));
+    }
+
+    private static CompletableFuture<Void> applied(KvGroup group, long confirmed) {
+        long missing = confirmed - group.appliedIndex();
+        return missing > FAR_BEHIND
+                ? CompletableFuture.failedFuture(new UnconfirmedReadException(
+                        "this node has " + missing + " log entries to apply before it can answer"))
+                : group.awaitApplied(confirmed);
     }
 
     private SharedRounds rounds(KvGroup group) {
@@ -98,7 +125,7 @@ final class Reads {
         group.readIndex()
                 .thenAcceptAsync(index -> Replies.sendJson(exchange, 200, Map.of("index", index)), executor)
                 .exceptionally(failure -> {
-                    replies.readFailed(exchange, group, Replies.cause(failure));
+                    failed(exchange, group, Replies.cause(failure));
                     return null;
                 });
     }

@@ -1,15 +1,13 @@
 package dev.minos.kv.http;
 
+import dev.minos.kv.internal.body.Body;
 import dev.minos.kv.raft.Failure;
 import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.raft.WriteFailedException;
-import io.undertow.io.DefaultIoCallback;
-import io.undertow.io.Sender;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.Headers;
 import io.undertow.util.HttpString;
-import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes answers. Every error body says whether the request certainly had no effect. Any thread, once per request. */
 final class Replies {
-    /** In bytes; so much may stay in memory for each connection. */
-    private static final int SHORT = 4 << 10;
+    /** A message may quote the request. At this length an error is always small enough to be sent at once. */
+    private static final int MESSAGE_CHARS = 600;
 
     private static final HttpString NODE = new HttpString("Minos-Node");
     private static final HttpString LEADER = new HttpString("Minos-Leader");
@@ -30,67 +28,29 @@ final class Replies {
 
     private final RaftNode raft;
     private final PeerHttp peers;
+    private final Limits limits;
     private final @Nullable Forwarder forwarder;
 
     /** @param forwarder null where clients are sent to the leader themselves */
-    Replies(RaftNode raft, PeerHttp peers, @Nullable Forwarder forwarder) {
+    Replies(RaftNode raft, PeerHttp peers, Limits limits, @Nullable Forwarder forwarder) {
         this.raft = raft;
         this.peers = peers;
+        this.limits = limits;
         this.forwarder = forwarder;
     }
 
+    /** The limits of stored values, which bound what a read can load. */
+    Limits limits() {
+        return limits;
+    }
+
+    /** As {@link Responses#send}. Values that were added with {@link Json#put} are encoded while they are sent. */
     static void sendJson(HttpServerExchange exchange, int status, Map<String, ?> body) {
-        sendBytes(exchange, status, "application/json", Json.bytes(body));
+        Responses.send(exchange, Responses.Response.json(status, body));
     }
 
-    /**
-     * Sends from the connection's own thread. Were another one to send, the client's next request could arrive before that
-     * thread has put the exchange away, and Undertow's I/O thread would spin until it has: a quarter of a busy node's time.
-     */
     static void sendBytes(HttpServerExchange exchange, int status, String type, byte[] body) {
-        if (exchange.isInIoThread()) {
-            sendNow(exchange, status, type, body);
-        } else {
-            exchange.getIoThread().execute(() -> sendNow(exchange, status, type, body));
-        }
-    }
-
-    private static void sendNow(HttpServerExchange exchange, int status, String type, byte[] body) {
-        Patience.withReader(exchange, body.length);
-        exchange.setStatusCode(status);
-        exchange.getResponseHeaders().put(Headers.CONTENT_TYPE, type);
-        sendBody(exchange, body);
-    }
-
-    /**
-     * The body of an answer whose headers are set, or word that there is no room for it. What Undertow writes together
-     * with the headers it keeps as long as the connection is open (docs/track-record.md): of a long body that is one byte.
-     */
-    static void sendBody(HttpServerExchange exchange, byte[] body) {
-        // Only where nothing has happened may the answer be another one.
-        boolean isHarmless =
-                exchange.getStatusCode() == 412 || HttpServer.method(exchange).equals("GET");
-        if (isHarmless && body.length > Allowance.LARGE && !Allowance.EXCHANGES.takeFor(exchange, body.length)) {
-            exchange.getResponseHeaders().clear();
-            bad(exchange, BadRequestException.busy());
-            return;
-        }
-        if (body.length <= SHORT) {
-            exchange.getResponseSender().send(ByteBuffer.wrap(body));
-            return;
-        }
-        exchange.setResponseContentLength(body.length);
-        exchange.getResponseSender().send(ByteBuffer.wrap(new byte[] {body[0]}), new DefaultIoCallback() {
-            @Override
-            public void onComplete(HttpServerExchange same, Sender sender) {
-                sender.send(ByteBuffer.wrap(body, 1, body.length - 1));
-            }
-        });
-    }
-
-    /** What the client has already is what there is. */
-    void unchanged(HttpServerExchange exchange) {
-        exchange.getIoThread().execute(() -> exchange.setStatusCode(304).endExchange());
+        Responses.send(exchange, new Responses.Response(status, type, Body.of(body)));
     }
 
     /** Who answered, and how far it was. */
@@ -118,13 +78,17 @@ final class Replies {
 
     /** An error that says nothing of the group. */
     static void sendError(HttpServerExchange exchange, int status, String error, String message, boolean definite) {
-        sendJson(exchange, status, errorBody(error, message, definite));
+        if (status == 503 && EventStream.isRequested(exchange)) {
+            EventStream.decline(exchange, error);
+        } else {
+            sendJson(exchange, status, errorBody(error, message, definite));
+        }
     }
 
     static Map<String, Object> errorBody(String error, String message, boolean definite) {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("error", error);
-        body.put("message", message);
+        body.put("message", Names.shortened(message, MESSAGE_CHARS));
         body.put("definite", definite);
         return body;
     }

@@ -19,6 +19,7 @@ final class StoppableHandler implements HttpHandler {
 
     @Override
     public void handleRequest(HttpServerExchange exchange) throws Exception {
+        Caching.forbid(exchange);
         exchange.addDefaultResponseListener(StoppableHandler::explain);
         graceful.handleRequest(exchange);
     }

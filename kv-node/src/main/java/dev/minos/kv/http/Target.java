@@ -62,7 +62,7 @@ final class Target {
                 int equals = parameter.indexOf('=');
                 String name = equals < 0 ? parameter : parameter.substring(0, equals);
                 String value = equals < 0 ? "" : parameter.substring(equals + 1);
-                String decoded = new String(decode(name.replace('+', ' ')), StandardCharsets.UTF_8);
+                String decoded = text(decode(name.replace('+', ' ')), "the name of a parameter");
                 if (query.put(decoded, decode(value.replace('+', ' '))) != null) {
                     throw new BadRequestException("the parameter " + decoded + " is given twice");
                 }
@@ -88,7 +88,15 @@ final class Target {
     @Nullable
     String text(String parameter) {
         byte[] bytes = query.get(parameter);
-        return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
+        return bytes == null ? null : text(bytes, "the parameter " + parameter);
+    }
+
+    private static String text(byte[] bytes, String what) {
+        String text = Json.text(bytes);
+        if (text == null) {
+            throw new BadRequestException(what + " is not valid UTF-8");
+        }
+        return text;
     }
 
     /** The group that is asked for by its number, or another where none is. */
@@ -107,8 +115,9 @@ final class Target {
     void allow(List<String> parameters) {
         for (String given : query.keySet()) {
             if (!parameters.contains(given)) {
-                throw new BadRequestException("unknown parameter '" + given + "'; this request knows "
-                        + (parameters.isEmpty() ? "none" : String.join(", ", parameters)));
+                String shown = Names.shortened(given);
+                throw new BadRequestException("unknown parameter '" + shown + "'."
+                        + (parameters.isEmpty() ? " This request has no parameters." : Names.hint(shown, parameters)));
             }
         }
     }

@@ -5,15 +5,13 @@ import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.store.Event;
 import io.undertow.server.HttpServerExchange;
-import io.undertow.server.handlers.sse.ServerSentEventConnection;
-import io.undertow.server.handlers.sse.ServerSentEventHandler;
 import io.undertow.util.Headers;
 import io.undertow.util.HttpString;
 import io.undertow.util.Methods;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -32,28 +30,25 @@ final class WatchHandler implements AutoCloseable {
     private final List<KvGroup> groups;
     private final List<Bell> bells;
     private final Replies replies;
-    private final Executor executor;
-    private final Map<ServerSentEventConnection, Watcher> open = new ConcurrentHashMap<>();
-    private final Allowance allowance = new Allowance(Runtime.getRuntime().maxMemory() / 32);
+    private final Executor executor = ReadThreads.pool("minos-watchers", 2);
+    private final Set<Watcher> open = ConcurrentHashMap.newKeySet();
     private final Chore leaders = new Chore("minos-watches", Duration.ofSeconds(1)) {
         @Override
         protected void look() {
             if (groups.stream().allMatch(group -> group.leader() != null)) {
                 ledNanos = System.nanoTime();
             } else if (isCutOff()) {
-                open.values().forEach(Watcher::end);
+                open.forEach(Watcher::end);
             }
-            boolean isShort = allowance.wasShort();
-            open.values().forEach(watcher -> watcher.endIfStuck(isShort));
+            open.forEach(Watcher::keepAlive);
         }
     };
     private volatile long ledNanos = System.nanoTime();
 
-    WatchHandler(RaftNode raft, Replies replies, Executor executor) {
+    WatchHandler(RaftNode raft, Replies replies) {
         this.groups = raft.groups();
         this.bells = groups.stream().map(group -> new Bell(group, executor)).toList();
         this.replies = replies;
-        this.executor = executor;
         leaders.start();
     }
 
@@ -88,31 +83,25 @@ final class WatchHandler implements AutoCloseable {
         }
         replies.mark(exchange, groups);
         if (exchange.getRequestMethod().equals(Methods.HEAD)) {
-            exchange.getResponseHeaders().put(Headers.CONTENT_TYPE, "text/event-stream; charset=UTF-8");
+            exchange.getResponseHeaders().put(Headers.CONTENT_TYPE, EventStream.TYPE);
             exchange.getIoThread().execute(exchange::endExchange);
             return;
         }
         byte[] wanted = prefix == null ? new byte[0] : prefix;
-        ServerSentEventHandler handler = new ServerSentEventHandler((connection, lastEventId) -> {
-            Watcher watcher = new Watcher(
-                    groups,
-                    bells,
-                    connection,
-                    exchange.getConnection().getBufferSize(),
-                    exchange.getIoThread(),
-                    wanted,
-                    cursor,
-                    allowance,
-                    executor);
-            open.put(connection, watcher);
-            connection.addCloseTask(open::remove);
+        Watcher.Source source = new Watcher.Source(groups, bells, Load.ofChanges(replies.limits()), executor);
+        exchange.getIoThread().execute(() -> {
+            if (exchange.isComplete()) {
+                return;
+            }
+            Watcher watcher = new Watcher(source, new EventStream(exchange), wanted, cursor);
+            open.add(watcher);
+            exchange.addExchangeCompleteListener((over, next) -> {
+                open.remove(watcher);
+                watcher.ended();
+                next.proceed();
+            });
             watcher.begin();
         });
-        try {
-            handler.handleRequest(exchange);
-        } catch (Exception e) {
-            throw new IllegalStateException("a watch could not begin", e);
-        }
     }
 
     private WatchCursor cursor(@Nullable String lastEventId, @Nullable String after) {
@@ -127,6 +116,6 @@ final class WatchHandler implements AutoCloseable {
     @Override
     public void close() {
         leaders.close();
-        open.keySet().forEach(ServerSentEventConnection::shutdown);
+        open.forEach(Watcher::end);
     }
 }

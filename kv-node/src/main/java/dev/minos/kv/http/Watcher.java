@@ -1,26 +1,22 @@
 package dev.minos.kv.http;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.minos.kv.internal.body.Body;
+import dev.minos.kv.internal.memory.Heap;
+import dev.minos.kv.internal.memory.Share;
 import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.store.Event;
-import io.undertow.server.handlers.sse.ServerSentEventConnection;
-import java.io.IOException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.xnio.IoUtils;
 
 /**
  * One client that watches. It reads some changes of one group, sends them, and goes on with the next group when they are
@@ -33,30 +29,26 @@ final class Watcher {
     private static final int AT_ONCE = 100;
     private static final long KEEP_ALIVE_MILLIS = 5_000;
     private static final long MARK_NANOS = KEEP_ALIVE_MILLIS * 1_000_000;
-    private static final long ROOM_MILLIS = 20;
-    private static final int MOST_DOUBLINGS = 5;
-    /** Looks, one a second. Who takes no event for so long may not keep others waiting; he can go on later where he was. */
-    private static final int STUCK_LOOKS = 10;
-    /** The same where nobody waits: a large event may take its time on a slow link. */
-    private static final int LOST_LOOKS = 300;
+    /** For memory. After that the watch ends, and the client resumes it, here or at another node. */
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
+
+    /** What all watchers of a node read from. There is one bell for each group. */
+    record Source(List<KvGroup> groups, List<Bell> bells, Load load, Executor executor) {}
+
+    /** The outcome of one look at a group's changes. */
+    private enum Step {
+        /** Something is being sent or waits for memory; its callback continues the watch. */
+        HANDED_OVER,
+        SKIPPED,
+        AT_END
+    }
 
     private final List<KvGroup> groups;
-    /** Of each group. */
     private final List<Bell> bells;
-
-    private final ServerSentEventConnection connection;
-    private final int bufferSize;
-    private final Executor connectionThread;
-    private final byte[] prefix;
+    private final Load load;
     private final Executor executor;
-    private final Allowance allowance;
-    /** Bytes on their way to the client. */
-    private final AtomicLong sending = new AtomicLong();
-
-    /** Whether the connection is to say when it has taken what was sent last, and how often it was seen not to have. */
-    private volatile boolean unanswered;
-
-    private final AtomicInteger looks = new AtomicInteger();
+    private final EventStream stream;
+    private final byte[] prefix;
 
     /** The running task alone. */
     private WatchCursor cursor;
@@ -64,7 +56,8 @@ final class Watcher {
     private WatchCursor told;
     private long toldNanos;
     private int turn;
-    private int waits;
+    /** Memory that was granted for changes which did not fit before. */
+    private @Nullable Share reserved;
 
     /** Guarded by this: whether a task runs, whether there may be more, and whether the place will be told. */
     private boolean busy;
@@ -72,35 +65,19 @@ final class Watcher {
     private boolean again;
     private boolean marking;
 
-    Watcher(
-            List<KvGroup> groups,
-            List<Bell> bells,
-            ServerSentEventConnection connection,
-            int bufferSize,
-            Executor connectionThread,
-            byte[] prefix,
-            WatchCursor cursor,
-            Allowance allowance,
-            Executor executor) {
-        this.groups = groups;
-        this.bells = bells;
-        this.connection = connection;
-        this.bufferSize = bufferSize;
-        this.connectionThread = connectionThread;
+    Watcher(Source source, EventStream stream, byte[] prefix, WatchCursor cursor) {
+        this.groups = source.groups();
+        this.bells = source.bells();
+        this.load = source.load();
+        this.executor = source.executor();
+        this.stream = stream;
         this.prefix = prefix;
         this.cursor = cursor;
         this.told = cursor;
-        this.allowance = allowance;
-        this.executor = executor;
     }
 
     /** Says at once where the watch begins: a client that is cut off before its first event can go on from there. */
     void begin() {
-        connection.setKeepAliveTime(KEEP_ALIVE_MILLIS);
-        connection.addCloseTask(closed -> {
-            sent();
-            bells.forEach(bell -> bell.forget(this));
-        });
         synchronized (this) {
             busy = true;
         }
@@ -122,14 +99,13 @@ final class Watcher {
     /** Looks through the groups, beginning behind the one that was served last. Ends in a send or in waiting. */
     private void go() {
         try {
-            while (connection.isOpen()) {
+            while (stream.isOpen()) {
                 synchronized (this) {
                     again = false;
                 }
                 for (int i = 0; i < groups.size(); i++) {
                     KvGroup group = groups.get((turn + i) % groups.size());
                     if (sendNext(group)) {
-                        turn = group.number() + 1;
                         return;
                     }
                 }
@@ -175,33 +151,81 @@ final class Watcher {
 
     /** Whether something is on its way to the client, which then goes on; else this group's next entry is awaited. */
     private boolean sendNext(KvGroup group) {
-        while (true) {
-            // Before reading: what is applied later wakes the wait below.
-            long applied = group.appliedIndex();
-            Event.Cursor from = cursor.of(group.number());
-            List<Event> events = group.read(store -> store.eventsAfter(from, AT_ONCE));
-            if (events == null) {
-                sendForgotten();
-                return true;
-            }
-            if (events.isEmpty()) {
-                await(group, awaited(applied, from));
-                return false;
-            }
-            List<Event> wanted = events.stream().filter(this::isWanted).toList();
-            if (!wanted.isEmpty()) {
-                if (!mayBeSent(wanted)) {
-                    long pause = ROOM_MILLIS << Math.min(waits++, MOST_DOUBLINGS);
-                    CompletableFuture.delayedExecutor(pause, TimeUnit.MILLISECONDS, executor)
-                            .execute(this::go);
-                    return true;
-                }
-                waits = 0;
-                send(group, wanted, 0, events.get(events.size() - 1).cursor());
-                return true;
-            }
-            cursor = cursor.with(group.number(), events.get(events.size() - 1).cursor());
+        Step step;
+        do {
+            step = load.workspace().call(load.bytes(), () -> step(group));
+        } while (step == Step.SKIPPED);
+        return step == Step.HANDED_OVER;
+    }
+
+    /** Handing over is the last thing that a task does: the callback may start the next task before this one returns. */
+    private Step step(KvGroup group) {
+        // Before reading: what is applied later wakes the wait below.
+        long applied = group.appliedIndex();
+        Event.Cursor from = cursor.of(group.number());
+        List<Event> events = group.read(store -> store.eventsAfter(from, AT_ONCE));
+        if (events == null) {
+            sendForgotten();
+            return Step.HANDED_OVER;
         }
+        if (events.isEmpty()) {
+            await(group, awaited(applied, from));
+            return Step.AT_END;
+        }
+        WatchCursor seen =
+                cursor.with(group.number(), events.get(events.size() - 1).cursor());
+        List<Event> wanted = events.stream().filter(this::isWanted).toList();
+        if (wanted.isEmpty()) {
+            cursor = seen;
+            return Step.SKIPPED;
+        }
+        Body body = Body.concat(wanted.stream().map(event -> body(group, event)).toList());
+        Share share = share(body.heapBytes());
+        if (share == null) {
+            turn = group.number();
+            awaitMemory(body.heapBytes());
+            return Step.HANDED_OVER;
+        }
+        told = cursor.with(group.number(), wanted.get(wanted.size() - 1).cursor());
+        toldNanos = System.nanoTime();
+        cursor = seen;
+        turn = group.number() + 1;
+        stream.send(body, share, this::goOn);
+        return Step.HANDED_OVER;
+    }
+
+    /** Null if that much is not free. */
+    private @Nullable Share share(long bytes) {
+        Share granted = reserved;
+        reserved = null;
+        if (granted != null && granted.bytes() >= bytes) {
+            granted.shrinkTo(bytes);
+            return granted;
+        }
+        if (granted != null) {
+            granted.close();
+        }
+        return Heap.EVENTS.tryTake(bytes);
+    }
+
+    /** The changes are read again afterwards. More may have arrived by then, so the request has a margin. */
+    private void awaitMemory(long bytes) {
+        Heap.EVENTS
+                .take(bytes + bytes / 4, LONGEST_WAIT)
+                .whenCompleteAsync(
+                        (share, timeout) -> {
+                            if (timeout != null) {
+                                end();
+                            } else if (stream.closeWithStream(share)) {
+                                reserved = share;
+                                go();
+                            }
+                        },
+                        executor);
+    }
+
+    private void goOn() {
+        executor.execute(this::go);
     }
 
     /** The entry that may bring the next change, if there is none yet: perhaps the rest of the one that the cursor is in. */
@@ -209,43 +233,19 @@ final class Watcher {
         return Math.max(applied + 1, from.index());
     }
 
-    /** Many watchers of large values would fill the heap together. */
-    private boolean mayBeSent(List<Event> events) {
-        long bytes = events.stream()
-                .map(Event::value)
-                .filter(Objects::nonNull)
-                .mapToLong(value -> value.length)
-                .sum();
-        if (!allowance.take(bytes)) {
-            return false;
-        }
-        sending.addAndGet(bytes);
-        if (!connection.isOpen()) {
-            sent();
-        }
-        return true;
-    }
-
-    /**
-     * Ends the watch of a client that does not read what is being sent to it, or whose connection does not say so (see
-     * {@link #fitting}). The client goes on where it was.
-     */
-    void endIfStuck(boolean othersWait) {
-        if (unanswered && looks.incrementAndGet() > (othersWait ? STUCK_LOOKS : LOST_LOOKS)) {
-            end();
-        }
+    /** Called once a second. */
+    void keepAlive() {
+        stream.keepAlive(MARK_NANOS);
     }
 
     /** At once, in the midst of what is being sent: an end with manners would wait for the client to read it. */
     void end() {
-        connectionThread.execute(() -> {
-            IoUtils.safeClose(connection);
-            sent();
-        });
+        stream.close();
     }
 
-    private void sent() {
-        allowance.giveBack(sending.getAndSet(0));
+    /** The connection has closed. */
+    void ended() {
+        bells.forEach(bell -> bell.forget(this));
     }
 
     private boolean isWanted(Event event) {
@@ -256,73 +256,25 @@ final class Watcher {
     private void await(KvGroup group, long index) {
         Bell bell = bells.get(group.number());
         bell.await(this, index);
-        if (!connection.isOpen()) {
+        if (!stream.isOpen()) {
             bell.forget(this);
         }
-    }
-
-    /**
-     * The last send is the last thing that this task does: its callback goes on in another task, perhaps before this
-     * one returns. To note the place only then would be to set the other task back, and to tell changes twice.
-     *
-     * @param next which of the events; the others follow it one by one
-     * @param seen the last change of the group that was looked at, wanted or not
-     */
-    private void send(KvGroup group, List<Event> events, int next, Event.Cursor seen) {
-        Event event = events.get(next);
-        boolean last = next == events.size() - 1;
-        WatchCursor place = cursor.with(group.number(), event.cursor());
-        if (last) {
-            told = place;
-            toldNanos = System.nanoTime();
-        }
-        cursor = last ? place.with(group.number(), seen) : place;
-        expectAnswer();
-        String kind = event.kind().name().toLowerCase(Locale.ROOT);
-        connection.send(
-                fitting(json(event), kind, place.toString()),
-                kind,
-                place.toString(),
-                last
-                        ? then(done -> {
-                            unanswered = false;
-                            sent();
-                            executor.execute(this::go);
-                        })
-                        : then(done -> send(group, events, next + 1, seen)));
-    }
-
-    /** With a blank more where the event would fill Undertow's buffer to the last byte: it would never say that it is sent. */
-    private String fitting(String json, String kind, String id) {
-        int length = ("id:" + id + "\nevent:" + kind + "\ndata:\n\n").length() + json.getBytes(UTF_8).length;
-        return length == bufferSize ? json + " " : json;
     }
 
     /** An id without an event: what lies before it need not be looked through again, and cannot be forgotten. */
     private void tellPlace() {
         told = cursor;
         toldNanos = System.nanoTime();
-        expectAnswer();
-        connection.send(null, null, cursor.toString(), then(sent -> {
-            unanswered = false;
-            executor.execute(this::go);
-        }));
-    }
-
-    private void expectAnswer() {
-        looks.set(0);
-        unanswered = true;
+        stream.send(EventStream.position(cursor.toString()), Share.NONE, this::goOn);
     }
 
     private void sendForgotten() {
-        String body = new String(
-                Json.bytes(Replies.errorBody(
-                        "compacted", "this watch was too slow: changes behind its last event are forgotten", true)),
-                UTF_8);
-        connection.send(body, "error", null, then(ServerSentEventConnection::shutdown));
+        Map<String, Object> error = Replies.errorBody(
+                "compacted", "this watch was too slow: changes behind its last event are forgotten", true);
+        stream.send(EventStream.event(null, "error", error), Share.NONE, stream::close);
     }
 
-    private static String json(Event event) {
+    private Body body(KvGroup group, Event event) {
         Map<String, Object> json = new LinkedHashMap<>();
         Json.put(json, "key", event.key());
         byte[] value = event.value();
@@ -330,21 +282,7 @@ final class Watcher {
             Json.put(json, "value", value);
         }
         json.put("version", event.cursor().index());
-        return new String(Json.bytes(json), UTF_8);
-    }
-
-    private ServerSentEventConnection.EventCallback then(Consumer<ServerSentEventConnection> next) {
-        return new ServerSentEventConnection.EventCallback() {
-            @Override
-            public void done(ServerSentEventConnection connection, String data, String event, String id) {
-                next.accept(connection);
-            }
-
-            @Override
-            public void failed(
-                    ServerSentEventConnection connection, String data, String event, String id, IOException e) {
-                end();
-            }
-        };
+        String id = cursor.with(group.number(), event.cursor()).toString();
+        return EventStream.event(id, event.kind().name().toLowerCase(Locale.ROOT), json);
     }
 }

@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
-/** Why {@link Replies#sendBody} sends a long body in two parts. Should the first test fail with a newer Undertow, one will do. */
+/** Why a long body is never handed to Undertow as it is. */
 final class UndertowKeepsBodiesTest {
     private static final int LENGTH = 1 << 20;
 
@@ -28,7 +28,7 @@ final class UndertowKeepsBodiesTest {
 
     @Test
     void ofOursNothingIs() throws IOException {
-        assertFalse(isKept(Replies::sendBody));
+        assertFalse(isKept((exchange, body) -> Replies.sendBytes(exchange, 200, "text/plain", body)));
     }
 
     /** Whether a body is still there when its client has read it and keeps the connection. */

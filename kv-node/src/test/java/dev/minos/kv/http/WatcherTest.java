@@ -1,8 +1,6 @@
 package dev.minos.kv.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.kv.store.Event;
 import org.junit.jupiter.api.Test;
@@ -14,16 +12,5 @@ final class WatcherTest {
         assertEquals(13, Watcher.awaited(12, new Event.Cursor(12, 0)));
         assertEquals(15, Watcher.awaited(11, Event.Cursor.endOf(15)));
         assertEquals(21, Watcher.awaited(20, Event.Cursor.endOf(15)));
-    }
-
-    @Test
-    void whoeverAsksFirstIsAllowedAnythingAndOthersWait() {
-        Allowance allowance = new Allowance(10);
-        assertTrue(allowance.take(25));
-        assertFalse(allowance.take(1));
-        allowance.giveBack(25);
-        assertTrue(allowance.take(6));
-        assertTrue(allowance.take(4));
-        assertFalse(allowance.take(1));
     }
 }
