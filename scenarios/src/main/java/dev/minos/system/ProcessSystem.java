@@ -156,10 +156,19 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
             }
             if (System.nanoTime() > deadlineNanos) {
                 throw new IOException("The cluster was not ready in time: " + states() + ". The nodes' logs are in "
-                        + directory + ".");
+                        + directory + "." + whyNotReady());
             }
+            whileNotReady();
             LockSupport.parkNanos(GLANCE_NANOS);
         }
+    }
+
+    /** Called repeatedly during start-up; throws if waiting any longer is pointless. */
+    protected void whileNotReady() throws IOException {}
+
+    /** Details for the message of a start-up that timed out, on lines of their own; empty if there are none. */
+    protected String whyNotReady() {
+        return "";
     }
 
     @Override

@@ -52,6 +52,11 @@ public interface SystemUnderTest extends AutoCloseable {
         return null;
     }
 
+    /** The responses to its clients so far that its description does not explain, the most frequent first. */
+    default List<UnexplainedResponses> unexplained() {
+        return List.of();
+    }
+
     /** What in the nodes' logs tells of a crash. */
     default LogRules logRules() {
         return LogRules.general();

@@ -16,12 +16,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
+import org.snakeyaml.engine.v2.nodes.CollectionNode;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -31,6 +34,9 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 /** A map of a YAML file that knows where everything stands, so that each mistake is told with its line. */
 public final class YamlMap {
     private static final char REPLACEMENT = '\uFFFD';
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{[a-z-]+(\\|[a-z0-9]+)?}");
+    private static final String QUOTE = "Text with braces or brackets must be quoted, as in '{value}'.";
 
     private final String file;
     private final MappingNode node;
@@ -80,7 +86,7 @@ public final class YamlMap {
                     .orElseThrow(() -> new FileMistakeException(file, 1, "The file is empty."));
         } catch (MarkedYamlEngineException e) {
             int line = e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
-            throw new FileMistakeException(file, line, "This is not YAML: " + e.getProblem() + ".");
+            throw new FileMistakeException(file, line, "This is not YAML: " + e.getProblem() + "." + hint(text, line));
         } catch (ReaderException e) {
             int line = 1
                     + (int) text.codePoints()
@@ -94,6 +100,22 @@ public final class YamlMap {
             throw new FileMistakeException(file, 1, "Expected 'name: …' and so on, a map.");
         }
         return new YamlMap(file, map);
+    }
+
+    /** YAML takes an unquoted {@code {key}} for a map, which breaks the line in many ways. */
+    private static String hint(String text, int line) {
+        String unquoted = text.lines().skip(line - 1L).findFirst().orElse("").replaceAll("'[^']*'|\"[^\"]*\"", "");
+        return PLACEHOLDER.matcher(unquoted).find() ? " " + QUOTE : "";
+    }
+
+    /** File and line of a key, or of the start of the map when the key is not there: {@code mine.yaml:12}. */
+    public String location(String key) {
+        Node at = node.getValue().stream()
+                .map(NodeTuple::getKeyNode)
+                .filter(name -> scalar(name).equals(key))
+                .findFirst()
+                .orElse(node);
+        return file + ":" + line(at);
     }
 
     public Set<String> keys() {
@@ -242,11 +264,15 @@ public final class YamlMap {
         if (value instanceof ScalarNode scalar) {
             return scalar.getValue();
         }
-        throw mistake(value, "Expected a single word or number.");
+        boolean isInline = value instanceof CollectionNode<?> collection && collection.getFlowStyle() == FlowStyle.FLOW;
+        throw mistake(value, "Expected a single word or number." + (isInline ? " " + QUOTE : ""));
     }
 
     private FileMistakeException mistake(Node at, String sentence) {
-        return new FileMistakeException(
-                file, at.getStartMark().map(mark -> mark.getLine() + 1).orElse(1), sentence);
+        return new FileMistakeException(file, line(at), sentence);
+    }
+
+    private static int line(Node at) {
+        return at.getStartMark().map(mark -> mark.getLine() + 1).orElse(1);
     }
 }

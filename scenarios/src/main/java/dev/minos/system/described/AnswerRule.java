@@ -4,9 +4,12 @@ import dev.minos.history.Outcome;
 import dev.minos.system.HttpExchange;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
+import dev.minos.system.internal.preflight.Exchange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param contains a piece of the body; null for any
  * @param value where the value stands: a place in the JSON; null for the whole body
  * @param version where the version of the key stands: a place in the JSON or {@code header:NAME}; null for nowhere
+ * @param location file and line
  */
 record AnswerRule(
         List<String> statuses,
@@ -31,7 +35,11 @@ record AnswerRule(
         Meaning means,
         @Nullable String value,
         Encoding encoding,
-        @Nullable String version) {
+        @Nullable String version,
+        String location) {
+    /** Starts the error of a response in which the rule that matched finds no value. */
+    static final String UNREADABLE = "unreadable answer: ";
+
     private static final String HEADER = "header:";
 
     AnswerRule {
@@ -67,6 +75,41 @@ record AnswerRule(
                 && (contains == null || answer.body().contains(contains));
     }
 
+    /** The rule as the preflight shows it, in the notation of the file. */
+    Exchange.Rule shown() {
+        List<String> parts = new ArrayList<>();
+        show(parts, "status", statuses);
+        show(parts, "has", has);
+        show(parts, "lacks", lacks);
+        new TreeMap<>(where).forEach((place, text) -> parts.add("where: {" + place + ": '" + text + "'}"));
+        if (contains != null) {
+            parts.add("contains: '" + contains + "'");
+        }
+        parts.add("means: " + means.text());
+        if (value != null) {
+            parts.add("value: " + (value.isEmpty() ? "''" : value));
+        }
+        if (encoding != Encoding.PLAIN) {
+            parts.add("encoding: " + encoding.text());
+        }
+        return new Exchange.Rule(location, "{" + String.join(", ", parts) + "}", means.text());
+    }
+
+    private static void show(List<String> parts, String key, List<String> values) {
+        if (!values.isEmpty()) {
+            parts.add(key + ": " + (values.size() == 1 ? values.get(0) : values));
+        }
+    }
+
+    /** Whether it takes every response of a status to be a definite failure although a timeout may have that status. */
+    boolean takesTimeoutsForFailures() {
+        return means == Meaning.FAIL
+                && has.isEmpty()
+                && where.isEmpty()
+                && contains == null
+                && (statuses.isEmpty() || statuses.stream().anyMatch(status -> status.matches("5xx|500|502|504|408")));
+    }
+
     /** Whether it fits only some statuses. */
     boolean namesStatus() {
         return !statuses.isEmpty();
@@ -85,7 +128,7 @@ record AnswerRule(
             };
         } catch (IllegalArgumentException e) {
             Outcome unread = reads ? Outcome.FAIL : Outcome.INFO;
-            return new Reply(unread, null, -1, "unreadable answer: " + e.getMessage(), null, node);
+            return new Reply(unread, null, -1, UNREADABLE + e.getMessage(), null, node);
         }
     }
 

@@ -1,11 +1,15 @@
 package dev.minos.system.described;
 
 import dev.minos.system.HttpExchange;
+import dev.minos.system.internal.preflight.Excerpt;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.hc.core5.http.ClassicHttpRequest;
@@ -18,13 +22,18 @@ import org.jspecify.annotations.Nullable;
  * How one thing is asked over HTTP, and what the answers mean: the first rule that fits decides.
  *
  * @param path with its query, beginning with a slash
+ * @param location file and line
  */
 record Ask(
         String method,
         Template path,
         Map<String, Template> headers,
         @Nullable Template body,
-        List<AnswerRule> answers) {
+        List<AnswerRule> answers,
+        String location) {
+    private static final Pattern SECRET_HEADER =
+            Pattern.compile("auth|token|secret|password|cookie|api-?key", Pattern.CASE_INSENSITIVE);
+
     Ask {
         headers = Map.copyOf(new LinkedHashMap<>(headers));
         answers = List.copyOf(answers);
@@ -50,6 +59,33 @@ record Ask(
                 .filter(rule -> rule.fits(answer, body))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Query, headers and body: the places where a request selects a read mode and a store may ignore a typo. */
+    String parameters() {
+        StringBuilder text = new StringBuilder(path.text().replaceFirst("^[^?]*", ""));
+        headers.forEach((name, value) -> {
+            if (!SECRET_HEADER.matcher(name).find()) {
+                text.append(' ').append(name).append(' ').append(value.text());
+            }
+        });
+        return body == null ? text.toString() : text + " " + body.text();
+    }
+
+    boolean sendsTheSameAs(Ask other) {
+        return method.equals(other.method)
+                && path.equals(other.path)
+                && headers.equals(other.headers)
+                && Objects.equals(body, other.body);
+    }
+
+    /** The request to this URL on one line, without the values of headers that hold credentials. */
+    String shown(String url, Map<String, String> values) {
+        StringBuilder text = new StringBuilder(method + " " + url);
+        new TreeMap<>(headers)
+                .forEach((name, value) -> text.append(
+                        " [" + name + ": " + (SECRET_HEADER.matcher(name).find() ? "***" : value.fill(values)) + "]"));
+        return Excerpt.of(body == null ? text.toString() : text + " " + body.fill(values));
     }
 
     ClassicHttpRequest request(Map<String, String> values) {

@@ -4,6 +4,7 @@ import dev.minos.system.HttpExchange;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
+import dev.minos.system.internal.preflight.Exchange;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -26,6 +27,7 @@ final class DescribedClient implements SystemClient {
     private final String home;
     private final Duration timeout;
     private final Map<InetSocketAddress, HttpExchange> exchanges = new HashMap<>();
+    private @Nullable UnexplainedTally unexplained;
 
     /**
      * @param prefix stands before every key; empty in a store that is there for the run alone
@@ -46,12 +48,54 @@ final class DescribedClient implements SystemClient {
         this.timeout = timeout;
     }
 
+    /** Responses that no rule explains are counted in this tally from now on. */
+    DescribedClient countingIn(UnexplainedTally tally) {
+        unexplained = tally;
+        return this;
+    }
+
+    /** The last hop of a request. */
+    private record Attempt(
+            InetSocketAddress target,
+            String path,
+            Exchange.Response response,
+            @Nullable AnswerRule rule,
+            Reply reply) {}
+
     @Override
     public Reply execute(Request request) {
         Ask ask = ask(request);
         if (ask == null) {
             return Reply.fail("not described", null);
         }
+        Attempt attempt = send(request, ask);
+        String error = attempt.reply().error();
+        boolean isExplained = attempt.rule() != null && (error == null || !error.startsWith(AnswerRule.UNREADABLE));
+        if (unexplained != null && attempt.response().arrived() && !isExplained) {
+            unexplained.add(
+                    Exchange.nameOf(request),
+                    attempt.response().status(),
+                    attempt.response().body());
+        }
+        return attempt.reply();
+    }
+
+    /** Executes a request that the file describes, and returns everything that was sent and received. */
+    Exchange exchange(Request request) {
+        Ask ask = Objects.requireNonNull(ask(request), "not described");
+        Attempt attempt = send(request, ask);
+        AnswerRule rule = attempt.rule();
+        return new Exchange(
+                request,
+                home,
+                ask.location(),
+                ask.shown(description.url(attempt.target(), attempt.path()), values(request)),
+                attempt.response(),
+                rule == null ? null : rule.shown(),
+                attempt.reply());
+    }
+
+    private Attempt send(Request request, Ask ask) {
         Map<String, String> values = values(request);
         InetSocketAddress target = Objects.requireNonNull(nodes.get(home), home);
         String path = ask.path().fill(values);
@@ -62,23 +106,28 @@ final class DescribedClient implements SystemClient {
                         .computeIfAbsent(target, unused -> description.exchange(unused, timeout))
                         .send(ask.request(path, values));
             } catch (HttpExchange.NotSentException e) {
-                return Reply.fail("not sent: " + HttpExchange.reason(e), null);
+                return unanswered(target, path, Reply.fail("not sent: " + HttpExchange.reason(e), null));
             } catch (IOException e) {
-                return lost(request, HttpExchange.reason(e));
+                return unanswered(target, path, lost(request, HttpExchange.reason(e)));
             }
+            Exchange.Response response = new Exchange.Response(answer.status(), answer.body());
             Body body = Body.of(answer, values);
             AnswerRule rule = ask.ruleFor(answer, body);
             Redirect redirect = Redirect.of(answer, target);
             if (rule != null && (redirect == null || rule.namesStatus())) {
-                return rule.reply(request, answer, body, nameOf(target));
+                return new Attempt(target, path, response, rule, rule.reply(request, answer, body, nameOf(target)));
             }
             if (redirect == null) {
-                return lost(request, "HTTP " + answer.status());
+                return new Attempt(target, path, response, null, lost(request, "HTTP " + answer.status()));
             }
             target = redirect.target();
             path = redirect.path();
         }
-        return Reply.fail("too many redirects", home);
+        return unanswered(target, path, Reply.fail("too many redirects", home));
+    }
+
+    private static Attempt unanswered(InetSocketAddress target, String path, Reply reply) {
+        return new Attempt(target, path, Exchange.Response.none(String.valueOf(reply.error())), null, reply);
     }
 
     private String nameOf(InetSocketAddress address) {

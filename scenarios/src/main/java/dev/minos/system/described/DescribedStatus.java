@@ -1,11 +1,20 @@
 package dev.minos.system.described;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.minos.system.HttpExchange;
 import dev.minos.system.NodeStatus;
+import dev.minos.system.internal.preflight.DescriptionMismatchException;
+import dev.minos.system.internal.preflight.Exchange;
+import dev.minos.system.internal.startup.StartupWatch;
+import dev.minos.system.internal.startup.StatusResponse;
+import dev.minos.system.internal.startup.StatusRules;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +28,17 @@ final class DescribedStatus {
     /** The node that a name stands for where a leader is named. */
     private final Map<String, String> nodes = new ConcurrentHashMap<>();
 
+    private final Map<String, StatusResponse> latest = new ConcurrentHashMap<>();
+    private final StartupWatch watch;
+
     DescribedStatus(SystemDescription description) {
         this.description = description;
         this.status = description.status();
+        Map<String, String> locations = new HashMap<>(status.locations());
+        locations.put(StatusRules.REQUEST, status.ask().location());
+        String id = status.id().text();
+        this.watch = new StartupWatch(
+                new StatusRules(status.where(), id.startsWith("/") ? id : null, status.leader(), locations));
     }
 
     boolean tellsLeader() {
@@ -29,17 +46,41 @@ final class DescribedStatus {
     }
 
     NodeStatus ask(String node, InetSocketAddress address, Map<String, String> values) throws IOException {
+        String shown =
+                status.ask().shown(description.url(address, status.ask().path().fill(values)), values);
+        HttpExchange.Answer answer;
         try (HttpExchange exchange = description.exchange(address, PATIENCE)) {
             ClassicHttpRequest request = status.ask().request(values);
             request.setHeader("Connection", "close");
-            HttpExchange.Answer answer = exchange.send(request);
-            if (answer.status() != 200) {
-                throw new IOException("HTTP " + answer.status());
-            }
-            return understood(node, Body.of(answer, values));
+            answer = exchange.send(request);
         } catch (IOException e) {
-            throw new IOException(HttpExchange.reason(e), e);
+            String reason = HttpExchange.reason(e);
+            latest.put(
+                    node,
+                    new StatusResponse(node, shown, Exchange.Response.none(reason), MissingNode.getInstance(), null));
+            throw new IOException(reason, e);
         }
+        Body body = Body.of(answer, values);
+        Exchange.Response response = new Exchange.Response(answer.status(), answer.body());
+        latest.put(node, new StatusResponse(node, shown, response, body.json(), own(body)));
+        if (answer.status() != 200) {
+            throw new IOException("HTTP " + answer.status());
+        }
+        return understood(node, body);
+    }
+
+    /** Fails if the latest responses of these nodes cannot fit the file. Only the starting thread may call it. */
+    void requireFit(List<String> started) throws DescriptionMismatchException {
+        watch.check(responses(started), System.nanoTime());
+    }
+
+    /** Why these nodes are not ready, by their latest responses, on lines of their own. */
+    String explain(List<String> started) {
+        return watch.explain(responses(started));
+    }
+
+    private List<StatusResponse> responses(List<String> started) {
+        return started.stream().map(latest::get).filter(Objects::nonNull).toList();
     }
 
     private NodeStatus understood(String node, Body body) {

@@ -7,6 +7,11 @@ import dev.minos.system.NodeStatus;
 import dev.minos.system.ProcessSystem;
 import dev.minos.system.Rig;
 import dev.minos.system.SystemClient;
+import dev.minos.system.UnexplainedResponses;
+import dev.minos.system.internal.preflight.DescriptionMismatchException;
+import dev.minos.system.internal.preflight.Excerpt;
+import dev.minos.system.internal.preflight.Preflight;
+import dev.minos.system.internal.preflight.Probeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -19,11 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A cluster of somebody else's nodes, started as their file says. */
-public final class DescribedSystem extends ProcessSystem {
+public final class DescribedSystem extends ProcessSystem implements Probeable {
     /** Where nodes reach each other's HTTP; behind proxies each pair has an address of its own, opened when it is asked for. */
     private static final String PEER_HTTP = "peer-http";
 
@@ -36,6 +42,7 @@ public final class DescribedSystem extends ProcessSystem {
     private final SystemDescription description;
     private final SystemDescription.Launch launch;
     private final DescribedStatus statuses;
+    private final UnexplainedTally unexplained = new UnexplainedTally();
     /** Of every start but the first. */
     private final Map<String, List<String>> laterCommands = new LinkedHashMap<>();
 
@@ -159,6 +166,23 @@ public final class DescribedSystem extends ProcessSystem {
     }
 
     @Override
+    protected void whileNotReady() throws IOException {
+        // The check for readiness stops at the first node that is not ready, so it may never ask the leader its name.
+        List<String> started = started();
+        started.forEach(this::isUp);
+        statuses.requireFit(started);
+    }
+
+    @Override
+    protected String whyNotReady() {
+        return statuses.explain(started());
+    }
+
+    private List<String> started() {
+        return nodes().stream().filter(node -> process(node).isAlive()).toList();
+    }
+
+    @Override
     protected void whenReady() throws IOException {
         laterCommands.forEach(this::command);
         Ask setup = launch.setup();
@@ -182,7 +206,8 @@ public final class DescribedSystem extends ProcessSystem {
                     return;
                 }
                 next = redirect == null ? home : redirect;
-                last = "answered HTTP " + answer.status() + " " + answer.body().strip();
+                last = "answered "
+                        + Excerpt.ofResponse(answer.status(), answer.body().strip());
             } catch (IOException e) {
                 next = home;
                 last = "did not answer: " + HttpExchange.reason(e);
@@ -191,7 +216,8 @@ public final class DescribedSystem extends ProcessSystem {
         } while (System.nanoTime() < deadline
                 && crashes().isEmpty()
                 && !Thread.currentThread().isInterrupted());
-        throw new IOException(otherwise + ": " + node + " " + last + ".");
+        throw new IOException(otherwise + ": " + node + " " + last + ". The request (" + ask.location() + ") was "
+                + ask.shown(description.url(home.target(), home.path()), values));
     }
 
     @Override
@@ -215,7 +241,22 @@ public final class DescribedSystem extends ProcessSystem {
     }
 
     @Override
+    public boolean preflight(Preflight.Listener listener, BooleanSupplier stopped) throws DescriptionMismatchException {
+        return new DescribedTarget(description, this, this::describedClient, stopped)
+                .preflight(listener, Preflight.Time.REAL);
+    }
+
+    @Override
+    public List<UnexplainedResponses> unexplained() {
+        return unexplained.list();
+    }
+
+    @Override
     public SystemClient client(String node, Duration timeout) {
+        return describedClient(node, timeout).countingIn(unexplained);
+    }
+
+    private DescribedClient describedClient(String node, Duration timeout) {
         Map<String, InetSocketAddress> addresses = new HashMap<>();
         nodes().forEach(each -> addresses.put(each, wiring().httpOf(each)));
         return new DescribedClient(description, "", addresses, node, timeout);

@@ -11,6 +11,10 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.UnexplainedResponses;
+import dev.minos.system.internal.preflight.DescriptionMismatchException;
+import dev.minos.system.internal.preflight.Preflight;
+import dev.minos.system.internal.preflight.Probeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -22,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,12 +34,13 @@ import org.jspecify.annotations.Nullable;
  * A cluster that is there already: it is asked, never started, broken or ended. It may hold anything, also what an earlier
  * run has left, so that each run has keys of its own, which it deletes in the end.
  */
-public final class DrivenSystem implements SystemUnderTest, Cluster, Network {
+public final class DrivenSystem implements SystemUnderTest, Cluster, Network, Probeable {
     private static final Duration CLEANING_PATIENCE = Duration.ofSeconds(1);
     private static final long GLANCE_NANOS = Duration.ofMillis(50).toNanos();
 
     private final SystemDescription description;
     private final DescribedStatus statuses;
+    private final UnexplainedTally unexplained = new UnexplainedTally();
     private final String prefix = "minos-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + "-";
     private final Set<String> written = ConcurrentHashMap.newKeySet();
 
@@ -63,8 +69,9 @@ public final class DrivenSystem implements SystemUnderTest, Cluster, Network {
         long deadline = System.nanoTime() + patience.toNanos();
         while (!isReady()) {
             if (System.nanoTime() > deadline) {
-                throw new IOException("The cluster does not serve: " + states() + ".");
+                throw new IOException("The cluster does not serve: " + states() + "." + statuses.explain(nodes()));
             }
+            statuses.requireFit(nodes());
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
@@ -115,8 +122,23 @@ public final class DrivenSystem implements SystemUnderTest, Cluster, Network {
     }
 
     @Override
+    public boolean preflight(Preflight.Listener listener, BooleanSupplier stopped) throws DescriptionMismatchException {
+        return new DescribedTarget(description, this, this::describedClient, stopped)
+                .preflight(listener, Preflight.Time.REAL);
+    }
+
+    @Override
+    public List<UnexplainedResponses> unexplained() {
+        return unexplained.list();
+    }
+
+    private DescribedClient describedClient(String node, Duration timeout) {
+        return new DescribedClient(description, prefix, description.endpoints(), node, timeout);
+    }
+
+    @Override
     public SystemClient client(String node, Duration timeout) {
-        DescribedClient client = new DescribedClient(description, prefix, description.endpoints(), node, timeout);
+        DescribedClient client = describedClient(node, timeout).countingIn(unexplained);
         return new SystemClient() {
             @Override
             public Reply execute(Request request) {

@@ -41,6 +41,10 @@ public record SystemDescription(
         return new HttpExchange(node, timeout, tls);
     }
 
+    String url(InetSocketAddress node, String path) {
+        return (tls == null ? "http://" : "https://") + node.getHostString() + ":" + node.getPort() + path;
+    }
+
     /** Whether its nodes are somebody else's, so that nothing may be broken. */
     public boolean isOnlyDriven() {
         return launch == null;
@@ -131,6 +135,7 @@ public record SystemDescription(
      *
      * @param id what a node is called where a leader is named: a place in the answer, or a template
      * @param leader the place of the leader's name; null for a system that tells none
+     * @param locations file and line by key
      */
     record Status(
             Ask ask,
@@ -139,8 +144,10 @@ public record SystemDescription(
             @Nullable String leader,
             @Nullable String term,
             @Nullable String commit,
-            @Nullable String applied) {
+            @Nullable String applied,
+            Map<String, String> locations) {
         Status {
+            locations = Map.copyOf(locations);
             where = Map.copyOf(where);
         }
     }

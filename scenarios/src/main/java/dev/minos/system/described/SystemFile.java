@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -222,7 +223,7 @@ public final class SystemFile {
         String text = map.text(node);
         int colon = text.lastIndexOf(':');
         String port = text.substring(colon + 1);
-        if (colon < 1 || !port.matches("\\d{1,5}") || Integer.parseInt(port) > 65535) {
+        if (colon < 1 || text.contains("/") || !port.matches("\\d{1,5}") || Integer.parseInt(port) > 65535) {
             throw map.mistake(node, "'" + text + "' is no address: write host:port.");
         }
         return new InetSocketAddress(text.substring(0, colon), Integer.parseInt(port));
@@ -242,7 +243,8 @@ public final class SystemFile {
                 placeOrNull(yaml, "leader"),
                 placeOrNull(yaml, "term"),
                 placeOrNull(yaml, "commit"),
-                placeOrNull(yaml, "applied"));
+                placeOrNull(yaml, "applied"),
+                yaml.keys().stream().collect(Collectors.toMap(key -> key, yaml::location)));
     }
 
     private static SystemDescription.Requests requests(YamlMap yaml, List<AnswerRule> errors) {
@@ -278,6 +280,9 @@ public final class SystemFile {
         if (!yaml.text(method).startsWith("/")) {
             throw yaml.mistake(method, "A path begins with '/'.");
         }
+        if (yaml.text(method).chars().anyMatch(Character::isWhitespace)) {
+            throw yaml.mistake(method, "A path cannot contain spaces: write %20.");
+        }
         List<AnswerRule> answers = new ArrayList<>();
         boolean isExplained = errors.stream().anyMatch(rule -> rule.means() == AnswerRule.Meaning.OK);
         if (yaml.has("answers") || (needsAnswers && !isExplained)) {
@@ -289,7 +294,8 @@ public final class SystemFile {
                 template(yaml, method, names),
                 named(yaml, "headers", key -> template(yaml.map("headers"), key, names)),
                 yaml.has("body") ? template(yaml, "body", names) : null,
-                answers);
+                answers,
+                yaml.location(method));
         for (String name : needsAnswers ? names : List.<String>of()) {
             if (!ask.names().contains(name)) {
                 throw yaml.mistake(method, "This request does not say its " + name + ": write {" + name + "} in it.");
@@ -311,7 +317,8 @@ public final class SystemFile {
                     word(rule, "means", AnswerRule.Meaning.values(), AnswerRule.Meaning::text, null),
                     placeOrNull(rule, "value"),
                     word(rule, "encoding", Encoding.values(), Encoding::text, Encoding.PLAIN),
-                    version(rule)));
+                    version(rule),
+                    rule.location("means")));
         }
         if (rules.isEmpty()) {
             throw yaml.mistake(key, "There is no rule: say what an answer means.");

@@ -1,0 +1,29 @@
+package dev.minos.system.internal.preflight;
+
+/** Makes text that came from a store safe to print on one line. */
+public final class Excerpt {
+    private static final int MAX_CHARACTERS = 600;
+
+    private Excerpt() {}
+
+    /** The start of the text, with control characters escaped. */
+    public static String of(String text) {
+        StringBuilder line = new StringBuilder();
+        text.codePoints().limit(MAX_CHARACTERS).forEach(c -> {
+            if (c == '\n') {
+                line.append("\\n");
+            } else if (Character.isISOControl(c)) {
+                line.append("\\x%02x".formatted(c));
+            } else {
+                line.appendCodePoint(c);
+            }
+        });
+        int length = text.codePointCount(0, text.length());
+        return length > MAX_CHARACTERS ? line + "... (" + length + " characters)" : line.toString();
+    }
+
+    /** A status code and a body. */
+    public static String ofResponse(int status, String body) {
+        return "HTTP " + status + " " + (body.isEmpty() ? "(empty body)" : of(body));
+    }
+}

@@ -1,0 +1,106 @@
+package dev.minos.system.internal.preflight;
+
+import dev.minos.history.Outcome;
+import dev.minos.system.Reply;
+import dev.minos.system.Request;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request to a described store, its response, and how the system file interprets it.
+ *
+ * @param location file and line of the request's description
+ * @param sent method, URL, headers and body, printable
+ * @param rule the rule that matched; null if none did
+ */
+public record Exchange(
+        Request request,
+        String node,
+        String location,
+        String sent,
+        Response response,
+        @Nullable Rule rule,
+        Reply reply) {
+    private static final Set<Integer> TRY_LATER = Set.of(408, 429, 502, 503, 504);
+    private static final Pattern STARTING = Pattern.compile(
+            "leader|elect(ion|ing|ed)|quorum|starting|not ready|unavailable|timed? ?out", Pattern.CASE_INSENSITIVE);
+
+    /** The status and raw body; or status 0 and the reason why there was no response. */
+    public record Response(int status, String body) {
+        public static Response none(String reason) {
+            return new Response(0, reason);
+        }
+
+        public boolean arrived() {
+            return status != 0;
+        }
+
+        public String text() {
+            return arrived() ? Excerpt.ofResponse(status, body) : "none (" + Excerpt.of(body) + ")";
+        }
+    }
+
+    /** A rule of the system file: its file and line, its text, and its {@code means}. */
+    public record Rule(String location, String text, String means) {}
+
+    /** The request's name in messages: {@code write}, {@code stale read}. */
+    public String name() {
+        return nameOf(request);
+    }
+
+    public static String nameOf(Request request) {
+        return request instanceof Request.Read read ? read.mode() + " read" : request.f();
+    }
+
+    boolean isOk() {
+        return reply.outcome() == Outcome.OK;
+    }
+
+    /** Whether this is a successful read of the value; null stands for an absent key. */
+    boolean returned(@Nullable String value) {
+        return isOk() && Objects.equals(reply.value(), value);
+    }
+
+    boolean means(String meaning) {
+        return rule != null && rule.means().equals(meaning);
+    }
+
+    /** Whether a store that is still starting or electing a leader could respond like this. */
+    boolean isTransient() {
+        if (reply.decided()) {
+            return false;
+        }
+        return response.arrived()
+                ? TRY_LATER.contains(response.status())
+                        || (response.status() >= 300
+                                && STARTING.matcher(response.body()).find())
+                : response.body().contains("timeout") || response.body().contains("refused");
+    }
+
+    /** A heading and four indented lines: request, response, rule and result. */
+    public String text() {
+        String matched = rule != null
+                ? rule.text() + " (" + rule.location() + ")"
+                : response.arrived() ? "none matched" : "none applies";
+        return name() + " at " + node + " (" + location + ")\n  request   " + sent + "\n  response  " + response.text()
+                + "\n  rule      " + matched + "\n  result    " + result();
+    }
+
+    private String result() {
+        Reply.Actual actual = reply.refusal();
+        if (Reply.MISMATCH.equals(reply.error())) {
+            return "mismatch" + (actual == null ? "" : ", current value " + quoted(actual.value()));
+        }
+        return switch (reply.outcome()) {
+            case OK -> request.changes() ? "ok" : "ok, " + quoted(reply.value());
+            case FAIL -> "failed: " + Excerpt.of(String.valueOf(reply.error()));
+            case INFO -> "indeterminate: " + Excerpt.of(String.valueOf(reply.error()));
+        };
+    }
+
+    static String quoted(@Nullable String value) {
+        return value == null ? "absent" : "\"" + Excerpt.of(value) + "\"";
+    }
+}

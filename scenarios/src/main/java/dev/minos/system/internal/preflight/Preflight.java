@@ -1,0 +1,68 @@
+package dev.minos.system.internal.preflight;
+
+import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Tries every request of a system file on a healthy cluster, so that a mistake in the file is not reported as a
+ * consistency violation.
+ *
+ * <p>It checks the file, not the store. A mistake in the file shows in every attempt, at every node, however long one
+ * waits. The preflight therefore fails only on a mismatch that it can reproduce on fresh keys. Replication lag, stale
+ * caches, missing replication and occasional lost or misreported writes pass, and are left for the scenarios to find.
+ * A store that is wrong every time, such as one that ignores the condition of every cas, cannot be told from a
+ * misspelled parameter; the message says so.
+ *
+ * <p>It uses keys that no workload uses and records nothing in the history.
+ */
+public final class Preflight {
+    private Preflight() {}
+
+    /** Receives the progress of a preflight. */
+    public interface Listener {
+        default void exchanged(Exchange exchange) {}
+
+        /** Something that may be a mistake in the file but does not stop the run; several lines. */
+        void warned(String text);
+    }
+
+    /** The clock; tests replace it. */
+    public interface Time {
+        Time REAL = new Time() {
+            @Override
+            public long nanos() {
+                return System.nanoTime();
+            }
+
+            @Override
+            public void pause(Duration duration) {
+                LockSupport.parkNanos(duration.toNanos());
+            }
+        };
+
+        long nanos();
+
+        void pause(Duration duration);
+    }
+
+    /** Returns whether it ran to its end, which it does unless the target is aborted. */
+    public static boolean run(ProbeTarget target, Listener listener, Time time) throws DescriptionMismatchException {
+        Session session = new Session(target, listener, time);
+        try {
+            Observer observer = new ReadWriteCheck(session).run();
+            if (target.deletes()) {
+                new DeleteCheck(session, observer).run();
+            }
+            if (target.compares()) {
+                new CasCheck(session, observer).run();
+            }
+            new OtherNodesCheck(session).run();
+            return true;
+        } catch (CancellationException aborted) {
+            return false;
+        } finally {
+            session.cleanUp();
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package dev.minos.system.internal.preflight;
+
+import dev.minos.system.Request;
+import java.util.List;
+import java.util.Set;
+
+/** A running cluster and its system file, as the preflight sees them. */
+public interface ProbeTarget {
+    /** All nodes, the leader first if one is known. */
+    List<String> nodes();
+
+    /** The read modes that the file describes. */
+    Set<String> modes();
+
+    boolean deletes();
+
+    boolean compares();
+
+    /** Sends one request. It is neither recorded in a history nor counted. */
+    Exchange send(String node, Request request);
+
+    /** Whether the preflight must give way to the run: the user stopped it, or a node crashed. */
+    boolean isAborted();
+}
