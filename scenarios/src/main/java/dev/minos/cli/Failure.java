@@ -2,6 +2,7 @@ package dev.minos.cli;
 
 import dev.minos.history.HistoryFormatException;
 import dev.minos.scenario.Reason;
+import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import java.io.IOException;
 
 /** How an exception is told to people: one sentence and an exit code, never a stack trace (unless {@code MINOS_DEBUG} is set). */
@@ -13,7 +14,9 @@ record Failure(String sentence, int exitCode) {
         if (exception instanceof UsageException) {
             return new Failure(Reason.of(exception), ExitCode.USAGE);
         }
-        if (exception instanceof UnreadableInputException || exception instanceof HistoryFormatException) {
+        if (exception instanceof UnreadableInputException
+                || exception instanceof HistoryFormatException
+                || exception instanceof DescriptionMismatchException) {
             return new Failure(Reason.of(exception), ExitCode.UNREADABLE_INPUT);
         }
         if (exception instanceof IOException || exception instanceof IllegalStateException) {

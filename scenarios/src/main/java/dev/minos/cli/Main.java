@@ -25,6 +25,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             RunCommand.class,
+            ProbeCommand.class,
             CheckCommand.class,
             ListCommand.class,
             ReportCommand.class,

@@ -35,7 +35,8 @@ final class Matrix {
         for (RunResult result : results) {
             text.append(pad(result.scenario().name(), first));
             modes.forEach(mode -> text.append("  ").append(cell(result, mode)));
-            text.append(String.format(Locale.ROOT, "  %10d  %s%n", result.operations(), outcome(result)));
+            text.append(
+                    String.format(Locale.ROOT, "  %10d  %s%n", result.operations(), outcome(result) + lost(result)));
         }
         for (RunResult result : results) {
             if (result.conclusion() != Conclusion.EXPECTED) {
@@ -58,14 +59,26 @@ final class Matrix {
         };
     }
 
+    private String lost(RunResult result) {
+        return result.lostWrites().isEmpty()
+                ? ""
+                : ": " + paint(RED, result.lostWrites().headline());
+    }
+
+    private static String violation(RunResult result, ModeResult mode) {
+        if (!result.lostWrites().isEmpty()) {
+            return "lost writes";
+        }
+        return mode.staleness() == null || mode.staleness().stale() == 0 ? "violated" : "stale reads";
+    }
+
     private String cell(RunResult result, String name) {
         for (ModeResult mode : result.modes()) {
             if (mode.mode().equals(name)) {
                 String word = pad(
                         switch (mode.verdict()) {
                             case LINEARIZABLE, KEPT -> mode.verdict().text();
-                            case VIOLATED ->
-                                mode.staleness() == null || mode.staleness().stale() == 0 ? "violated" : "stale reads";
+                            case VIOLATED -> violation(result, mode);
                             case UNKNOWN -> "unknown";
                         },
                         16);

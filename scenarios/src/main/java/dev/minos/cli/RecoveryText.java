@@ -23,15 +23,15 @@ final class RecoveryText {
                 .mapToLong(window -> window.recovery().stallNanos())
                 .max()
                 .orElse(0);
-        String without = String.format(Locale.ROOT, "without a write for %.1f s at most; ", stall / 1e9);
+        String without = String.format(Locale.ROOT, "longest write outage %.1f s; ", stall / 1e9);
         return without
                 + windows.stream()
                         .filter(window -> !window.recovered())
                         .findFirst()
-                        .map(window -> "not everything was served again after '" + fault(window) + "'")
+                        .map(window -> "no sustained service after '" + fault(window) + "'")
                         .orElseGet(() -> String.format(
                                 Locale.ROOT,
-                                "served again %.1f s after '%s' at most",
+                                "slowest recovery %.1f s (after '%s')",
                                 slowest.recovery().slowestNanos() / 1e9,
                                 fault(slowest)));
     }

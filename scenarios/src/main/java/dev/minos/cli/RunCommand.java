@@ -35,11 +35,12 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Exit codes: 0 as expected; 1 violated, or an expected violation not seen;",
-            "2 unknown; 3 the testbed itself failed; 64 wrong usage; 65 unreadable input."
+            "2 unknown; 3 the testbed itself failed; 64 wrong usage; 65 unreadable input,",
+            "or a system file that does not fit its store."
         })
 final class RunCommand implements Callable<Integer> {
     private static final String DEFAULT_SUITE = "quick";
-    private static final int MOST_NODES = 15;
+    static final int MOST_NODES = 15;
     private static final List<String> NETWORKS = List.of("auto", "proxy", "namespace");
 
     @Spec
@@ -103,6 +104,11 @@ final class RunCommand implements Callable<Integer> {
     private String system = SystemChoice.MINOS;
 
     @Option(
+            names = "--no-preflight",
+            description = "Skip the check of the system file against the healthy cluster (see 'minos probe').")
+    private boolean noPreflight;
+
+    @Option(
             names = "--hosts",
             paramLabel = "FILE",
             description = "Starts the nodes on these hosts, over SSH, and breaks them there (docs/remote.md).")
@@ -162,7 +168,8 @@ final class RunCommand implements Callable<Integer> {
                     ? relaunch.call("--seed", Long.toString(drawn))
                     : relaunch.call();
         }
-        return Running.exitCode(new Running(spec, chosenSystem, chosen, out, style).perform(suite));
+        Running running = new Running(spec, chosenSystem, chosen, out, style);
+        return Running.exitCode(noPreflight ? running.perform(suite) : running.performAfterPreflight(suite));
     }
 
     private SystemChoice chosenSystem() throws IOException {

@@ -15,6 +15,7 @@ import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.Suite;
 import dev.minos.scenario.SuiteRun;
 import dev.minos.scenario.Swarm;
+import dev.minos.system.UnexplainedResponses;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Runs scenarios for a command: says what goes on, and at the end what it means. Belongs to one thread. */
 final class Running {
     private static final long LONGEST_HISTORY = 100 << 20;
+    private static final int MAX_UNEXPLAINED = 5;
 
     private final CommandSpec spec;
     private final SystemChoice system;
@@ -62,6 +64,21 @@ final class Running {
 
     /** What came of each scenario; the matrix and the page have been written. */
     List<RunResult> perform(Suite suite) throws IOException, InterruptedException {
+        return perform(suite, system.systems(seed, style.links()));
+    }
+
+    /** The same, but a system file is checked against the first cluster before any client starts. */
+    List<RunResult> performAfterPreflight(Suite suite) throws IOException, InterruptedException {
+        return perform(suite, new PreflightSystems(system.systems(seed, style.links()), this::warn));
+    }
+
+    private void warn(String text) {
+        // Replaces the progress line, if there is one.
+        terminal.println((people.rewritable() ? "\r\033[K" : "") + text);
+        terminal.flush();
+    }
+
+    private List<RunResult> perform(Suite suite, ScenarioRun.Systems systems) throws IOException, InterruptedException {
         boolean drawsByOne = isOne(suite) || suite.scenarios().stream().allMatch(one -> one.seed() == null);
         terminal.println("seed " + seed
                 + (!spec.optionsMap().containsKey("--seed")
@@ -74,7 +91,7 @@ final class Running {
                 seed,
                 isOne(suite) ? null : suite.name(),
                 String.join(" ", spec.commandLine().getParseResult().originalArgs()),
-                system.systems(seed, style.links()),
+                systems,
                 new Progress.Display(terminal, people.rewritable()));
         if (suite.name().equals(Swarm.SUITE)) {
             setup = setup.withDrawnFaults();
@@ -164,6 +181,7 @@ final class Running {
         if (!recovery.isEmpty()) {
             terminal.printf("%-16s %s%n", "", recovery);
         }
+        tellUnexplained(result.unexplained());
         for (ModeResult mode : result.modes()) {
             // Where anything may happen nobody wants to be shown each thing that did; the page has it.
             if (mode.expectation() != Expectation.ANY && !mode.violations().isEmpty()) {
@@ -178,6 +196,16 @@ final class Running {
             }
         }
         terminal.flush();
+    }
+
+    private void tellUnexplained(List<UnexplainedResponses> unexplained) {
+        long count = unexplained.stream().mapToLong(UnexplainedResponses::count).sum();
+        if (count > 0) {
+            terminal.printf(
+                    "%-16s %d %s that no rule explains (a write then counts as indeterminate, a read as failed):%n",
+                    "", count, count == 1 ? "response" : "responses");
+            unexplained.stream().limit(MAX_UNEXPLAINED).forEach(one -> terminal.printf("%-16s   %s%n", "", one.text()));
+        }
     }
 
     /** Whether one scenario was asked for, and not a suite that happens to have one. */

@@ -56,7 +56,11 @@ public record SingleRun(Scenario scenario, String system, long seed, Path out, P
         }
         RunDirectory directory = RunDirectory.create(out, fitted.name(), Instant.now(), seed);
         ScenarioRun.Setup setup = new ScenarioRun.Setup(
-                seed, null, command, choice.systems(seed, Links.AS_NEEDED), new Progress.Display(told, false));
+                seed,
+                null,
+                command,
+                new PreflightSystems(choice.systems(seed, Links.AS_NEEDED), told::println),
+                new Progress.Display(told, false));
         Suite suite = new Suite(fitted.name(), fitted.description(), List.of(fitted));
         RunResult result =
                 new SuiteRun(suite, setup, directory, ended -> {}).run().get(0);

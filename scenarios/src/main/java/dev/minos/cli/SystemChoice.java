@@ -263,7 +263,8 @@ sealed interface SystemChoice {
                     && Tools.find(program).isEmpty()
                     && !Files.isExecutable(Path.of(program))) {
                 throw new IOException("There is no program '" + program + "' on this machine, which "
-                        + description.name() + " needs.");
+                        + description.name() + " needs."
+                        + (program.contains(" ") ? " Write 'command' as a list, one entry for each argument." : ""));
             }
             Files.writeString(directory.system(), description.text());
             return description.isOnlyDriven()

@@ -23,7 +23,7 @@ final class FaultsSection {
                 <div class="scroll" tabindex="0" role="group" aria-label="Faults"><table>
                 <thead><tr><th scope="col">fault</th><th scope="col" class="n">from</th><th scope="col" class="n">lasted</th>
                 <th scope="col">ended</th><th scope="col" class="n">without a write</th>
-                <th scope="col" class="n">served again after</th><th scope="col">what proves it</th></tr></thead>
+                <th scope="col" class="n">sustained service after</th><th scope="col">what proves it</th></tr></thead>
                 <tbody>{}</tbody></table></div></section>
                 """, faults.stream().map(this::row).toList());
     }

@@ -15,17 +15,33 @@ import org.jspecify.annotations.Nullable;
  * @param heldUp by the number of a fault, how it held clients up; nothing in runs of older versions
  * @param outcome {@code expected}, {@code violated}, {@code unknown} or {@code failed}
  */
-record Judgement(String outcome, String sentence, List<ModeVerdict> modes, Map<Integer, HeldUp> heldUp) {
+record Judgement(
+        String outcome,
+        String sentence,
+        List<ModeVerdict> modes,
+        Map<Integer, HeldUp> heldUp,
+        List<LostKey> lost,
+        List<Unexplained> unexplained) {
     private static final Judgement NONE = new Judgement(
             "unknown",
             "The run has no verdict: it ended before it was judged. `minos check` judges its history.",
             List.of(),
-            Map.of());
+            Map.of(),
+            List.of(),
+            List.of());
 
     /** The longest time without an acknowledged write because of a fault, and until it was over for clients. */
     record HeldUp(double stallMillis, double recoveryMillis, boolean recovered) {}
 
+    /** The acknowledged writes of one key that the final reads prove lost. */
+    record LostKey(String key, long count, String sentence) {}
+
+    /** Responses that no rule of the system file explains. */
+    record Unexplained(String request, int status, long count, String example) {}
+
     Judgement {
+        lost = List.copyOf(lost);
+        unexplained = List.copyOf(unexplained);
         modes = List.copyOf(modes);
         heldUp = Map.copyOf(heldUp);
     }
@@ -37,7 +53,37 @@ record Judgement(String outcome, String sentence, List<ModeVerdict> modes, Map<I
         List<ModeVerdict> modes = new ArrayList<>();
         json.path("modes").properties().forEach(mode -> modes.add(mode(mode.getKey(), mode.getValue())));
         return new Judgement(
-                json.path("outcome").asText("unknown"), json.path("sentence").asText(""), modes, heldUp(json));
+                json.path("outcome").asText("unknown"),
+                json.path("sentence").asText(""),
+                modes,
+                heldUp(json),
+                json.at("/lostWrites/keys")
+                        .valueStream()
+                        .map(Judgement::lostKey)
+                        .toList(),
+                json.path("unexplainedResponses")
+                        .valueStream()
+                        .map(Judgement::unexplained)
+                        .toList());
+    }
+
+    private static LostKey lostKey(JsonNode json) {
+        return new LostKey(
+                json.path("key").asText(""),
+                json.path("operations").size(),
+                json.path("sentence").asText(""));
+    }
+
+    private static Unexplained unexplained(JsonNode json) {
+        return new Unexplained(
+                json.path("request").asText(""),
+                json.path("status").asInt(),
+                json.path("count").asLong(),
+                json.path("example").asText(""));
+    }
+
+    long lostWrites() {
+        return lost.stream().mapToLong(LostKey::count).sum();
     }
 
     private static Map<Integer, HeldUp> heldUp(JsonNode json) {

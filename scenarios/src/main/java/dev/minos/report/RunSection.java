@@ -36,7 +36,7 @@ final class RunSection {
                                 "<p class=\"description\">{}</p>",
                                 Words.visible(run.info().description(), 1000))),
                 verdict,
-                new WhySection(run).markup(),
+                Markup.of("{}{}", new FindingsSection(run.judgement()).markup(), new WhySection(run).markup()),
                 charts(),
                 Markup.of(
                         "{}{}{}{}",

@@ -43,7 +43,7 @@ final class Summary {
                 """
                 <section id="verdict" class="verdict verdict-{}" aria-labelledby="verdict-heading">
                 <p class="badge"><span aria-hidden="true">{}</span> {}</p>
-                <h1 id="verdict-heading">{}</h1>
+                <h1 id="verdict-heading">{}</h1>{}
                 <ul class="sentences">{}</ul>
                 </section>
                 {}
@@ -51,9 +51,29 @@ final class Summary {
                 outcome,
                 VerdictText.mark(outcome),
                 VerdictText.outcome(outcome),
-                heading(),
+                losses().isEmpty() ? heading() : lossHeading(),
+                losses().isEmpty() ? Markup.NONE : Markup.of("<p>{}</p>", lossDetail()),
                 sentences(),
                 Markup.when(!modes.isEmpty(), matrix()));
+    }
+
+    private List<Row> losses() {
+        return rows.stream().filter(row -> row.judgement().lostWrites() > 0).toList();
+    }
+
+    private String lossHeading() {
+        long writes =
+                losses().stream().mapToLong(row -> row.judgement().lostWrites()).sum();
+        List<String> scenarios = losses().stream()
+                .map(row -> Words.visible(row.info().scenario(), 60))
+                .toList();
+        return VerdictText.lost(writes) + " in " + Words.list(scenarios) + ".";
+    }
+
+    private String lossDetail() {
+        return rows.size() > 1
+                ? heading()
+                : Words.visible(rows.get(0).judgement().lost().get(0).sentence(), 400);
     }
 
     private String heading() {
@@ -134,20 +154,23 @@ final class Summary {
     }
 
     private Markup matrixRow(Row row) {
-        List<Markup> cells =
-                modes.stream().map(mode -> cell(row.judgement().mode(mode))).toList();
+        List<Markup> cells = modes.stream()
+                .map(mode -> cell(row.judgement().mode(mode), row.judgement().lostWrites()))
+                .toList();
         String outcome = row.judgement().outcome();
+        long lost = row.judgement().lostWrites();
         return Markup.of(
-                "<tr><th scope=\"row\"><a href=\"#{}\">{}</a></th>{}<td class=\"outcome outcome-{}\">{} {}</td></tr>",
+                "<tr><th scope=\"row\"><a href=\"#{}\">{}</a></th>{}<td class=\"outcome outcome-{}\">{} {}{}</td></tr>",
                 row.anchor(),
                 Words.visible(row.info().scenario(), 60),
                 cells,
                 outcome,
                 VerdictText.mark(outcome),
-                VerdictText.outcome(outcome).toLowerCase(Locale.ROOT));
+                VerdictText.outcome(outcome).toLowerCase(Locale.ROOT),
+                Markup.when(lost > 0, Markup.of("<br><b>{}</b>", VerdictText.lost(lost))));
     }
 
-    private static Markup cell(@Nullable ModeVerdict mode) {
+    private static Markup cell(@Nullable ModeVerdict mode, long lostWrites) {
         if (mode == null) {
             return Markup.of("<td class=\"cell cell-none\">not judged</td>");
         }
@@ -161,7 +184,7 @@ final class Summary {
                 mode.verdict(),
                 mode.met() ? "" : " unmet",
                 mark,
-                mode.verdict(),
+                mode.violated() && lostWrites > 0 ? "lost writes" : mode.verdict(),
                 note);
     }
 }

@@ -67,6 +67,10 @@ final class VerdictText {
                 Words.count(stale.maxVersions(), "version"));
     }
 
+    static String lost(long writes) {
+        return Words.count(writes, "acknowledged write") + " lost";
+    }
+
     static String outcome(String outcome) {
         return switch (outcome) {
             case "expected" -> "As expected";

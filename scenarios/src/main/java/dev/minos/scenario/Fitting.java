@@ -85,6 +85,10 @@ public record Fitting(Set<String> modes, boolean deletes, boolean compares, Set<
         if (!reads) {
             throw new UnfitException("no read of " + scenario.name() + " is left for this system");
         }
+        if (!new Workload(scenario.workload().keys(), scenario.workload().timeout(), groups).hasWriter()) {
+            throw new UnfitException("no client of " + scenario.name() + " writes without " + String.join(", ", leftOut)
+                    + ", which this system lacks; add 'write' to a mix");
+        }
         Map<String, String> nodeOptions = nodeOptions(scenario, ours != null, leftOut);
         boolean asOfOurs = ours != null && ours.expectations().equals(scenario.expectations());
         Map<String, Expectation> expectations = expectations(scenario, asOfOurs, leftOut);

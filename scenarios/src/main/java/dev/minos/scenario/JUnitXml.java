@@ -1,7 +1,9 @@
 package dev.minos.scenario;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** {@code junit.xml}, as CI servers read it: a scenario is a test class, a read mode is a test case. */
 final class JUnitXml {
@@ -38,17 +40,28 @@ final class JUnitXml {
             case VIOLATED -> element("failure", result.sentence());
             case UNKNOWN, FAILED -> element("error", result.sentence());
         };
+        String inside = problem + output(result);
         cases.append("  <testcase classname=\"")
                 .append(escape(scenario))
                 .append("\" name=\"as expected\" time=\"")
                 .append(time)
-                .append(problem.isEmpty() ? "\"/>\n" : "\">" + problem + "</testcase>\n");
+                .append(inside.isEmpty() ? "\"/>\n" : "\">" + inside + "</testcase>\n");
         counts[0]++;
         counts[1] += result.conclusion() == Conclusion.VIOLATED ? 1 : 0;
         counts[2] += result.conclusion() == Conclusion.UNKNOWN || result.conclusion() == Conclusion.FAILED ? 1 : 0;
         for (ModeResult mode : result.modes()) {
             addMode(cases, counts, result, mode);
         }
+    }
+
+    /** What a reader should know even of a run that passed. */
+    private static String output(RunResult result) {
+        List<String> lines = new ArrayList<>();
+        if (!result.lostWrites().isEmpty() && result.conclusion() == Conclusion.EXPECTED) {
+            lines.add(result.lostWrites().sentence());
+        }
+        result.unexplained().forEach(one -> lines.add("No rule explains " + one.text()));
+        return lines.isEmpty() ? "" : "<system-out>" + text(String.join("\n", lines)) + "</system-out>";
     }
 
     private static void addMode(StringBuilder cases, int[] counts, RunResult result, ModeResult mode) {
@@ -63,7 +76,9 @@ final class JUnitXml {
         }
         String text = mode.violations().isEmpty()
                 ? mode.verdict().text() + ", expected " + mode.expectation().text()
-                : mode.violations().get(0).sentence();
+                        + (mode.reason() == null ? "" : ": " + mode.reason())
+                : (result.lostWrites().isEmpty() ? "" : result.lostWrites().headline() + ". ")
+                        + mode.violations().get(0).sentence();
         // What a run that shows nothing did not show is no failure either.
         boolean undecided = mode.verdict() == ModeResult.Word.UNKNOWN || result.conclusion() != Conclusion.VIOLATED;
         counts[undecided ? 2 : 1]++;
@@ -72,8 +87,13 @@ final class JUnitXml {
                 .append("</testcase>\n");
     }
 
+    /** Some CI servers show only the attribute, and GitLab only the text. */
     private static String element(String name, String message) {
-        return "<" + name + " message=\"" + escape(message) + "\"/>";
+        return "<" + name + " message=\"" + escape(message) + "\">" + text(message) + "</" + name + ">";
+    }
+
+    private static String text(String lines) {
+        return lines.lines().map(JUnitXml::escape).collect(Collectors.joining("\n"));
     }
 
     private static String escape(String text) {
@@ -85,9 +105,14 @@ final class JUnitXml {
                 case '>' -> escaped.append("&gt;");
                 case '"' -> escaped.append("&quot;");
                 case '\n', '\t' -> escaped.append(' ');
-                default -> escaped.appendCodePoint(c < 0x20 ? '?' : c);
+                default -> escaped.appendCodePoint(isAllowed(c) ? c : '?');
             }
         });
         return escaped.toString();
+    }
+
+    /** XML 1.0, section 2.2. */
+    private static boolean isAllowed(int c) {
+        return (c >= 0x20 && c < 0xD800) || (c >= 0xE000 && c <= 0xFFFD) || c >= 0x10000;
     }
 }

@@ -48,7 +48,8 @@ final class Judge {
     private static ModeResult one(History history, Promise promise, Duration patience, Duration measuring) {
         long started = System.nanoTime();
         try {
-            return decided(history, promise, patience, measuring);
+            return decided(history, promise, patience, measuring)
+                    .unlessVacuous(promise.kind().vacuity(history, promise.mode()));
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             // A checker that breaks down has decided nothing.
             ModeResult.Size size = new ModeResult.Size(history.size(), 0, 0, millisSince(started), "none");

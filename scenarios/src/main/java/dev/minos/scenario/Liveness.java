@@ -2,9 +2,12 @@ package dev.minos.scenario;
 
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
+import dev.minos.scenario.internal.verdict.SustainedService;
+import dev.minos.system.Reply;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,6 +25,7 @@ final class Liveness {
     /** By kind of request, of writes and of what is owed: when one was done, in order. */
     private final Map<String, long[]> served = new TreeMap<>();
 
+    private final Map<String, List<Integer>> completions = new TreeMap<>();
     private final Set<String> owed;
 
     /**
@@ -50,21 +54,77 @@ final class Liveness {
                 .toArray();
     }
 
-    /** How it was with one fault. */
+    /** How it was with a fault that was the only one. */
     Recovery of(FaultTimeline.Span fault) {
+        return of(fault, List.of(fault));
+    }
+
+    /** How it was with one of these faults. */
+    Recovery of(FaultTimeline.Span fault, List<FaultTimeline.Span> faults) {
         long healed = Math.min(fault.toNanos(), endNanos);
+        long[] onsets = faults.stream()
+                .mapToLong(FaultTimeline.Span::fromNanos)
+                .sorted()
+                .toArray();
         Map<String, Long> after = new TreeMap<>();
+        long written = endNanos;
         if (fault.toNanos() < endNanos) {
-            for (int i = 0; i < history.size(); i++) {
-                String kind = kind(i);
-                if (kind != null && history.invokedNanos(i) >= healed && history.outcome(i) == Outcome.OK) {
-                    after.merge(kind, history.completedNanos(i) - healed, Math::min);
+            completions().forEach((kind, operations) -> {
+                long nanos = recoveryNanos(operations, healed, onsets);
+                if (nanos != SustainedService.NOT_YET) {
+                    after.put(kind, nanos);
                 }
-            }
+            });
+            written = completions().getOrDefault(Workload.WRITE, List.of()).stream()
+                    .filter(i -> history.invokedNanos(i) >= healed && history.outcome(i) == Outcome.OK)
+                    .findFirst()
+                    .map(i -> Math.min(endNanos, history.completedNanos(i)))
+                    .orElse(endNanos);
         }
-        long written = Math.min(endNanos, healed + after.getOrDefault(Workload.WRITE, endNanos - healed));
         return new Recovery(
                 longestWithout(Workload.WRITE, fault.fromNanos(), written).nanos(), after);
+    }
+
+    /** @param onsets when the faults of the run began, in order */
+    private long recoveryNanos(List<Integer> operations, long healed, long[] onsets) {
+        List<Integer> before = operations.stream()
+                .takeWhile(i -> history.completedNanos(i) < onsets[0])
+                .toList();
+        SustainedService service = new SustainedService(
+                healed, before.stream().filter(this::isServed).count(), before.size());
+        int next = 0;
+        for (int i : operations) {
+            for (; next < onsets.length && onsets[next] <= history.completedNanos(i); next++) {
+                service.interrupted(onsets[next]);
+            }
+            service.completed(history.invokedNanos(i), history.completedNanos(i), isServed(i));
+            if (service.isSettled()) {
+                break;
+            }
+        }
+        return service.recoveryNanos(endNanos);
+    }
+
+    private boolean isServed(int operation) {
+        return history.outcome(operation) == Outcome.OK
+                || history.refused(operation)
+                || Reply.MISMATCH.equals(history.error(operation));
+    }
+
+    /** By kind of request, the operations that ended, in that order. */
+    private Map<String, List<Integer>> completions() {
+        if (completions.isEmpty()) {
+            for (int i = 0; i < history.size(); i++) {
+                String kind = kind(i);
+                if (kind != null && history.ended(i) != History.NEVER) {
+                    completions
+                            .computeIfAbsent(kind, unused -> new ArrayList<>())
+                            .add(i);
+                }
+            }
+            completions.values().forEach(list -> list.sort(Comparator.comparingLong(history::completedNanos)));
+        }
+        return completions;
     }
 
     private @Nullable String kind(int operation) {

@@ -73,6 +73,13 @@ public record ModeResult(
     public record StaleReads(
             long reads, long stale, double p50Millis, double p99Millis, double maxMillis, long maxVersions) {}
 
+    /** Unknown in place of a good verdict, if there is a reason why the run did not test this mode. */
+    ModeResult unlessVacuous(@Nullable String why) {
+        return why == null || !verdict.isGood()
+                ? this
+                : new ModeResult(mode, Word.UNKNOWN, expectation, size, why, violations, staleness, null);
+    }
+
     /** Whether the expectation is met; an undecided mode that matters is not. */
     public boolean met() {
         return switch (expectation) {

@@ -61,7 +61,7 @@ final class Observation {
     }
 
     /** How it went when the clients had stopped. */
-    private record End(List<String> troubles, List<Late> late, long nanos, boolean allStopped) {}
+    private record End(List<String> troubles, List<Late> late, LostWrites lost, long nanos, boolean allStopped) {}
 
     Observed observe() throws IOException, InterruptedException {
         try (FaultLog faults = FaultLog.create(run.directory().faults(), run.clock());
@@ -92,6 +92,7 @@ final class Observation {
             if (!started()) {
                 return Observed.nothing(system.voters(), run.clock().getAsLong(), machine, tally);
             }
+            long bytesBefore = linkBytes();
             begin(machine);
             End end = drive(view, faults, recorder);
             Verdicts.Found found = found(end, machine);
@@ -107,9 +108,11 @@ final class Observation {
                     online,
                     begunNanos,
                     end.nanos(),
-                    linkBytes(),
+                    bytesBefore == Observed.NOT_COUNTED ? bytesBefore : linkBytes() - bytesBefore,
                     machine,
-                    tally);
+                    tally,
+                    end.lost(),
+                    system.unexplained());
         }
     }
 
@@ -151,6 +154,7 @@ final class Observation {
     private boolean started() throws IOException, InterruptedException {
         try {
             system.start(START_PATIENCE);
+            run.setup().systems().whenStarted(system, state::interrupted);
             return true;
         } catch (IOException e) {
             if (state.interruptedSoon()) {
@@ -215,7 +219,14 @@ final class Observation {
         LastQuestions last = new LastQuestions(shift, supervisor, run.clock());
         // Where a fault could not be undone, nobody can be expected to serve again: the testbed has failed.
         boolean isAsked = !state.interrupted() && !isBroken;
-        return new End(troubles, isAsked ? last.ask(crew) : List.of(), endNanos, allStopped);
+        long finalFromNanos = run.clock().getAsLong();
+        List<Late> late = isAsked ? last.ask(crew) : List.of();
+        boolean canProveLoss = isAsked
+                && allStopped
+                && tally == null
+                && scenario.workload().kind().isOfRegisters();
+        LostWrites lost = canProveLoss ? new LossCheck(shift).run(finalFromNanos, LossCheck.PATIENCE) : LostWrites.NONE;
+        return new End(troubles, late, lost, endNanos, allStopped);
     }
 
     private void phases(Injector injector, Recorder recorder, Clients clients) throws InterruptedException {

@@ -1,6 +1,7 @@
 package dev.minos.scenario;
 
 import dev.minos.history.History;
+import dev.minos.system.UnexplainedResponses;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param linkBytes what nodes have sent each other through the proxies that faults of links are made with
  * @param machine how busy the machine was meanwhile
  * @param tally of a run without end, which keeps no history in memory; null of others
+ * @param lostWrites what the final reads prove lost
+ * @param unexplained the responses that no rule of the system file explains
  */
 record Observed(
         List<String> voters,
@@ -27,7 +30,9 @@ record Observed(
         long endNanos,
         long linkBytes,
         MachineLoad machine,
-        @Nullable RunningTally tally) {
+        @Nullable RunningTally tally,
+        LostWrites lostWrites,
+        List<UnexplainedResponses> unexplained) {
     /** Of {@code linkBytes}, where nobody counted, or nothing goes past what was counted. */
     static final long NOT_COUNTED = -1;
 
@@ -44,6 +49,8 @@ record Observed(
                 endNanos,
                 NOT_COUNTED,
                 machine,
-                tally);
+                tally,
+                LostWrites.NONE,
+                List.of());
     }
 }

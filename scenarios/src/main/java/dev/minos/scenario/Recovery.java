@@ -9,8 +9,9 @@ import java.util.TreeMap;
  *
  * @param stallNanos the longest time, from its beginning until the first acknowledgement after its end, in which nothing
  *     that changes keys was acknowledged anywhere
- * @param afterNanos by kind of request, how long after the fault had been healed one that was asked after that was
- *     answered; a kind that never was before clients stopped is not there
+ * @param afterNanos by kind of request, how long after the fault had been healed sustained service began: three
+ *     seconds without an outage and with nearly the success rate from before the first fault. A kind that did not
+ *     recover before clients stopped is not there
  */
 public record Recovery(long stallNanos, Map<String, Long> afterNanos) {
     static final Recovery NONE = new Recovery(0, Map.of());
@@ -19,7 +20,7 @@ public record Recovery(long stallNanos, Map<String, Long> afterNanos) {
         afterNanos = Collections.unmodifiableMap(new TreeMap<>(afterNanos));
     }
 
-    /** Until every kind of request was answered again. */
+    /** Until every kind of request was served steadily again. */
     public long slowestNanos() {
         return afterNanos.values().stream().mapToLong(Long::longValue).max().orElse(0);
     }

@@ -64,6 +64,15 @@ final class RunJson {
                 .put("outcome", result.conclusion().text())
                 .put("exit", result.conclusion().exitCode())
                 .put("sentence", result.sentence());
+        lostWrites(root.putObject("lostWrites"), result.lostWrites());
+        ArrayNode unexplained = root.putArray("unexplainedResponses");
+        result.unexplained()
+                .forEach(one -> unexplained
+                        .addObject()
+                        .put("request", one.request())
+                        .put("status", one.status())
+                        .put("count", one.count())
+                        .put("example", one.example()));
         ObjectNode modes = root.putObject("modes");
         WorkloadKind kind = result.scenario().workload().kind();
         result.modes().forEach(mode -> modes.set(mode.mode(), mode(mode).put("promise", kind.claim(mode.mode()))));
@@ -73,6 +82,17 @@ final class RunJson {
             online(root.putObject("online"), result.online());
         }
         return root;
+    }
+
+    private static void lostWrites(ObjectNode json, LostWrites lost) {
+        ArrayNode keys = json.put("count", lost.count()).putArray("keys");
+        for (LostWrites.Key key : lost.keys()) {
+            ArrayNode operations = keys.addObject()
+                    .put("key", key.key())
+                    .put("sentence", key.sentence())
+                    .putArray("operations");
+            key.operations().forEach(operations::add);
+        }
     }
 
     /** What was decided while the run went on. */

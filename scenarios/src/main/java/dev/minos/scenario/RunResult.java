@@ -1,5 +1,6 @@
 package dev.minos.scenario;
 
+import dev.minos.system.UnexplainedResponses;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -8,6 +9,8 @@ import java.util.List;
  * What came of one scenario.
  *
  * @param operations that clients began, without the last ones behind all faults
+ * @param lostWrites what the final reads prove lost
+ * @param unexplained the responses that no rule of the system file explains
  */
 public record RunResult(
         Scenario scenario,
@@ -18,9 +21,37 @@ public record RunResult(
         List<ModeResult> modes,
         List<Window> windows,
         OnlineResult online,
-        Duration took) {
+        Duration took,
+        LostWrites lostWrites,
+        List<UnexplainedResponses> unexplained) {
     public RunResult {
         modes = List.copyOf(modes);
         windows = List.copyOf(windows);
+        unexplained = List.copyOf(unexplained);
+    }
+
+    /** A result without lost writes or unexplained responses. */
+    public RunResult(
+            Scenario scenario,
+            Path directory,
+            Conclusion conclusion,
+            String sentence,
+            long operations,
+            List<ModeResult> modes,
+            List<Window> windows,
+            OnlineResult online,
+            Duration took) {
+        this(
+                scenario,
+                directory,
+                conclusion,
+                sentence,
+                operations,
+                modes,
+                windows,
+                online,
+                took,
+                LostWrites.NONE,
+                List.of());
     }
 }

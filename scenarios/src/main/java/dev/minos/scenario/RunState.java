@@ -33,7 +33,7 @@ final class RunState {
         RunningTally follower = tally;
         if (follower != null && !clientsShallStop) {
             long now = clock.getAsLong();
-            follower.completed(kind, reply.outcome(), now - nanos, now);
+            follower.completed(kind, reply, now - nanos, now);
         }
         meter.completed(kind, reply.outcome(), reply.refusal() != null, nanos);
     }

@@ -3,6 +3,9 @@ package dev.minos.scenario;
 import dev.minos.fault.FaultLog;
 import dev.minos.fault.Injector;
 import dev.minos.history.Outcome;
+import dev.minos.scenario.internal.verdict.SustainedService;
+import dev.minos.scenario.internal.verdict.Vacuity;
+import dev.minos.system.Reply;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -40,6 +43,12 @@ final class RunningTally {
     private Verdicts.Found stalls = Verdicts.Found.nothing();
     private @Nullable MachineLoad machine;
     private @Nullable Injector injector;
+    /** By kind of request, before the first fault: how many were served, and how many completed. */
+    private final Map<String, long[]> baseline = new TreeMap<>();
+    /** The read modes that have returned a value. */
+    private final Set<String> sawValues = new TreeSet<>();
+
+    private long latestNanos;
     private long faults;
     private long idle;
     private long acknowledgedNanos;
@@ -56,7 +65,8 @@ final class RunningTally {
     private static final class Open {
         private final FaultTimeline.Span begun;
         private final Map<String, long[]> counts = new LinkedHashMap<>();
-        private final Map<String, Long> afterNanos = new TreeMap<>();
+        private final Map<String, SustainedService> services = new TreeMap<>();
+        private boolean isWritten;
         private Window.Left left;
         private long healedNanos = Long.MAX_VALUE;
         private long stallNanos;
@@ -66,9 +76,12 @@ final class RunningTally {
             this.left = left;
         }
 
-        private Window window() {
+        private Window window(long nowNanos) {
             Map<String, Window.Counts> traffic = new LinkedHashMap<>();
             counts.forEach((kind, count) -> traffic.put(kind, counts(count)));
+            Map<String, Long> afterNanos = new TreeMap<>();
+            services.forEach((kind, service) -> afterNanos.put(kind, service.recoveryNanos(nowNanos)));
+            afterNanos.values().removeIf(nanos -> nanos == SustainedService.NOT_YET);
             Recovery recovery = new Recovery(stallNanos, afterNanos);
             return new Window(begun.id(), begun.fault(), begun.fromNanos(), healedNanos, traffic, left, recovery);
         }
@@ -106,6 +119,7 @@ final class RunningTally {
         if (entry.phase() == FaultLog.Phase.INSTALLED) {
             FaultTimeline.Span span = FaultTimeline.Span.of(entry);
             faults++;
+            open.values().forEach(one -> one.services.values().forEach(service -> service.interrupted(entry.nanos())));
             Open opened = new Open(span, Window.Left.NO_MAJORITY);
             kinds.forEach(kind -> opened.counts.put(kind, new long[4]));
             open.put(entry.id(), opened);
@@ -113,6 +127,12 @@ final class RunningTally {
             Open healed = open.get(entry.id());
             if (healed != null) {
                 healed.healedNanos = entry.nanos();
+                for (String kind : kinds) {
+                    long[] before = baseline.getOrDefault(kind, new long[2]);
+                    if (!kind.equals(Workload.OWN_STATE)) {
+                        healed.services.put(kind, new SustainedService(entry.nanos(), before[0], before[1]));
+                    }
+                }
             }
         }
         note(entry.nanos());
@@ -136,7 +156,8 @@ final class RunningTally {
     }
 
     /** A client has its answer, or has given up. */
-    synchronized void completed(String kind, Outcome outcome, long askedNanos, long nowNanos) {
+    synchronized void completed(String kind, Reply reply, long askedNanos, long nowNanos) {
+        Outcome outcome = reply.outcome();
         long[] all = whole.get(kind);
         if (all == null) {
             return;
@@ -144,11 +165,22 @@ final class RunningTally {
         count(all, outcome);
         note(nowNanos);
         boolean ok = outcome == Outcome.OK;
+        if (ok && reply.value() != null) {
+            sawValues.add(kind);
+        }
+        if (faults == 0) {
+            long[] before = baseline.computeIfAbsent(kind, unused -> new long[2]);
+            before[0] += reply.decided() ? 1 : 0;
+            before[1]++;
+        }
         for (Open fault : open.values()) {
             if (fault.healedNanos == Long.MAX_VALUE) {
                 count(fault.counts.getOrDefault(kind, new long[4]), outcome);
-            } else if (ok && askedNanos >= fault.healedNanos && !kind.equals(Workload.OWN_STATE)) {
-                fault.afterNanos.putIfAbsent(kind, nowNanos - fault.healedNanos);
+            }
+            SustainedService service = fault.services.get(kind);
+            if (service != null) {
+                service.completed(askedNanos, nowNanos, reply.decided());
+                fault.isWritten |= ok && askedNanos >= fault.healedNanos && kind.equals(Workload.WRITE);
             }
         }
         if (ok && kind.equals(Workload.WRITE)) {
@@ -168,9 +200,10 @@ final class RunningTally {
 
     /** Time has passed without an acknowledgement. */
     private void note(long nowNanos) {
+        latestNanos = nowNanos;
         long without = nowNanos - acknowledgedNanos;
         for (Open fault : open.values()) {
-            if (!fault.afterNanos.containsKey(Workload.WRITE)) {
+            if (!fault.isWritten) {
                 fault.stallNanos =
                         Math.max(fault.stallNanos, nowNanos - Math.max(acknowledgedNanos, fault.begun.fromNanos()));
             }
@@ -215,13 +248,12 @@ final class RunningTally {
         if (fault.healedNanos == Long.MAX_VALUE) {
             return false;
         }
-        boolean served =
-                kinds.stream().allMatch(kind -> kind.equals(Workload.OWN_STATE) || fault.afterNanos.containsKey(kind));
+        boolean served = fault.services.values().stream().allMatch(SustainedService::isSettled);
         return served || nowNanos - fault.healedNanos > WATCH_NANOS;
     }
 
     private boolean close(Open fault) {
-        Window window = fault.window();
+        Window window = fault.window(latestNanos);
         slowestRecoveryNanos = Math.max(slowestRecoveryNanos, window.recovery().slowestNanos());
         idle += isIdle(window) ? 1 : 0;
         windows.add(window);
@@ -245,13 +277,19 @@ final class RunningTally {
         whole.forEach((kind, count) -> all.put(kind, counts(count)));
         Stream<Window> recovering = open.values().stream()
                 .filter(fault -> fault.healedNanos != Long.MAX_VALUE)
-                .map(Open::window);
+                .map(fault -> fault.window(latestNanos));
         return new Traffic(
                 all,
                 Stream.concat(windows.stream(), recovering)
                         .filter(window -> window.toNanos() < interruptedNanos || !isIdle(window))
                         .map(window -> window.stoppedAt(interruptedNanos))
                         .toList());
+    }
+
+    /** Why the run so far says nothing about this read mode; null if it does. */
+    synchronized @Nullable String vacuity(String mode) {
+        long writes = counts(whole.getOrDefault(Workload.WRITE, new long[4])).oks();
+        return Vacuity.reason(mode, writes > 0, sawValues.contains(mode));
     }
 
     /** Where nothing went on although it should have; the first of them. */

@@ -117,6 +117,12 @@ public final class ScenarioFile {
             throw yaml.mistake("until", "'until' ends a 'schedule' early; a 'plan' is followed to its end.");
         }
         onlyOfRegisters(yaml, workload);
+        if (!workload.hasWriter() && !recorded) {
+            throw yaml.map("workload")
+                    .mistake(
+                            "clients",
+                            "No client writes a value, so the reads would test nothing. Add a writer to a 'mix'.");
+        }
         if (until != null && !workload.modes().contains(until)) {
             throw yaml.mistake(
                     "until", "No client reads in mode '" + until + "'." + Suggestion.of(until, workload.modes()));

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -35,6 +36,13 @@ public final class ScenarioRun {
         default @Nullable String obstacle(Set<Need> needs) {
             return Means.obstacle(needs);
         }
+
+        /**
+         * Called when a cluster is ready, before any client starts. An exception ends the run.
+         *
+         * @param stopped whether the user has stopped the run
+         */
+        default void whenStarted(SystemUnderTest system, BooleanSupplier stopped) throws IOException {}
     }
 
     /** What a run needs to know beside its scenario. */
@@ -161,11 +169,13 @@ public final class ScenarioRun {
                         List.of(),
                         Stream.of(
                                         Optional.ofNullable(untested),
+                                        Optional.ofNullable(vacuity(observed, modes)),
                                         Optional.ofNullable(traffic.detour(observed.faults(), observed.linkBytes())))
                                 .flatMap(Optional::stream)
                                 .toList(),
                         List.of()));
         Verdicts.Said said = Verdicts.of(scenario, modes, traffic, found, state.interrupted())
+                .with(observed.lostWrites(), scenario)
                 .after(observed.online(), modes, observed.begunNanos());
         String remark = scenario.workload().kind().remark(observed.history());
         return result(
@@ -176,9 +186,23 @@ public final class ScenarioRun {
                 observed);
     }
 
+    /** A mode of which nothing is expected may be unknown, but not if the run has no other and tested none. */
+    private @Nullable String vacuity(Observed observed, List<ModeResult> modes) {
+        String why = null;
+        for (ModeResult mode : modes) {
+            why = facts.scenario().workload().kind().vacuity(observed.history(), mode.mode());
+            if (why == null || mode.expectation() != Expectation.ANY) {
+                return null;
+            }
+        }
+        return why;
+    }
+
     /** Of a run without end there is no history to judge: what was decided while it went on is the verdict. */
     private RunResult ofTally(Observed observed, RunningTally tally) {
-        List<ModeResult> modes = observed.online().asModes(facts.scenario());
+        List<ModeResult> modes = observed.online().asModes(facts.scenario()).stream()
+                .map(mode -> mode.unlessVacuous(tally.vacuity(mode.mode())))
+                .toList();
         // To be stopped is its natural end; what cannot be healed then is nobody's fault.
         Verdicts.Found seen = state.interrupted()
                 ? new Verdicts.Found(
@@ -204,7 +228,9 @@ public final class ScenarioRun {
                 modes,
                 traffic.windows(),
                 observed.online(),
-                Duration.ofNanos(facts.clock().getAsLong()));
+                Duration.ofNanos(facts.clock().getAsLong()),
+                observed.lostWrites(),
+                observed.unexplained());
     }
 
     /** Times in which the cluster should have gone on and did not. */

@@ -1,6 +1,7 @@
 package dev.minos.scenario;
 
 import dev.minos.fault.CannotInjectException;
+import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,9 @@ public final class SuiteRun {
     /** Files that could not be written, and why; the next scenario's end may bring what is missing. */
     private final Map<Path, IOException> unwritten = new LinkedHashMap<>();
 
+    /** Why the system file does not fit its store, which ends the suite; null while it does. */
+    private @Nullable DescriptionMismatchException mismatch;
+
     private volatile boolean interrupted;
     private volatile @Nullable ScenarioRun current;
 
@@ -46,14 +50,16 @@ public final class SuiteRun {
         }
     }
 
-    /** @throws IOException when the results could not be written, unless they tell of something worse */
+    /** @throws IOException when the results could not be written, unless they tell of something worse; or when the system file does not fit its store */
     public List<RunResult> run() throws IOException, InterruptedException {
         Instant started = Instant.now();
         long startedNanos = System.nanoTime();
         for (Scenario scenario : suite.scenarios()) {
             RunResult result = interrupted ? notRun(scenario) : one(scenario);
             results.add(result);
-            onResult.accept(result);
+            if (mismatch == null) {
+                onResult.accept(result);
+            }
             long millis = Duration.ofNanos(System.nanoTime() - startedNanos).toMillis();
             RunJson.SuiteFacts facts =
                     new RunJson.SuiteFacts(setup.seed(), started.toString(), millis, setup.command());
@@ -61,6 +67,9 @@ public final class SuiteRun {
                 write(directory.suite(), RunJson.suite(suite, facts, results));
             }
             write(directory.junit(), JUnitXml.of(suite.name(), results));
+            if (mismatch != null) {
+                throw mismatch;
+            }
         }
         if (!unwritten.isEmpty() && results.stream().allMatch(result -> result.conclusion() == Conclusion.EXPECTED)) {
             throw unwritten.values().iterator().next();
@@ -134,6 +143,9 @@ public final class SuiteRun {
         } catch (CannotInjectException e) {
             return skipped(scenario, own, String.valueOf(e.getMessage()));
         } catch (IOException | RuntimeException e) {
+            if (e instanceof DescriptionMismatchException wrong) {
+                mismatch = wrong;
+            }
             String why = e instanceof IOException ? Reason.of(e) : "The testbed failed: " + e;
             RunResult failed = result(scenario, own.path(), Conclusion.FAILED, why);
             write(own.verdict(), RunJson.verdict(failed));

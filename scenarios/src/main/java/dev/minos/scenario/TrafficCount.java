@@ -30,7 +30,7 @@ final class TrafficCount {
                     to,
                     count(history, from, to, to, workload.kinds()),
                     MajorityHealth.left(nodes, faults, from, to),
-                    liveness.of(fault)));
+                    liveness.of(fault, faults)));
         }
         return new Traffic(count(history, 0, endNanos, Long.MAX_VALUE, workload.kinds()), windows);
     }

@@ -16,6 +16,21 @@ final class Verdicts {
     }
 
     record Said(Conclusion conclusion, String sentence) {
+        /** Lost writes come first, and fail the run unless it is there to show a violation by reads that are not stale. */
+        Said with(LostWrites lost, Scenario scenario) {
+            if (lost.isEmpty()) {
+                return this;
+            }
+            boolean isIntended = scenario.expectations().entrySet().stream()
+                    .anyMatch(mode -> mode.getValue() == Expectation.VIOLATION
+                            && !mode.getKey().equals(Workload.OWN_STATE));
+            if (isIntended || conclusion == Conclusion.VIOLATED) {
+                return new Said(conclusion, lost.sentence() + " " + sentence);
+            }
+            return new Said(
+                    Conclusion.VIOLATED, lost.sentence() + (conclusion == Conclusion.EXPECTED ? "" : " " + sentence));
+        }
+
         /** The same of a run that was judged while it went on: then two judgements must agree. */
         Said after(OnlineResult online, List<ModeResult> modes, long begunNanos) {
             String disagreement = online.disagreement(modes);
@@ -114,6 +129,9 @@ final class Verdicts {
             if (mode.verdict() == ModeResult.Word.UNKNOWN && mode.expectation() != Expectation.ANY) {
                 gaps.add("the " + scenario.workload().title(mode.mode()) + " could not be decided: " + mode.reason());
             }
+        }
+        if (modes.isEmpty()) {
+            gaps.add("no client reads, so nothing was checked");
         }
         gaps.addAll(traffic.gaps(scenario));
         return gaps;

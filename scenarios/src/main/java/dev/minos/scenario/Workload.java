@@ -61,6 +61,18 @@ public record Workload(WorkloadKind kind, int keys, Duration timeout, List<Clien
         return modes;
     }
 
+    /** Whether some client stores values; reads, deletes and watches alone leave the store empty. */
+    boolean hasWriter() {
+        Set<OperationKind.Verb> others = Set.of(
+                OperationKind.Verb.READ,
+                OperationKind.Verb.DELETE,
+                OperationKind.Verb.REMOVE,
+                OperationKind.Verb.WATCH);
+        return groups.stream()
+                .flatMap(group -> group.mix().keySet().stream())
+                .anyMatch(operation -> !others.contains(operation.verb()));
+    }
+
     /** What is judged under this name: reads of a mode, or a promise of the kind's own. */
     String title(String mode) {
         return kind.promises().contains(mode) ? mode : mode + " reads";

@@ -3,6 +3,7 @@ package dev.minos.scenario;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.Verdict;
 import dev.minos.history.History;
+import dev.minos.scenario.internal.verdict.Vacuity;
 import dev.minos.yaml.YamlMap;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +99,14 @@ public sealed interface WorkloadKind permits RegisterWork, CounterWork, SetWork,
      * @param mode a read mode, or one of {@link #promises}
      */
     Verdict judge(History history, String mode, CheckOptions options);
+
+    /** Why a history without a violation says nothing about a mode: no write, or no read that saw one; else null. */
+    default @Nullable String vacuity(History history, String mode) {
+        if (isOfRegisters()) {
+            return Vacuity.ofRegisters(history, mode);
+        }
+        return promises().contains(mode) ? Vacuity.ofWrites(history) : Vacuity.ofReads(history, mode);
+    }
 
     /** What clients of this kind did not meet while faults were in force, though they should have; null when nothing. */
     default @Nullable String untested(History history, List<Window> windows) {

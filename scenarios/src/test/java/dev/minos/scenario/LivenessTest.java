@@ -8,7 +8,7 @@ import dev.minos.fault.Evidence;
 import dev.minos.fault.FaultLog;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
-import dev.minos.history.Outcome;
+import dev.minos.system.Reply;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +20,9 @@ import org.junit.jupiter.api.Test;
 final class LivenessTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
     private static final Set<String> KINDS = Set.of("write", "consistent", "stale");
+    private static final Reply OK = Reply.ok("v", -1, "n1");
+    private static final Reply FAIL = Reply.fail("refused", null);
+    private static final Reply INFO = Reply.info("timeout", null);
     private static final FaultTimeline.Span KILL =
             new FaultTimeline.Span(1, "kill n1", 100, 200, List.of(), List.of("n1"));
 
@@ -82,16 +85,16 @@ final class LivenessTest {
         try (MachineLoad machine = new MachineLoad(() -> 0)) {
             RunningTally tally = new RunningTally(NODES, KINDS, Set.of("write"), Duration.ofNanos(239));
             tally.begin(0, machine);
-            tally.completed("write", Outcome.OK, 80, 90);
+            tally.completed("write", OK, 80, 90);
             tally.fault(entry(FaultLog.Phase.INSTALLED, 100));
-            tally.completed("write", Outcome.OK, 140, 150);
-            tally.completed("consistent", Outcome.FAIL, 140, 155);
+            tally.completed("write", OK, 140, 150);
+            tally.completed("consistent", FAIL, 140, 155);
             tally.fault(entry(FaultLog.Phase.HEALED, 200));
-            tally.completed("stale", Outcome.OK, 201, 202);
-            tally.completed("consistent", Outcome.OK, 199, 205);
-            tally.completed("write", Outcome.OK, 190, 210);
-            tally.completed("consistent", Outcome.OK, 210, 230);
-            tally.completed("write", Outcome.OK, 220, 260);
+            tally.completed("stale", OK, 201, 202);
+            tally.completed("consistent", OK, 199, 205);
+            tally.completed("write", OK, 190, 210);
+            tally.completed("consistent", OK, 210, 230);
+            tally.completed("write", OK, 220, 260);
             Window window = tally.traffic().windows().get(0);
             assertEquals(
                     Map.of("write", 60L, "consistent", 30L), window.recovery().afterNanos());
@@ -100,10 +103,10 @@ final class LivenessTest {
             assertEquals(new Window.Counts(1, 0, 1, 0), window.traffic().get("consistent"));
             assertEquals(Window.Left.A_MAJORITY, window.left());
             assertEquals(List.of(), tally.stalls().faulty());
-            tally.completed("consistent", Outcome.INFO, 260, 499);
+            tally.completed("consistent", INFO, 260, 499);
             assertEquals(List.of(), tally.stalls().faulty());
-            tally.completed("consistent", Outcome.INFO, 260, 500);
-            tally.completed("consistent", Outcome.INFO, 260, 510);
+            tally.completed("consistent", INFO, 260, 500);
+            tally.completed("consistent", INFO, 260, 510);
             assertEquals(1, tally.stalls().faulty().size());
         }
     }
@@ -123,7 +126,7 @@ final class LivenessTest {
     private static List<Window> windowsWhenStoppedAt(long nanos, Set<String> answered) {
         RunningTally tally = new RunningTally(NODES, KINDS, Set.of(), Duration.ofSeconds(1));
         tally.fault(entry(FaultLog.Phase.INSTALLED, 100));
-        answered.forEach(kind -> tally.completed(kind, Outcome.OK, 110, 120));
+        answered.forEach(kind -> tally.completed(kind, OK, 110, 120));
         tally.fault(entry(FaultLog.Phase.HEALED, 200));
         RunState state = new RunState();
         state.tellOf(tally, () -> nanos);

@@ -1,0 +1,51 @@
+package dev.minos.scenario;
+
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Acknowledged writes, cas operations and deletes that no node holds at the end of a run. The count is a lower bound:
+ * the final reads cannot show the loss of a write whose key was written again.
+ *
+ * @param keys the affected keys, those with the most lost writes first
+ */
+public record LostWrites(List<Key> keys) {
+    public static final LostWrites NONE = new LostWrites(List.of());
+
+    public LostWrites {
+        keys = List.copyOf(keys);
+    }
+
+    /**
+     * The lost writes of one key.
+     *
+     * @param operations their invocation indexes in the history
+     * @param sentence the last of them, and what the final reads returned instead
+     */
+    public record Key(String key, List<Integer> operations, String sentence) {
+        public Key {
+            operations = List.copyOf(operations);
+        }
+    }
+
+    public long count() {
+        return keys.stream().mapToLong(key -> key.operations().size()).sum();
+    }
+
+    public boolean isEmpty() {
+        return keys.isEmpty();
+    }
+
+    /** For example {@code 41 acknowledged writes lost}. */
+    public String headline() {
+        return String.format(Locale.ROOT, "%d acknowledged %s lost", count(), count() == 1 ? "write" : "writes");
+    }
+
+    /** The headline with an example; empty if nothing was lost. */
+    public String sentence() {
+        return isEmpty()
+                ? ""
+                : headline() + " on " + keys.size() + (keys.size() == 1 ? " key. " : " keys. ")
+                        + keys.get(0).sentence();
+    }
+}

@@ -1,0 +1,80 @@
+package dev.minos.scenario.internal.verdict;
+
+import dev.minos.history.History;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the acknowledged writes that the final values of a key prove lost.
+ *
+ * <p>Let W be an acknowledged write, cas or delete, and v a value that some replica holds at the end. The <i>sources</i>
+ * of v are the operations that can have stored it: those that write v and did not definitely fail, and for "absent" the
+ * deletes and the initial state. v is <i>older</i> than W if every source of v completed before W was invoked. W is lost
+ * if every final value is older than W. Then no order that respects real time ends in any of these values, and no
+ * replica is left from which W could still arrive.
+ *
+ * <ul>
+ *   <li>Overwrites: a source that is later than W, or concurrent with it, may have replaced W, so nothing is claimed.
+ *   <li>An indeterminate write may take effect at any later time. It never completes, so its value is older than
+ *       nothing; and it is never lost, as it was not acknowledged.
+ *   <li>Deletes: "absent" is older than W only if no delete can follow W. A delete is lost if an older value is back.
+ *   <li>Lagging replicas: one replica with a value that is not older than W is enough to make no claim.
+ *   <li>A value without a source is another violation, and no evidence of loss.
+ * </ul>
+ *
+ * <p>The count is a lower bound: a lost write whose key was written again later leaves no trace in the final values.
+ */
+public final class LossProof {
+    private static final int BEFORE_EVERYTHING = -1;
+
+    private final History history;
+    /** By key, the writes, cas operations and deletes that may have taken effect, in the order of invocation. */
+    private final Map<String, List<Integer>> changes = new HashMap<>();
+
+    public LossProof(History history) {
+        this.history = history;
+        for (int i = 0; i < history.size(); i++) {
+            if (!history.f(i).equals(Operation.READ) && history.outcome(i) != Outcome.FAIL) {
+                changes.computeIfAbsent(String.valueOf(history.keys().get(history.key(i))), key -> new ArrayList<>())
+                        .add(i);
+            }
+        }
+    }
+
+    /**
+     * The lost writes of a key, in the order of invocation.
+     *
+     * @param finalValues what every replica holds after the last operation has ended; null for absent
+     */
+    public List<Operation> lost(String key, Collection<? extends @Nullable Object> finalValues) {
+        List<Integer> all = changes.getOrDefault(key, List.of());
+        int newest = finalValues.stream()
+                .mapToInt(value -> latestSource(all, value))
+                .max()
+                .orElse(History.NEVER);
+        return all.stream()
+                .filter(i -> history.outcome(i) == Outcome.OK && history.invoked(i) > newest)
+                .map(history::operation)
+                .toList();
+    }
+
+    /** The position at which the last source of the value completed. */
+    private int latestSource(List<Integer> all, @Nullable Object value) {
+        return all.stream()
+                .filter(i -> Objects.equals(stored(i), value))
+                .mapToInt(history::completed)
+                .max()
+                .orElse(value == null ? BEFORE_EVERYTHING : History.NEVER);
+    }
+
+    private @Nullable Object stored(int i) {
+        return history.f(i).equals(Operation.DELETE) ? null : history.values().get(history.argument(i));
+    }
+}
