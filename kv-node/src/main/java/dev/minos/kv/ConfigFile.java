@@ -1,7 +1,12 @@
 package dev.minos.kv;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -65,13 +70,32 @@ final class ConfigFile implements IDefaultValueProvider {
         return null;
     }
 
-    static ConfigFile read(Path file, CommandSpec command) throws MistakeException {
-        String text;
+    private static String text(Path file) throws MistakeException {
+        byte[] bytes;
         try {
-            text = Files.readString(file);
+            bytes = Files.readAllBytes(file);
+        } catch (NoSuchFileException e) {
+            throw new MistakeException("--config " + file + " cannot be read: there is no such file");
+        } catch (AccessDeniedException e) {
+            throw new MistakeException("--config " + file + " cannot be read: permission denied");
         } catch (IOException e) {
-            throw new MistakeException("--config " + file + " cannot be read: " + e);
+            throw new MistakeException("--config " + file + " cannot be read: " + e.getMessage());
         }
+        CharBuffer text = CharBuffer.allocate(bytes.length);
+        boolean isMalformed = StandardCharsets.UTF_8
+                .newDecoder()
+                .decode(ByteBuffer.wrap(bytes), text, true)
+                .isError();
+        text.flip();
+        if (isMalformed) {
+            int line = 1 + (int) text.chars().filter(c -> c == '\n').count();
+            throw mistake(file, line, "this is not UTF-8 text; save the file as UTF-8");
+        }
+        return text.toString();
+    }
+
+    static ConfigFile read(Path file, CommandSpec command) throws MistakeException {
+        String text = text(file);
         List<String> known = fields(command);
         Map<String, Field> fields = new LinkedHashMap<>();
         for (NodeTuple tuple : root(file, text).getValue()) {

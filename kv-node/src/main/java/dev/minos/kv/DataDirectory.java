@@ -1,5 +1,7 @@
 package dev.minos.kv;
 
+import dev.minos.kv.internal.cluster.BuildVersion;
+import dev.minos.kv.internal.cluster.ClusterRecord;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
@@ -17,13 +19,17 @@ import java.util.Properties;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The directory of one node. It says whose it is, and one process holds it: a node that finds somebody else's data, or
  * data of a later release, refuses to start instead of beginning anew.
+ *
+ * <p>A directory of format 1 is marked as format 2 when it is opened, so that a build that knows only format 1 refuses it
+ * from then on. Any thread.
  */
-final class DataDirectory implements AutoCloseable {
-    private static final int FORMAT = 1;
+final class DataDirectory implements AutoCloseable, ClusterRecord {
+    private static final String FORMAT = String.valueOf(BuildVersion.FORMAT);
     private static final String MARK = "node.properties";
     private static final String UP = "up";
     private static final String GROUPS = "groups";
@@ -31,6 +37,9 @@ final class DataDirectory implements AutoCloseable {
     private static final String ADMITTED = "admitted";
     private static final String JOINED = "joined";
     private static final String FOUNDERS = "founders";
+    private static final String CLUSTER = "cluster";
+    private static final String FOUNDING = "founding";
+    private static final String BACKUP = "backup";
     /** raft/GROUP/current/log_…, raft/GROUP/sm/snapshot.… */
     private static final int LOG_DEPTH = 3;
 
@@ -86,7 +95,7 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /** @param founders those with whom this node begins a cluster; none when it comes to one that is there */
-    void admit(Collection<String> founders) throws IOException {
+    synchronized void admit(Collection<String> founders) throws IOException {
         mark.setProperty(ADMITTED, "true");
         mark.setProperty(FOUNDERS, list(founders));
         write(root.resolve(MARK), mark);
@@ -106,8 +115,43 @@ final class DataDirectory implements AutoCloseable {
         return Boolean.parseBoolean(mark.getProperty(JOINED));
     }
 
-    void markJoined() throws IOException {
+    synchronized void markJoined() throws IOException {
         mark.setProperty(JOINED, "true");
+        write(root.resolve(MARK), mark);
+    }
+
+    @Override
+    public @Nullable UUID cluster() {
+        String cluster = mark.getProperty(CLUSTER);
+        return cluster == null ? null : UUID.fromString(cluster);
+    }
+
+    @Override
+    public void recordCluster(UUID cluster) throws IOException {
+        update(CLUSTER, cluster.toString());
+    }
+
+    @Override
+    public boolean isFounding() {
+        return Boolean.parseBoolean(mark.getProperty(FOUNDING));
+    }
+
+    @Override
+    public void endFounding() throws IOException {
+        update(FOUNDING, "false");
+    }
+
+    @Override
+    public @Nullable String backup() {
+        return mark.getProperty(BACKUP);
+    }
+
+    void recordBackup(String checksum) throws IOException {
+        update(BACKUP, checksum);
+    }
+
+    private synchronized void update(String name, String value) throws IOException {
+        mark.setProperty(name, value);
         write(root.resolve(MARK), mark);
     }
 
@@ -122,7 +166,8 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /** Whether a Raft log here has ever had an entry. */
-    boolean holdsData() {
+    @Override
+    public boolean holdsData() {
         if (!Files.isDirectory(raft())) {
             return false;
         }
@@ -187,7 +232,8 @@ final class DataDirectory implements AutoCloseable {
         Path file = root.resolve(MARK);
         Properties properties = new Properties();
         if (!Files.exists(file)) {
-            properties.setProperty("format", String.valueOf(FORMAT));
+            properties.setProperty("format", FORMAT);
+            properties.setProperty(FOUNDING, "true");
             properties.setProperty("id", id);
             properties.setProperty(GROUPS, String.valueOf(Math.max(1, groups)));
             properties.setProperty(INCARNATION, UUID.randomUUID().toString());
@@ -197,7 +243,7 @@ final class DataDirectory implements AutoCloseable {
         properties.load(new StringReader(Files.readString(file, StandardCharsets.UTF_8)));
         String format = properties.getProperty("format", "?");
         String owner = properties.getProperty("id", "?");
-        if (!format.equals(String.valueOf(FORMAT))) {
+        if (!format.equals(FORMAT) && !format.equals("1")) {
             throw new UnusableException(
                     "the data directory " + root + " has format " + format + ", this release knows format " + FORMAT);
         }
@@ -209,8 +255,13 @@ final class DataDirectory implements AutoCloseable {
             throw new UnusableException(
                     "the data directory " + root + " names no number of groups but '" + number + "'");
         }
-        boolean hasTakenPart =
-                !properties.containsKey(INCARNATION) || Boolean.parseBoolean(properties.getProperty(ADMITTED));
+        String cluster = properties.getProperty(CLUSTER);
+        if (cluster != null && !cluster.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
+            throw new UnusableException("the data directory " + root + " has a malformed cluster identity in " + MARK);
+        }
+        boolean hasTakenPart = properties.containsKey(BACKUP)
+                || !properties.containsKey(INCARNATION)
+                || Boolean.parseBoolean(properties.getProperty(ADMITTED));
         if (!hasTakenPart) {
             properties.setProperty(GROUPS, String.valueOf(Math.max(1, groups)));
             write(file, properties);
@@ -223,6 +274,10 @@ final class DataDirectory implements AutoCloseable {
             properties.setProperty(INCARNATION, UUID.randomUUID().toString());
             properties.setProperty(ADMITTED, "true");
             properties.setProperty(JOINED, "true");
+            write(file, properties);
+        }
+        if (!format.equals(FORMAT)) {
+            properties.setProperty("format", FORMAT);
             write(file, properties);
         }
         return properties;

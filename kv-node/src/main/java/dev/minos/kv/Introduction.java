@@ -43,6 +43,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>What this cannot see: the id took part while those who answer now had never been started, and all who know of it are
  * down. Nobody there could tell that from a first start.
+ *
+ * <p>The answers also decide which cluster the disk belongs to: see {@link ClusterAdmission}.
  */
 final class Introduction implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Introduction.class);
@@ -57,6 +59,7 @@ final class Introduction implements AutoCloseable {
     private final Identities identities;
     private final PeerHttp peers;
     private final boolean joins;
+    private final ClusterAdmission cluster;
     private final Set<String> told = new HashSet<>();
     private final Set<String> disputed = new HashSet<>();
     /** Members at some time while this node ran. */
@@ -69,7 +72,14 @@ final class Introduction implements AutoCloseable {
     });
 
     /** @param joins it comes to be added to a cluster of which it is no member */
-    Introduction(String id, DataDirectory data, Identities identities, PeerHttp peers, boolean joins) {
+    Introduction(
+            String id,
+            DataDirectory data,
+            Identities identities,
+            PeerHttp peers,
+            boolean joins,
+            ClusterAdmission cluster) {
+        this.cluster = cluster;
         this.joins = joins;
         this.id = id;
         this.incarnation = data.incarnation();
@@ -119,13 +129,13 @@ final class Introduction implements AutoCloseable {
     }
 
     /** Waits until the members of a running cluster have let this disk in; false after a minute. */
-    boolean toCluster(List<InetSocketAddress> cluster, List<Peer> acquaintances)
+    boolean toCluster(List<InetSocketAddress> addresses, List<Peer> acquaintances)
             throws RefusedException, IOException, InterruptedException {
         Map<String, String> reached = new HashMap<>();
         acquaintances.forEach(peer -> reached.put(peer.id(), Peer.hostAndPort(reached(peer))));
         long began = System.nanoTime();
         while (System.nanoTime() - began < PATIENCE_OF_JOINERS.toNanos()) {
-            for (InetSocketAddress address : cluster) {
+            for (InetSocketAddress address : addresses) {
                 Map<String, String> others = membersAt(Peer.hostAndPort(address));
                 others.replaceAll((member, theirs) -> reached.getOrDefault(member, theirs));
                 boolean isMember = others.remove(id) != null;
@@ -164,11 +174,12 @@ final class Introduction implements AutoCloseable {
         if (joins && isRefusedByOldNews(answers.values(), others.size())) {
             return false;
         }
+        answers = cluster.usable(answers);
         boolean isData = false;
         for (Map.Entry<String, Identity> answered : answers.entrySet()) {
             requireFree(answered.getValue());
             requireSameGroups(answered.getKey(), answered.getValue().groups());
-            isData |= answered.getValue().data();
+            isData |= answered.getValue().data() && !ClusterAdmission.isJustRestored(answered.getValue());
         }
         int majority = size / 2 + 1;
         int needed = Math.min(isData ? majority : majority - 1, others.size());
@@ -183,7 +194,11 @@ final class Introduction implements AutoCloseable {
             identities.learn(answer.identities());
         }
         told.addAll(recorded.keySet());
-        return recorded.size() >= needed;
+        if (recorded.size() < needed) {
+            return false;
+        }
+        cluster.admittedBy(answers.values());
+        return true;
     }
 
     /** Whoever was away while this id was removed, or is only starting, will hear of it; the others have, if it is so. */
@@ -265,7 +280,7 @@ final class Introduction implements AutoCloseable {
                 }
             }
             for (Map.Entry<String, String> member : members.entrySet()) {
-                if (!member.getKey().equals(id) && !told.contains(member.getKey())) {
+                if (!member.getKey().equals(id) && (!told.contains(member.getKey()) || cluster.lacksIdentity())) {
                     tell(member.getKey(), member.getValue());
                 }
             }
@@ -276,6 +291,10 @@ final class Introduction implements AutoCloseable {
 
     private void tell(String member, String address) throws IOException {
         try {
+            // The address may be another cluster's by now, and disks are what a node without an identity trusts.
+            if (!cluster.recognize(peers.identity(address).join()) || told.contains(member)) {
+                return;
+            }
             Identity answer = peers.introduce(address, id, incarnation).join();
             identities.learn(answer.identities());
             if (answer.identities().getOrDefault(id, "").equals(incarnation)) {

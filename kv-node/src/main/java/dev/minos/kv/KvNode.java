@@ -6,6 +6,7 @@ import dev.minos.kv.http.HttpSettings;
 import dev.minos.kv.http.IdentityHandler;
 import dev.minos.kv.http.PeerHttp;
 import dev.minos.kv.identity.Identities;
+import dev.minos.kv.internal.cluster.ClusterIdentity;
 import dev.minos.kv.raft.Ending;
 import dev.minos.kv.raft.Interference;
 import dev.minos.kv.raft.NodeStatus;
@@ -118,14 +119,22 @@ public final class KvNode implements AutoCloseable {
             }
             Identities identities = new Identities(data.identities());
             identities.record(self.id(), data.incarnation());
-            IdentityHandler identity = new IdentityHandler(identities, data.groups(), data::holdsData, this::members);
+            ClusterIdentity cluster = new ClusterIdentity(
+                    self.id(),
+                    data.incarnation(),
+                    Peer.hostAndPort(Objects.requireNonNull(self.http())),
+                    identities,
+                    data);
+            ClusterAdmission admission = new ClusterAdmission(cluster, data);
+            IdentityHandler identity =
+                    new IdentityHandler(identities, data.groups(), data::holdsData, this::members, data);
             HttpServer listening = HttpServer.listen(httpSettings(config, tokens), identity, peers, executor);
             http = listening;
             Introduction first = new Introduction(
-                    self.id(), data, identities, peers, !config.join().isEmpty());
+                    self.id(), data, identities, peers, !config.join().isEmpty(), admission);
             introduction = first;
             if (!data.isAdmitted()) {
-                introduce(first, config);
+                introduce(first, admission, config);
             }
             failpoints = config.failpoints() == null ? null : RaftFailpoints.open(config.failpoints());
             RaftSettings settings = settings(config, data, failpoints);
@@ -133,7 +142,8 @@ public final class KvNode implements AutoCloseable {
                 RaftNode.requireData(settings);
             }
             boolean isFounder = data.isFoundedBy(ids(config.peers()));
-            RaftNode started = RaftNode.start(settings, self, config.peers(), isFounder, executor, ending);
+            RaftNode started = RaftNode.start(
+                    settings, self, admission.initialPeers(config.peers()), isFounder, executor, ending, cluster);
             raft = started;
             data.markUp();
             listening.serve(started);
@@ -149,9 +159,15 @@ public final class KvNode implements AutoCloseable {
             return new KvNode(config, this, peers, started, listening);
         }
 
-        private void introduce(Introduction first, NodeConfig config)
+        private void introduce(Introduction first, ClusterAdmission admission, NodeConfig config)
                 throws StartException, IOException, InterruptedException {
             try {
+                if (!config.join().isEmpty() && data.backup() != null) {
+                    throw new Introduction.RefusedException(
+                            false,
+                            "--join: " + config.data() + " was restored from a backup and starts a new cluster; to join"
+                                    + " one, use an empty directory");
+                }
                 if (config.join().isEmpty()) {
                     first.toPeers(config.peers());
                 } else if (!first.toCluster(config.join(), config.peers())) {
@@ -163,9 +179,9 @@ public final class KvNode implements AutoCloseable {
                                             : " (with TLS, and with this node's token)"),
                             new IOException("no answer"));
                 }
-                data.admit(config.join().isEmpty() ? ids(config.peers()) : List.of());
+                admission.record(config.self().id(), config.join().isEmpty() ? ids(config.peers()) : List.of());
             } catch (Introduction.RefusedException e) {
-                if (e.isForGood()) {
+                if (e.isForGood() && data.backup() == null) {
                     data.abandon();
                 }
                 throw new StartException(ExitCode.DATA, String.valueOf(e.getMessage()), e);

@@ -27,7 +27,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The process of one node. Prints {@code ready http://HOST:PORT} on standard output when it listens; everything else
+ * The process of one node. Prints {@code ready http://HOST:PORT} ({@code https} with TLS) on standard output when it listens; everything else
  * goes to standard error. Ends with a {@link ExitCode} and one sentence when it cannot start.
  */
 @Command(
@@ -251,9 +251,11 @@ public final class NodeMain implements Callable<Integer> {
             Training.run(train);
             return ExitCode.OK.number();
         }
-        KvNode node = KvNode.start(config(), new Ended());
+        NodeConfig settings = config();
+        KvNode node = KvNode.start(settings, new Ended());
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node), "minos-stop"));
-        System.out.println("ready http://" + Peer.hostAndPort(node.http()));
+        String scheme = settings.security().tls() == null ? "http" : "https";
+        System.out.println("ready " + scheme + "://" + Peer.hostAndPort(node.http()));
         System.out.flush();
         node.join();
         new CountDownLatch(1).await();

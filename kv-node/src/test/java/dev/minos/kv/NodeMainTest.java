@@ -107,9 +107,9 @@ final class NodeMainTest {
 
     @Test
     void dataOfALaterReleaseIsRefused() throws IOException {
-        Files.writeString(directory.resolve("node.properties"), "format=2\nid=n1\n");
+        Files.writeString(directory.resolve("node.properties"), "format=3\nid=n1\n");
         assertEquals(65, run("--id", "n1", "--data", directory.toString(), "--http", free(), "--raft", free()));
-        assertSays("format 2");
+        assertSays("format 3");
     }
 
     private static String free() {

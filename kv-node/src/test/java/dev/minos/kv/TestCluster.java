@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class TestCluster implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Pattern LEADER = Pattern.compile("\"leader\":\"(\\w+)\"");
+    private static final Pattern CLUSTER = Pattern.compile("\"cluster\":\"([^\"]+)\"");
     private static final Pattern APPLIED = Pattern.compile("\"applied\":(-?\\d+)");
 
     private final Path directory;
@@ -47,6 +48,9 @@ final class TestCluster implements AutoCloseable {
         final String failpoints;
 
         volatile @Nullable Process process;
+
+        /** The class path of another build for its next start. The property shows whether a test fails on an older build. */
+        volatile @Nullable String build = System.getProperty("minos.node.classpath");
 
         Node(String id) throws IOException {
             this.id = id;
@@ -153,11 +157,55 @@ final class TestCluster implements AutoCloseable {
         start(id, List.of("--join", node(via).http), extra);
     }
 
+    /** Gives a further node its addresses, and starts nothing. */
+    Node add(String id) throws IOException {
+        nodes.put(id, new Node(id));
+        return node(id);
+    }
+
+    /** Starts a node with any list of peers, also of other clusters. */
+    void launchAmong(String id, Node... peers) throws IOException {
+        start(id, List.of("--peers", peers(List.of(peers))), extra);
+    }
+
+    void awaitReady(String id) throws Exception {
+        await(id + " to be ready", () -> get(id, "/health").statusCode() == 200);
+    }
+
+    /** The exit code of a node that ends by itself. */
+    int awaitExit(String id) throws Exception {
+        await(id + " to exit", () -> !alive(id));
+        return node(id).process().exitValue();
+    }
+
+    /** Sends an admin request to the nodes until one answers 200; returns its body. */
+    String change(String path, String body) throws Exception {
+        AtomicReference<String> answer = new AtomicReference<>("");
+        await(path + " " + body, () -> {
+            for (String id : ids()) {
+                if (status(id).contains("\"role\":\"leader\"")) {
+                    HttpResponse<String> reply = send(id, "POST", path, body);
+                    answer.set(reply.body());
+                    return reply.statusCode() == 200;
+                }
+            }
+            return false;
+        });
+        return Objects.requireNonNull(answer.get());
+    }
+
+    /** The identity in a node's status; empty when it has none. */
+    String clusterId(String id) {
+        Matcher cluster = CLUSTER.matcher(status(id));
+        return cluster.find() ? cluster.group(1) : "";
+    }
+
     private void start(String id, List<String> membership, List<String> flags) throws IOException {
         Node node = node(id);
         List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
-        command.addAll(NodeJvm.flags(NodeClasses.OWN.archive()));
-        command.addAll(List.of("-cp", NodeClasses.OWN.path(), NodeMain.class.getName()));
+        String build = node.build;
+        command.addAll(NodeJvm.flags(build == null ? NodeClasses.OWN.archive() : Path.of("none")));
+        command.addAll(List.of("-cp", build == null ? NodeClasses.OWN.path() : build, NodeMain.class.getName()));
         command.addAll(List.of("--id", id, "--http", node.http, "--raft", node.raft));
         command.addAll(membership);
         command.addAll(List.of("--data", data(id).toString()));
@@ -173,8 +221,12 @@ final class TestCluster implements AutoCloseable {
     }
 
     private String peers() {
+        return peers(List.copyOf(nodes.values()));
+    }
+
+    private static String peers(List<Node> members) {
         List<String> peers = new ArrayList<>();
-        for (Node node : nodes.values()) {
+        for (Node node : members) {
             peers.add(node.id + "=" + node.raft + "/" + node.http);
         }
         return String.join(",", peers);

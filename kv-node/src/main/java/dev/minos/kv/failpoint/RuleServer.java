@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.minos.kv.Suggestion;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -119,7 +120,9 @@ final class RuleServer implements AutoCloseable {
                         }
                         require(json.currentToken() == JsonToken.END_ARRAY, "'from' is a list of members");
                     }
-                    default -> throw new IllegalArgumentException("unknown field '" + field + "'");
+                    default ->
+                        throw new IllegalArgumentException("unknown field '" + field + "'."
+                                + Suggestion.of(field, List.of("point", "action", "millis", "from", "after", "times")));
                 }
             }
             require(json.currentToken() == JsonToken.END_OBJECT, "the rule does not end");

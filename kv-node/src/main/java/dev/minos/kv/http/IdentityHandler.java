@@ -1,14 +1,17 @@
 package dev.minos.kv.http;
 
 import dev.minos.kv.identity.Identities;
+import dev.minos.kv.internal.cluster.ClusterRecord;
 import dev.minos.kv.raft.NodeStatus;
 import io.undertow.server.HttpServerExchange;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the nodes tell one another which disk an id belongs to. Served from the first moment on, also while this node
@@ -19,6 +22,7 @@ public final class IdentityHandler {
     private final int groups;
     private final BooleanSupplier holdsData;
     private final Supplier<List<NodeStatus.Member>> members;
+    private final @Nullable ClusterRecord record;
 
     /**
      * @param groups how many Raft groups share the keys here
@@ -27,6 +31,17 @@ public final class IdentityHandler {
      */
     public IdentityHandler(
             Identities identities, int groups, BooleanSupplier holdsData, Supplier<List<NodeStatus.Member>> members) {
+        this(identities, groups, holdsData, members, null);
+    }
+
+    /** The same for a node that also reports its cluster. */
+    public IdentityHandler(
+            Identities identities,
+            int groups,
+            BooleanSupplier holdsData,
+            Supplier<List<NodeStatus.Member>> members,
+            @Nullable ClusterRecord record) {
+        this.record = record;
         this.identities = identities;
         this.groups = groups;
         this.holdsData = holdsData;
@@ -52,14 +67,20 @@ public final class IdentityHandler {
         body.put("groups", groups);
         body.put("identities", identities.all());
         body.put("members", list);
+        if (record != null) {
+            body.put("cluster", record.cluster());
+            body.put("founding", record.isFounding());
+            body.put("backup", record.backup());
+            body.values().removeIf(Objects::isNull);
+        }
         Replies.sendJson(exchange, 200, body);
     }
 
     void post(HttpServerExchange exchange, byte[] body) {
-        Map<String, String> fields = Json.strings(body);
+        Map<String, String> fields = Json.fields(body, List.of("id", "incarnation"));
         String id = fields.get("id");
         String incarnation = fields.get("incarnation");
-        if (id == null || incarnation == null || fields.size() != 2) {
+        if (id == null || incarnation == null) {
             throw new BadRequestException("the body has \"id\" and \"incarnation\"");
         }
         if (!id.matches("[A-Za-z0-9_.-]{1,64}") || !incarnation.matches("[A-Za-z0-9-]{1,64}")) {

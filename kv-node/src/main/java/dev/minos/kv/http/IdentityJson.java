@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.UUID;
 
 /** Reads the answer of {@code /identity}. */
 final class IdentityJson {
@@ -17,6 +18,9 @@ final class IdentityJson {
     static PeerHttp.Identity parse(byte[] body) {
         boolean data = false;
         int groups = 0;
+        UUID cluster = null;
+        boolean founding = false;
+        String backup = null;
         Map<String, String> identities = Map.of();
         Map<String, String> members = Map.of();
         try (JsonParser json = FACTORY.createParser(body)) {
@@ -29,13 +33,16 @@ final class IdentityJson {
                     case "groups" -> groups = json.getIntValue();
                     case "identities" -> identities = strings(json);
                     case "members" -> members = members(json);
+                    case "cluster" -> cluster = UUID.fromString(json.getText());
+                    case "founding" -> founding = json.getBooleanValue();
+                    case "backup" -> backup = json.getText();
                     default -> json.skipChildren();
                 }
             }
         } catch (IOException e) {
             throw new UncheckedIOException("not the answer of a node", e);
         }
-        return new PeerHttp.Identity(data, groups, identities, members);
+        return new PeerHttp.Identity(data, groups, identities, members, cluster, founding, backup);
     }
 
     private static Map<String, String> strings(JsonParser json) throws IOException {

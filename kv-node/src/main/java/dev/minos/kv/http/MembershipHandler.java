@@ -1,5 +1,7 @@
 package dev.minos.kv.http;
 
+import dev.minos.kv.internal.cluster.ChangeRejectedException;
+import dev.minos.kv.internal.cluster.Removal;
 import dev.minos.kv.raft.Failure;
 import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.Membership;
@@ -11,17 +13,21 @@ import io.undertow.util.Headers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
 import org.apache.ratis.protocol.exceptions.SetConfigurationException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Members come, go, and take the lead. A member is one of every group, and the groups change one by one, each by its
@@ -45,23 +51,30 @@ final class MembershipHandler {
         this.peers = peers;
     }
 
-    /** What is to be changed: here where this node leads, or by the same request to who does. */
-    private record Change(String path, byte[] body, Function<Membership, CompletableFuture<Void>> here) {}
+    /**
+     * What is to be changed: here where this node leads, or by the same request to who does.
+     *
+     * @param relayed is shown the body of another leader's success
+     * @param extra the fields of the response beside the members
+     */
+    private record Change(
+            String path,
+            byte[] body,
+            Function<Membership, CompletableFuture<Void>> here,
+            Consumer<String> relayed,
+            Supplier<Map<String, Object>> extra) {
+        Change(String path, byte[] body, Function<Membership, CompletableFuture<Void>> here) {
+            this(path, body, here, reply -> {}, Map::of);
+        }
+    }
 
     /**
      * {@code {"id","raft","http","role"}}; raftdb's {@code "addr"} is understood as {@code "raft"}. A node that has more than
      * one group says how many in {@code "groups"}.
      */
     void join(HttpServerExchange exchange, Target target, byte[] body) {
-        Map<String, String> fields = fields(body, Set.of("id", "raft", "addr", "http", "role", "groups"));
-        String address = fields.containsKey("raft") ? required(fields, "raft") : required(fields, "addr");
-        Peer peer;
-        try {
-            peer = Peer.parse(required(fields, "id"), address, fields.get("http"))
-                    .as(part(fields.get("role")));
-        } catch (IllegalArgumentException e) {
-            throw new BadRequestException(String.valueOf(e.getMessage()));
-        }
+        Map<String, String> fields = Json.fields(body, List.of("id", "raft", "addr", "http", "role", "groups"));
+        Peer peer = MembershipRequests.peer(fields);
         String groups = fields.getOrDefault("groups", "1");
         if (!groups.equals(String.valueOf(raft.groups().size()))) {
             Replies.sendError(
@@ -87,9 +100,10 @@ final class MembershipHandler {
         change(exchange, target, new Change("/join", body, membership -> membership.add(peer)));
     }
 
-    /** Whether a node has a log already, and that log knows it as a member of a cluster that is not ours. */
+    /** Whether a node has a log already, and that log knows it as a member of a cluster that is not ours.
+     * Only a format 1 build has to be asked over HTTP; any other is checked on its Raft port. */
     private boolean isOfAnotherCluster(Peer peer) {
-        if (peer.http() == null) {
+        if (peer.http() == null || raft.supportsFormat2()) {
             return false;
         }
         PeerHttp.Identity answer;
@@ -101,42 +115,43 @@ final class MembershipHandler {
         return answer != null && answer.data() && answer.members().containsKey(peer.id()) && !identity.hasMet(answer);
     }
 
-    private static Peer.Part part(@Nullable String role) {
-        if (role == null || role.equals("voter")) {
-            return Peer.Part.VOTER;
-        }
-        if (role.equals("listener")) {
-            return Peer.Part.LISTENER;
-        }
-        throw new IllegalArgumentException("the role '" + role + "' is neither voter nor listener");
-    }
-
+    /** Removes a member or cancels a join. For an unknown id the status is 200 as well, so that a retry succeeds. */
     void remove(HttpServerExchange exchange, Target target, byte[] body) {
-        String id = required(fields(body, Set.of("id")), "id");
-        change(exchange, target, new Change("/remove", body, membership -> membership.remove(id)));
+        String id = MembershipRequests.required(Json.fields(body, List.of("id")), "id");
+        Set<Removal> effects = ConcurrentHashMap.newKeySet();
+        change(
+                exchange,
+                target,
+                new Change(
+                        "/remove",
+                        body,
+                        membership -> membership.removeOrCancel(id).thenAccept(effects::add),
+                        reply -> effects.add(removalIn(reply)),
+                        () -> describe(id, Collections.max(effects))));
     }
 
-    void transfer(HttpServerExchange exchange, Target target, byte[] body) {
-        String to = required(fields(body, Set.of("to")), "to");
-        change(exchange, target, new Change("/transfer", body, membership -> membership.transfer(to)));
+    private static Removal removalIn(String reply) {
+        if (reply.contains("\"cancelled\":true")) {
+            return Removal.JOIN_CANCELLED;
+        }
+        return reply.contains("\"changed\":false") ? Removal.NOT_A_MEMBER : Removal.REMOVED;
     }
 
-    private static Map<String, String> fields(byte[] body, Set<String> known) {
-        Map<String, String> fields = Json.strings(body);
-        for (String name : fields.keySet()) {
-            if (!known.contains(name)) {
-                throw new BadRequestException("unknown field \"" + name + "\"");
-            }
+    private Map<String, Object> describe(String id, Removal removal) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("changed", removal == Removal.REMOVED);
+        if (removal == Removal.JOIN_CANCELLED) {
+            fields.put("cancelled", true);
+            fields.put("message", "the join of " + id + " was cancelled");
+        } else if (removal == Removal.NOT_A_MEMBER) {
+            fields.put("message", id + " is not a member: nothing changed");
         }
         return fields;
     }
 
-    private static String required(Map<String, String> fields, String name) {
-        String value = fields.get(name);
-        if (value == null) {
-            throw new BadRequestException("the body lacks \"" + name + "\"");
-        }
-        return value;
+    void transfer(HttpServerExchange exchange, Target target, byte[] body) {
+        String to = MembershipRequests.required(Json.fields(body, List.of("to")), "to");
+        change(exchange, target, new Change("/transfer", body, membership -> membership.transfer(to)));
     }
 
     private void change(HttpServerExchange exchange, Target target, Change change) {
@@ -146,10 +161,12 @@ final class MembershipHandler {
             CompletableFuture<?>[] all = groups.stream()
                     .map(group -> changeWhoeverLeads(group, change, deadline))
                     .toArray(CompletableFuture<?>[]::new);
-            CompletableFuture.allOf(all).thenRun(() -> done(exchange, groups)).exceptionally(failure -> {
-                failedInSome(exchange, groups, all, Replies.cause(failure));
-                return null;
-            });
+            CompletableFuture.allOf(all)
+                    .thenRun(() -> done(exchange, groups, change))
+                    .exceptionally(failure -> {
+                        failedInSome(exchange, groups, all, Replies.cause(failure));
+                        return null;
+                    });
             return;
         }
         KvGroup group = target.group(groups, groups.get(0));
@@ -159,7 +176,7 @@ final class MembershipHandler {
         }
         change.here()
                 .apply(group.membership())
-                .thenRun(() -> done(exchange, List.of(group)))
+                .thenRun(() -> done(exchange, List.of(group), change))
                 .exceptionally(failure -> {
                     failed(exchange, group, Replies.cause(failure));
                     return null;
@@ -170,7 +187,10 @@ final class MembershipHandler {
     private CompletableFuture<Void> changeWhoeverLeads(KvGroup group, Change change, long deadline) {
         CompletableFuture<Void> attempt = group.leads()
                 ? change.here().apply(group.membership())
-                : leaders.change(group, change.path(), change.body()).thenAccept(reply -> require(group, reply));
+                : leaders.change(group, change.path(), change.body()).thenAccept(reply -> {
+                    require(group, reply);
+                    change.relayed().accept(reply.body());
+                });
         return attempt.handle((done, thrown) -> {
                     Throwable failure = thrown == null ? null : Replies.cause(thrown);
                     if (failure == null) {
@@ -178,6 +198,7 @@ final class MembershipHandler {
                     }
                     if (failure instanceof GroupRefusedException
                             || failure instanceof Membership.RefusedException
+                            || isFailedJoin(failure)
                             || System.nanoTime() - deadline > 0) {
                         return CompletableFuture.<Void>failedFuture(failure);
                     }
@@ -190,22 +211,14 @@ final class MembershipHandler {
 
     private static void require(KvGroup group, HttpResponse<String> reply) {
         if (reply.statusCode() == 409 && reply.body().contains("\"error\":\"busy\"")) {
-            throw new BusyException("group " + group.number() + " is being changed already");
+            throw new ChangeRejectedException(
+                    ChangeRejectedException.Reason.BUSY, "group " + group.number() + " is being changed; ask again");
         }
-        if (reply.statusCode() == 409) {
-            throw new GroupRefusedException(reply.body());
+        if (reply.statusCode() == 409 || reply.body().contains("\"error\":\"join_failed\"")) {
+            throw new GroupRefusedException(reply.statusCode(), reply.body());
         }
         if (reply.statusCode() != 200) {
             throw new IllegalStateException("group " + group.number() + ": " + reply.body());
-        }
-    }
-
-    /** Another change is under way, and this one has not begun. */
-    private static final class BusyException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        BusyException(String message) {
-            super(message);
         }
     }
 
@@ -213,27 +226,34 @@ final class MembershipHandler {
     private static final class GroupRefusedException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
+        private final int status;
         private final String body;
 
-        GroupRefusedException(String body) {
+        GroupRefusedException(int status, String body) {
             super(body);
+            this.status = status;
             this.body = body;
         }
     }
 
+    private static boolean isFailedJoin(Throwable failure) {
+        return failure instanceof ChangeRejectedException rejected
+                && rejected.reason() == ChangeRejectedException.Reason.JOIN_FAILED;
+    }
+
     /** One change at a time; the second exception says that another one came first. */
     private static boolean isBusy(Throwable failure) {
-        return failure instanceof BusyException
+        return (failure instanceof ChangeRejectedException && !isFailedJoin(failure))
                 || failure instanceof ReconfigurationInProgressException
                 || failure instanceof SetConfigurationException;
     }
 
-    private void done(HttpServerExchange exchange, List<KvGroup> groups) {
+    private void done(HttpServerExchange exchange, List<KvGroup> groups, Change change) {
         replies.mark(exchange, groups);
-        Replies.sendJson(
-                exchange,
-                200,
-                Map.of("members", StatusHandler.members(groups.get(0).status())));
+        Map<String, Object> body = new LinkedHashMap<>();
+        body.put("members", StatusHandler.members(groups.get(0).status()));
+        body.putAll(change.extra().get());
+        Replies.sendJson(exchange, 200, body);
     }
 
     /**
@@ -262,6 +282,7 @@ final class MembershipHandler {
         return failure instanceof NotLeadingException
                 || failure instanceof GroupRefusedException
                 || failure instanceof Membership.RefusedException
+                || isFailedJoin(failure)
                 || isBusy(failure);
     }
 
@@ -273,12 +294,18 @@ final class MembershipHandler {
         } else if (failure instanceof NotLeadingException) {
             replies.notLeader(exchange, group);
         } else if (failure instanceof GroupRefusedException refused) {
-            Replies.sendBytes(exchange, 409, "application/json", refused.body.getBytes(StandardCharsets.UTF_8));
+            Replies.sendBytes(
+                    exchange, refused.status, "application/json", refused.body.getBytes(StandardCharsets.UTF_8));
         } else if (failure instanceof Membership.RefusedException) {
             Replies.sendError(exchange, 409, "refused", String.valueOf(failure.getMessage()), true);
+        } else if (isFailedJoin(failure)) {
+            Replies.sendError(exchange, 503, "join_failed", String.valueOf(failure.getMessage()), true);
         } else {
             exchange.getResponseHeaders().put(Headers.RETRY_AFTER, "1");
-            Replies.sendError(exchange, 409, "busy", "other members come or go just now; ask again", true);
+            String message = failure instanceof ChangeRejectedException
+                    ? String.valueOf(failure.getMessage())
+                    : "other members come or go just now; ask again";
+            Replies.sendError(exchange, 409, "busy", message, true);
         }
     }
 }

@@ -8,6 +8,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -83,8 +84,23 @@ public final class PeerHttp {
      * @param groups how many Raft groups share its keys; 0 when it does not say
      * @param identities the incarnation of each id
      * @param members where each member is reached; none while the node starts
+     * @param cluster the identity of its cluster; null when it knows none
+     * @param founding whether it has met neither a format 1 build nor data of one
+     * @param backup the checksum of the backup that its cluster was restored from, or null
      */
-    public record Identity(boolean data, int groups, Map<String, String> identities, Map<String, String> members) {}
+    public record Identity(
+            boolean data,
+            int groups,
+            Map<String, String> identities,
+            Map<String, String> members,
+            @Nullable UUID cluster,
+            boolean founding,
+            @Nullable String backup) {
+        /** The answer of a format 1 build. */
+        public Identity(boolean data, int groups, Map<String, String> identities, Map<String, String> members) {
+            this(data, groups, identities, members, null, false, null);
+        }
+    }
 
     /** Asks a node. The future fails where it does not answer as a node of this cluster. */
     public CompletableFuture<Identity> identity(String address) {

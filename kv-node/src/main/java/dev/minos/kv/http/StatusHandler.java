@@ -1,5 +1,6 @@
 package dev.minos.kv.http;
 
+import dev.minos.kv.internal.cluster.BuildVersion;
 import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.NodeStatus;
 import dev.minos.kv.raft.RaftNode;
@@ -10,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
@@ -31,6 +33,14 @@ final class StatusHandler {
         put(body, groups.get(0));
         body.put("ready", groups.stream().allMatch(NodeStatus::ready));
         body.put("members", members(groups.get(0)));
+        body.put("version", BuildVersion.NAME);
+        body.put("cluster", raft.clusterId());
+        body.put("format", raft.supportsFormat2() ? BuildVersion.FORMAT : 1);
+        List<String> awaited = raft.awaitedUpgrades();
+        if (!awaited.isEmpty()) {
+            body.put("awaitingUpgrade", awaited);
+        }
+        body.put("joins", joins());
         if (groups.size() > 1) {
             List<Map<String, Object>> each = new ArrayList<>();
             for (int i = 0; i < groups.size(); i++) {
@@ -44,6 +54,25 @@ final class StatusHandler {
             body.put("groups", each);
         }
         Replies.sendJson(exchange, 200, body);
+    }
+
+    /** The joins in progress in the groups that this node leads. */
+    private List<Map<String, Object>> joins() {
+        List<Map<String, Object>> joins = new ArrayList<>();
+        for (KvGroup group : raft.groups()) {
+            group.membership().joining().ifPresent(join -> {
+                Map<String, Object> body = new LinkedHashMap<>();
+                body.put("id", join.id());
+                body.put("raft", join.raft());
+                body.put("group", group.number());
+                body.put("phase", join.phase().name().toLowerCase(Locale.ROOT));
+                body.put("match", join.match());
+                body.put("elapsedMillis", join.elapsed().toMillis());
+                body.put("idleMillis", join.idle().toMillis());
+                joins.add(body);
+            });
+        }
+        return joins;
     }
 
     private static void put(Map<String, Object> body, NodeStatus status) {

@@ -1,5 +1,6 @@
 package dev.minos.kv.raft;
 
+import dev.minos.kv.internal.cluster.ClusterIdentity;
 import dev.minos.kv.store.Command;
 import dev.minos.kv.store.Result;
 import dev.minos.kv.store.Store;
@@ -56,6 +57,7 @@ public final class KvGroup {
 
     private final ReadIndex index;
     private final OwnView addresses;
+    private final ClusterIdentity identity;
     private final Membership membership;
     private final Snapshots snapshots;
     private final SharedRounds confirmations;
@@ -72,7 +74,7 @@ public final class KvGroup {
             RaftServer.Division division,
             KvStateMachine machine,
             ReadIndex index,
-            OwnView addresses,
+            Join.Context joins,
             Executor executor) {
         this.number = number;
         this.settings = settings;
@@ -84,8 +86,9 @@ public final class KvGroup {
         // division itself spares two changes of threads a write.
         this.submission = division instanceof RaftClientAsynchronousProtocol direct ? direct : server;
         this.index = index;
-        this.addresses = addresses;
-        this.membership = new Membership(server, division, callIds::incrementAndGet, handingOver.writeLock());
+        this.addresses = joins.addresses();
+        this.identity = joins.identity();
+        this.membership = new Membership(server, division, callIds::incrementAndGet, handingOver.writeLock(), joins);
         this.snapshots = new Snapshots(server, division, settings.snapshotEvery(), callIds::incrementAndGet);
         this.confirmations = new SharedRounds(
                 switch (settings.consistentReads()) {
@@ -196,6 +199,21 @@ public final class KvGroup {
 
     /** Whether this node believes to lead. It asks nobody: a deposed leader believes so until it hears of the next. */
     public boolean leads() {
+        return isReadyLeader() && !awaitsIdentity();
+    }
+
+    /** A cluster that need not wait for an upgrade commits its identity first, so that every command works at once. */
+    private boolean awaitsIdentity() {
+        return identity.id() == null
+                && (identity.record().isFounding() || (isMember() && members().size() == 1));
+    }
+
+    /** On the leader: contacts every follower now. */
+    void sendHeartbeats() {
+        index.announceCommit(division);
+    }
+
+    boolean isReadyLeader() {
         DivisionInfo info = division.getInfo();
         return info.isAlive() && info.isLeader() && info.isLeaderReady();
     }
@@ -254,7 +272,8 @@ public final class KvGroup {
     public NodeStatus status() {
         DivisionInfo info = division.getInfo();
         String leader = leader();
-        boolean ready = info.isAlive() && (info.isLeader() ? info.isLeaderReady() : isReachable(leader));
+        boolean ready =
+                info.isAlive() && !awaitsIdentity() && (info.isLeader() ? info.isLeaderReady() : isReachable(leader));
         return new NodeStatus(
                 division.getId().toString(),
                 info.isAlive() ? info.getCurrentRole().name().toLowerCase(Locale.ROOT) : "closed",
@@ -317,7 +336,7 @@ public final class KvGroup {
                 .toList();
     }
 
-    private List<NodeStatus.Member> members() {
+    List<NodeStatus.Member> members() {
         List<NodeStatus.Member> members = new ArrayList<>();
         for (RaftPeerRole role : List.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)) {
             for (RaftPeer peer : division.getRaftConf().getAllPeers(role)) {

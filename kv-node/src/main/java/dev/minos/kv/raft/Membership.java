@@ -1,5 +1,8 @@
 package dev.minos.kv.raft;
 
+import dev.minos.kv.internal.cluster.ChangeRejectedException;
+import dev.minos.kv.internal.cluster.JoinStatus;
+import dev.minos.kv.internal.cluster.Removal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -20,6 +23,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.protocol.exceptions.NotLeaderException;
+import org.apache.ratis.protocol.exceptions.TransferLeadershipException;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +39,9 @@ public final class Membership {
     private static final Pattern NEVER_OVER =
             Pattern.compile("NULL_FOLLOWER|NULL_LOG_APPENDER|COMPLETED_EXCEPTIONALLY");
 
+    /** Ratis' words for a transfer that it rejects before it does anything. */
+    private static final Pattern NOT_BEGUN = Pattern.compile("refused to transfer leadership|: a previous .* exists");
+
     private static final Logger log = LoggerFactory.getLogger(Membership.class);
     /** Who is asked to take over from a member that stops: it has not the time to ask all. */
     private static final int HEIRS = 2;
@@ -46,12 +53,20 @@ public final class Membership {
     private final ClientId client = ClientId.randomId();
     private final LongSupplier callIds;
     private final Lock withoutWrites;
+    private final Join.Context joins;
+    private volatile @Nullable Join lastJoin;
 
     /**
      * @param withoutWrites held while a transfer begins: what Ratis keeps free in memory for a write that it refuses just then
      *     it never gives back, and in the end would take none
      */
-    Membership(RaftServer server, RaftServer.Division division, LongSupplier callIds, Lock withoutWrites) {
+    Membership(
+            RaftServer server,
+            RaftServer.Division division,
+            LongSupplier callIds,
+            Lock withoutWrites,
+            Join.Context joins) {
+        this.joins = joins;
         this.server = server;
         this.division = division;
         this.callIds = callIds;
@@ -67,8 +82,23 @@ public final class Membership {
         }
     }
 
-    /** A new member, which has started with no members of its own. Adding a member twice changes nothing. */
-    public CompletableFuture<Void> add(Peer peer) {
+    static String ofAnotherCluster(String id) {
+        return id + " has data of another cluster, which would be mixed with this one's; start it anew with an empty"
+                + " directory and --join";
+    }
+
+    /**
+     * A new member, which has started with no members of its own. Adding a member twice changes nothing. The future times
+     * out after ten seconds, but the join goes on while it makes progress; asking again waits for the same join.
+     */
+    public synchronized CompletableFuture<Void> add(Peer peer) {
+        Join running = runningJoin();
+        if (running != null) {
+            return running.peer().id().equals(peer.id())
+                            && running.peer().raft().equals(peer.raft())
+                    ? timed(running.result())
+                    : busy(running.peer().id() + " is joining; ask again, or cancel that join with /remove");
+        }
         RaftPeer added = peer.toRaft();
         Conf current = members();
         Optional<RaftPeer> known = current.all()
@@ -76,7 +106,7 @@ public final class Membership {
                 .findFirst();
         if (known.isPresent()) {
             return known.get().getAddress().equals(added.getAddress())
-                    ? change(current, current)
+                    ? timed(change(current, current))
                     : refused("a member " + peer.id() + " exists at "
                             + known.get().getAddress() + "; remove it first, and give the new one another id");
         }
@@ -87,17 +117,53 @@ public final class Membership {
             return refused("the member " + there.get().getId() + " is at " + added.getAddress()
                     + " already, and one process has one vote; remove it first");
         }
-        return change(current, peer.part() == Peer.Part.LISTENER ? current.listening(added) : current.voting(added));
+        Join join = new Join(peer, joins);
+        lastJoin = join;
+        join.start(
+                complete -> change(
+                        current,
+                        peer.part() == Peer.Part.LISTENER
+                                ? current.listening(complete.toRaft())
+                                : current.voting(complete.toRaft())),
+                () -> members().has(peer.id()));
+        return timed(join.result());
+    }
+
+    private @Nullable Join runningJoin() {
+        Join last = lastJoin;
+        return last == null || last.result().isDone() ? null : last;
+    }
+
+    /** On the leader: the join in progress. */
+    public Optional<JoinStatus> joining() {
+        return Optional.ofNullable(runningJoin()).map(Join::status);
     }
 
     /** Removing who is no member changes nothing. */
     public CompletableFuture<Void> remove(String id) {
+        return removeOrCancel(id).thenAccept(removal -> {});
+    }
+
+    /** Removes a member, or cancels the join of a node that is not a member yet. */
+    public CompletableFuture<Removal> removeOrCancel(String id) {
+        Join running = runningJoin();
+        if (running == null || !running.peer().id().equals(id)) {
+            return removeMember(id);
+        }
+        running.cancel();
+        // The join may complete all the same; then there is a member to remove.
+        return timed(running.result().handle((done, failure) -> id))
+                .thenComposeAsync(this::removeMember)
+                .thenApply(removal -> removal == Removal.REMOVED ? removal : Removal.JOIN_CANCELLED);
+    }
+
+    private CompletableFuture<Removal> removeMember(String id) {
         Conf current = members();
         Conf next = current.without(id);
         if (next.voters().isEmpty()) {
             return refused(id + " is the only member that votes");
         }
-        return change(current, next);
+        return timed(change(current, next)).thenApply(done -> current.has(id) ? Removal.REMOVED : Removal.NOT_A_MEMBER);
     }
 
     /** Lets another member lead. */
@@ -106,7 +172,15 @@ public final class Membership {
                 .noneMatch(member -> member.getId().toString().equals(id))) {
             return refused(id + " is no member that votes");
         }
-        return transfer(RaftPeerId.valueOf(id), TIMEOUT);
+        return transfer(RaftPeerId.valueOf(id), TIMEOUT).exceptionallyCompose(thrown -> {
+            Throwable failure = Failure.unwrap(thrown);
+            return failure instanceof TransferLeadershipException
+                            && NOT_BEGUN
+                                    .matcher(String.valueOf(failure.getMessage()))
+                                    .find()
+                    ? busy("the leadership cannot move during a membership change or another transfer; ask again")
+                    : CompletableFuture.failedFuture(failure);
+        });
     }
 
     /** Before this member stops: lets another lead, beginning with the follower that was heard of last. */
@@ -186,20 +260,24 @@ public final class Membership {
                 callIds.getAsLong(),
                 target,
                 timeout.toMillis());
-        return send(() -> {
+        return timed(send(() -> {
             withoutWrites.lock();
             try {
                 return server.transferLeadershipAsync(request);
             } finally {
                 withoutWrites.unlock();
             }
-        });
+        }));
     }
 
     /** Who votes, and who only listens. */
     private record Conf(List<RaftPeer> voters, List<RaftPeer> listeners) {
         Stream<RaftPeer> all() {
             return Stream.concat(voters.stream(), listeners.stream());
+        }
+
+        boolean has(String id) {
+            return all().anyMatch(peer -> peer.getId().toString().equals(id));
         }
 
         Conf voting(RaftPeer added) {
@@ -270,7 +348,7 @@ public final class Membership {
         } catch (IOException | RuntimeException e) {
             reply = CompletableFuture.failedFuture(e);
         }
-        return reply.copy().orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).thenCompose(answer -> {
+        return reply.thenCompose(answer -> {
             if (answer.isSuccess()) {
                 return CompletableFuture.completedFuture(null);
             }
@@ -280,7 +358,15 @@ public final class Membership {
         });
     }
 
-    private static CompletableFuture<Void> refused(String why) {
+    private static <T> CompletableFuture<T> timed(CompletableFuture<T> change) {
+        return change.copy().orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private static <T> CompletableFuture<T> busy(String why) {
+        return CompletableFuture.failedFuture(new ChangeRejectedException(ChangeRejectedException.Reason.BUSY, why));
+    }
+
+    private static <T> CompletableFuture<T> refused(String why) {
         return CompletableFuture.failedFuture(new RefusedException(why));
     }
 }

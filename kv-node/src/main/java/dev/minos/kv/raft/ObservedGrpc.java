@@ -1,15 +1,17 @@
 package dev.minos.kv.raft;
 
+import dev.minos.kv.internal.cluster.ClusterCheck;
+import dev.minos.kv.internal.cluster.NodeProbe;
+import dev.minos.kv.internal.cluster.StampingRpc;
 import dev.minos.kv.security.Tls;
 import java.util.List;
+import java.util.function.Consumer;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
-import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
@@ -18,14 +20,13 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Ratis' gRPC transport, with every append reply shown to the {@link ReadIndex} of its group, and every snapshot
  * that is sent to its {@link Transfers} and through {@link ChunkBuffers}. What comes from other members passes guards against
- * what Ratis gets wrong: {@link Addressee}, {@link InTurn}, {@link SyncedReplies}, {@link BeforeSnapshots}, {@link OvertakenEntries}. Ratis makes
+ * other clusters and against what Ratis gets wrong: {@link ClusterCheck}, {@link Addressee}, {@link InTurn}, {@link SyncedReplies}, {@link BeforeSnapshots}, {@link OvertakenEntries}. Ratis makes
  * this object itself, from the class name in its configuration; what it must know comes in the {@link Parameters}.
  */
 public final class ObservedGrpc implements RpcType {
@@ -42,7 +43,9 @@ public final class ObservedGrpc implements RpcType {
                     .intercept(new InTurn(id -> observers.of(id).turn()))
                     .intercept(new SyncedReplies(observers::log))
                     .intercept(new Addressee(observers::self));
-            return interfering == null ? guarded : interfering.customize(guarded, types);
+            return (interfering == null ? guarded : interfering.customize(guarded, types))
+                    .addService(NodeProbe.service(observers.identity()))
+                    .intercept(new ClusterCheck(observers.identity(), observers::isMember));
         });
         if (tls != null) {
             GrpcConfigKeys.TLS.setConf(parameters, tls.mutual());
@@ -63,48 +66,23 @@ public final class ObservedGrpc implements RpcType {
             @Override
             public GrpcServices newRaftServerRpc(RaftServer server) {
                 observers.server(server);
-                return super.newRaftServerRpc(server);
+                return new StampingRpc(super.newRaftServerRpc(server), observers.identity());
             }
 
             @Override
             public LogAppender newLogAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
-                Observers.Group group = observers.of(division.getMemberId().getGroupId());
-                ChunkBuffers buffers = new ChunkBuffers(GrpcConfigKeys.Server.installSnapshotRequestElementLimit(
-                        division.getRaftServer().getProperties()));
-                LogAppender appender = new GrpcLogAppender(division, new Observed(leader, group.reads()), follower) {
-                    @Override
-                    public @Nullable TermIndex getPrevious(long nextIndex) {
-                        TermIndex snapshot = group.overtaken().in(getRaftLog());
-                        return snapshot != null && snapshot.getIndex() == nextIndex - 1
-                                ? snapshot
-                                : super.getPrevious(nextIndex);
-                    }
-
-                    @Override
-                    public @Nullable SnapshotInfo shouldInstallSnapshot() {
-                        TermIndex snapshot = group.overtaken().in(getRaftLog());
-                        return snapshot != null && follower.getNextIndex() <= snapshot.getIndex()
-                                ? division.getStateMachine().getLatestSnapshot()
-                                : super.shouldInstallSnapshot();
-                    }
-
-                    @Override
-                    public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(
-                            String requestId, SnapshotInfo snapshot) {
-                        return group.transfers()
-                                .noting(
-                                        follower,
-                                        buffers.holding(super.newInstallSnapshotRequests(requestId, snapshot)));
-                    }
-                };
-                group.reads().appending(leader, appender);
-                return appender;
+                return NodeAppender.create(division, leader, follower, observers);
             }
         };
     }
 
     /** The leader's state as Ratis made it; only replies are looked at, after Ratis has handled them. */
-    record Observed(LeaderState leader, ReadIndex index) implements LeaderState {
+    record Observed(LeaderState leader, ReadIndex index, Consumer<AppendEntriesReplyProto> replies)
+            implements LeaderState {
+        Observed(LeaderState leader, ReadIndex index) {
+            this(leader, index, reply -> {});
+        }
+
         @Override
         public void restart(LogAppender appender) {
             leader.restart(appender);
@@ -144,6 +122,7 @@ public final class ObservedGrpc implements RpcType {
         @Override
         public void onAppendEntriesReply(LogAppender appender, AppendEntriesReplyProto reply) {
             leader.onAppendEntriesReply(appender, reply);
+            replies.accept(reply);
             believe(appender.getFollower(), reply);
             index.replied(appender, reply);
         }

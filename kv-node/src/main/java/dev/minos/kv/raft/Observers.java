@@ -1,5 +1,7 @@
 package dev.minos.kv.raft;
 
+import dev.minos.kv.internal.cluster.ClusterIdentity;
+import dev.minos.kv.internal.cluster.FormatGate;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -7,6 +9,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
@@ -16,7 +19,38 @@ import org.jspecify.annotations.Nullable;
 /** What Ratis' transport and the Raft groups of one server know of each other. Any thread. */
 final class Observers {
     private final Map<RaftGroupId, Group> groups = new ConcurrentHashMap<>();
+    private final ClusterIdentity identity;
+    private final FormatGate gate;
+    private final RaftGroupId first;
     private volatile @Nullable RaftServer server;
+
+    /** @param first group 0, whose log holds the identity */
+    Observers(ClusterIdentity identity, RaftGroupId first) {
+        this.first = first;
+        this.identity = identity;
+        this.gate = new FormatGate(identity);
+    }
+
+    ClusterIdentity identity() {
+        return identity;
+    }
+
+    boolean isFirst(RaftGroupId id) {
+        return first.equals(id);
+    }
+
+    FormatGate gate() {
+        return gate;
+    }
+
+    /** Whether this server is in a group's configuration; false for a group that it does not have. */
+    boolean isMember(RaftGroupId id) {
+        try {
+            return division(id).getRaftConf().getPeer(self(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER) != null;
+        } catch (IllegalStateException e) {
+            return false;
+        }
+    }
 
     /**
      * What concerns one group.
@@ -26,9 +60,9 @@ final class Observers {
      * @param overtaken is told of snapshots that were received
      * @param turn see {@link InTurn}
      */
-    record Group(ReadIndex reads, Transfers transfers, OvertakenEntries overtaken, Lock turn) {
+    record Group(ReadIndex reads, Transfers transfers, OvertakenEntries overtaken, Lock turn, Appenders joining) {
         Group() {
-            this(new ReadIndex(), new Transfers(), new OvertakenEntries(), new ReentrantLock());
+            this(new ReadIndex(), new Transfers(), new OvertakenEntries(), new ReentrantLock(), new Appenders());
         }
     }
 

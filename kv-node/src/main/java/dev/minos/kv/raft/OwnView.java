@@ -1,9 +1,11 @@
 package dev.minos.kv.raft;
 
+import dev.minos.kv.internal.cluster.ClusterIdentity;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
@@ -12,8 +14,10 @@ import org.jspecify.annotations.Nullable;
 /** The members with the addresses that this node was given for them. Any thread. */
 final class OwnView {
     private final Map<String, Peer> peers = new HashMap<>();
+    private final ClusterIdentity identity;
 
-    OwnView(Peer self, List<Peer> others) {
+    OwnView(Peer self, List<Peer> others, ClusterIdentity identity) {
+        this.identity = identity;
         peers.put(self.id(), self);
         others.forEach(peer -> peers.put(peer.id(), peer));
     }
@@ -33,6 +37,11 @@ final class OwnView {
         return known != null ? known.raft() : peer == null ? null : Peer.address(peer.getAddress());
     }
 
+    /** Where this node reaches the Raft server of a node that is not a member yet. */
+    InetSocketAddress raftOr(Peer joining) {
+        return peers.getOrDefault(joining.id(), joining).raft();
+    }
+
     /** Where clients reach a member, as host:port; null when unknown. */
     @Nullable
     String http(String member, RaftConfiguration members) {
@@ -40,7 +49,12 @@ final class OwnView {
         if (known != null && known.http() != null) {
             return Peer.hostAndPort(known.http());
         }
-        RaftPeer peer = members.getPeer(RaftPeerId.valueOf(member));
-        return peer == null ? null : peer.getDataStreamAddress();
+        RaftPeer peer = members.getPeer(RaftPeerId.valueOf(member), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER);
+        if (peer == null) {
+            return null;
+        }
+        // A format 1 leader added members without an HTTP address.
+        String address = peer.getDataStreamAddress();
+        return address == null || address.isEmpty() ? identity.httpAddress(member) : address;
     }
 }

@@ -1,5 +1,6 @@
 package dev.minos.kv.raft;
 
+import dev.minos.kv.internal.cluster.ClusterIdentity;
 import dev.minos.kv.store.StoreMemory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -45,6 +47,8 @@ public final class RaftNode implements AutoCloseable {
     private final StoreMemory memory;
     private final List<KvGroup> groups;
     private final List<Chore> chores;
+    private final ClusterIdentity identity;
+    private final IdentityAgreement agreement;
 
     /**
      * @param peers the members as this node sees them, itself included; none when it is to be added to a cluster
@@ -54,11 +58,25 @@ public final class RaftNode implements AutoCloseable {
     public static RaftNode start(
             RaftSettings settings, Peer self, List<Peer> peers, boolean isFounder, Executor executor, Ending ending)
             throws IOException {
+        String http = self.http() == null ? "" : Peer.hostAndPort(self.http());
+        return start(settings, self, peers, isFounder, executor, ending, ClusterIdentity.inMemory(self.id(), http));
+    }
+
+    /** The same for a node that keeps its cluster's identity in its directory. */
+    public static RaftNode start(
+            RaftSettings settings,
+            Peer self,
+            List<Peer> peers,
+            boolean isFounder,
+            Executor executor,
+            Ending ending,
+            ClusterIdentity identity)
+            throws IOException {
         // Ratis would end the process with a stack trace when its port is taken. It throws instead; where it gives up
         // later, the watchdog ends the process.
         ExitUtils.disableSystemExit();
         KeyGroups keys = new KeyGroups(settings.groups());
-        Observers observers = new Observers();
+        Observers observers = new Observers(identity, keys.id(0));
         StoreMemory memory = StoreMemory.of(settings.cacheBytes());
         Map<RaftGroupId, KvStateMachine> machines = new LinkedHashMap<>();
         Function<RaftGroupId, KvStateMachine> maker =
@@ -92,7 +110,12 @@ public final class RaftNode implements AutoCloseable {
                         server.getDivision(entry.getKey()),
                         entry.getValue(),
                         observers.of(entry.getKey()).reads(),
-                        new OwnView(self, peers),
+                        new Join.Context(
+                                identity,
+                                observers.gate(),
+                                observers.of(entry.getKey()).joining(),
+                                new OwnView(self, peers, identity),
+                                settings.tls()),
                         executor));
             }
             return new RaftNode(settings, self, keys, server, memory, groups, observers, ending);
@@ -221,7 +244,10 @@ public final class RaftNode implements AutoCloseable {
         this.server = server;
         this.memory = memory;
         this.groups = List.copyOf(groups);
+        this.identity = observers.identity();
+        this.agreement = new IdentityAgreement(this.groups, identity, observers.gate(), ending);
         this.chores = List.of(
+                agreement,
                 new Watchdog(server, this.groups, settings.electionMax(), ending),
                 new Succession(server, this.groups, id -> observers.of(id).turn(), settings.electionMin()),
                 new Expirer(this.groups, settings.clock()),
@@ -231,6 +257,24 @@ public final class RaftNode implements AutoCloseable {
 
     public String id() {
         return self.id();
+    }
+
+    /**
+     * Whether log commands of format 2 may be proposed: no member runs a build that cannot decode them, and none can join.
+     * Once true it stays true, also across restarts. It does not block.
+     */
+    public boolean supportsFormat2() {
+        return identity.id() != null;
+    }
+
+    /** The identity of this node's cluster; null while {@link #supportsFormat2} is false. */
+    public @Nullable UUID clusterId() {
+        return identity.id();
+    }
+
+    /** On the leader of group 0: the members that are not known to support format 2. Empty on other nodes. */
+    public List<String> awaitedUpgrades() {
+        return agreement.awaited();
     }
 
     /** In the order of their numbers; there is always one. */

@@ -1,0 +1,169 @@
+package dev.minos.kv.internal.cluster;
+
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Rejects Raft requests from other clusters before Ratis sees them. Ratis' admin and client services carry no identity
+ * and no node uses them, so they are closed. Runs on gRPC's threads.
+ */
+public final class ClusterCheck implements ServerInterceptor {
+    private static final Logger log = LoggerFactory.getLogger(ClusterCheck.class);
+    private static final long LOG_NANOS = Duration.ofSeconds(10).toNanos();
+
+    private final ClusterIdentity identity;
+    private final Predicate<RaftGroupId> isMember;
+    private final AtomicLong nextLogNanos = new AtomicLong(System.nanoTime());
+
+    /** @param isMember whether this node is a member of a group according to its own configuration */
+    public ClusterCheck(ClusterIdentity identity, Predicate<RaftGroupId> isMember) {
+        this.identity = identity;
+        this.isMember = isMember;
+    }
+
+    @Override
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        String service = call.getMethodDescriptor().getServiceName();
+        if (NodeProbe.SERVICE.equals(service)) {
+            return next.startCall(call, headers);
+        }
+        if (!RaftServerProtocolServiceGrpc.SERVICE_NAME.equals(service)) {
+            call.close(Status.PERMISSION_DENIED.withDescription("use the node's HTTP API"), new Metadata());
+            return new ServerCall.Listener<>() {};
+        }
+        ConfirmingCall<Q, A> confirming = new ConfirmingCall<>(call);
+        return new Checked<>(confirming, next.startCall(confirming, headers));
+    }
+
+    /** Tells a leader that has no identity yet that this node runs format 2. */
+    private static final class ConfirmingCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
+        private volatile boolean confirms;
+
+        ConfirmingCall(ServerCall<Q, A> call) {
+            super(call);
+        }
+
+        @Override
+        @SuppressWarnings("unchecked") // The reply keeps its class.
+        public void sendMessage(A message) {
+            super.sendMessage(
+                    confirms && message instanceof AppendEntriesReplyProto reply ? (A) Stamp.confirm(reply) : message);
+        }
+    }
+
+    /** The requests of one call, which gRPC delivers one at a time. */
+    private final class Checked<Q> extends SimpleForwardingServerCallListener<Q> {
+        private final ConfirmingCall<Q, ?> call;
+        private boolean refused;
+
+        /** The last stamp with an identity that was accepted. An identity never changes, so neither does the verdict. */
+        private @Nullable ByteString accepted;
+
+        private @Nullable Stamp stamp;
+
+        Checked(ConfirmingCall<Q, ?> call, ServerCall.Listener<Q> next) {
+            super(next);
+            this.call = call;
+        }
+
+        @Override
+        public void onMessage(Q message) {
+            if (refused) {
+                return;
+            }
+            RaftRpcRequestProto header = Envelopes.header(message);
+            if (header == null) {
+                refuse("a request of an unknown kind carries no cluster identity");
+                return;
+            }
+            String refusal = refusal(message, header);
+            if (refusal != null) {
+                refuse(refusal);
+            } else if (stamp == null || stamp.cluster() == null) {
+                super.onMessage(message);
+            } else {
+                RaftRpcRequestProto plain = header.toBuilder()
+                        .setRaftGroupId(stamp.toggleMask(header.getRaftGroupId()))
+                        .build();
+                super.onMessage(Envelopes.withHeader(message, plain));
+            }
+        }
+
+        private @Nullable String refusal(Q message, RaftRpcRequestProto header) {
+            ByteString encoded = Stamp.encodedIn(header);
+            if (encoded != null && encoded.equals(accepted)) {
+                return null;
+            }
+            accepted = null;
+            String sender = header.getRequestorId().toStringUtf8();
+            try {
+                if (encoded == null) {
+                    stamp = null;
+                    return isAddedAgain(message, header)
+                            ? "this node is a member already, and " + sender + " of an older build tries to add it"
+                            : identity.refusalOfUnstamped(sender);
+                }
+                Stamp decoded = Stamp.decode(encoded);
+                stamp = decoded;
+                String refusal = identity.refusal(sender, decoded);
+                call.confirms |= decoded.cluster() == null;
+                accepted = refusal == null && decoded.cluster() != null ? encoded : null;
+                return refusal;
+            } catch (IllegalArgumentException | UncheckedIOException e) {
+                return String.valueOf(e.getMessage());
+            }
+        }
+
+        private void refuse(String reason) {
+            refused = true;
+            long next = nextLogNanos.get();
+            long now = System.nanoTime();
+            if (now - next >= 0 && nextLogNanos.compareAndSet(next, now + LOG_NANOS)) {
+                log.atWarn().addKeyValue("reason", reason).log("refused a Raft request");
+            }
+            call.close(Status.FAILED_PRECONDITION.withDescription(reason), new Metadata());
+        }
+
+        @Override
+        public void onHalfClose() {
+            if (!refused) {
+                super.onHalfClose();
+            }
+        }
+    }
+
+    /** A leader that bootstraps this node as a new member, although it is one, leads another cluster. */
+    private boolean isAddedAgain(Object message, RaftRpcRequestProto header) {
+        boolean bootstraps = message instanceof AppendEntriesRequestProto append && append.getInitializing();
+        if (message instanceof InstallSnapshotRequestProto install && install.hasLastRaftConfigurationLogEntryProto()) {
+            RaftConfigurationProto members =
+                    install.getLastRaftConfigurationLogEntryProto().getConfigurationEntry();
+            bootstraps = Stream.concat(members.getPeersList().stream(), members.getListenersList().stream())
+                    .noneMatch(peer -> peer.getId().equals(header.getReplyId()));
+        }
+        return bootstraps && isMember.test(ProtoUtils.toRaftGroupId(header.getRaftGroupId()));
+    }
+}

@@ -1,0 +1,182 @@
+package dev.minos.kv.internal.cluster;
+
+import dev.minos.kv.identity.Identities;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The cluster that this node belongs to, and the rule for which Raft requests it accepts. Any thread.
+ *
+ * <p>The identity is a random UUID that the cluster commits to the log of group 0 once no member runs a format 1 build.
+ * A node keeps the first identity that it learns, and then accepts only requests stamped with it.
+ *
+ * <p>A node without an identity (new, restored, or migrated from format 1) cannot trust names, since most clusters have an
+ * {@code n1}. It trusts incarnations: the random disk ids that members exchanged when they first met. It accepts a stamped
+ * request only from a disk that it knows, and adopts that disk's identity. An unstamped request comes from a format 1
+ * build, which proves nothing; a rolling upgrade needs it, so it is accepted under the name of a known node that has not
+ * been seen to run format 2.
+ */
+public final class ClusterIdentity {
+    private static final Logger log = LoggerFactory.getLogger(ClusterIdentity.class);
+
+    /** Members learn the identity one after the other; their requests from just before that are still in flight. */
+    private static final Duration GRACE = Duration.ofSeconds(10);
+
+    private final String self;
+    private final String incarnation;
+    private final String http;
+    private final @Nullable Identities disks;
+    private final ClusterRecord record;
+    private final Set<String> vouched = ConcurrentHashMap.newKeySet();
+    private final Set<String> upgraded = ConcurrentHashMap.newKeySet();
+    private final Map<String, String> httpAddresses = new ConcurrentHashMap<>();
+    private volatile Own own;
+    private volatile long graceEndNanos = System.nanoTime();
+
+    /** This node's stamp, encoded once. */
+    private record Own(Stamp stamp, UnknownFieldSet encoded) {
+        Own(Stamp stamp) {
+            this(stamp, stamp.encode());
+        }
+    }
+
+    /**
+     * @param http where clients reach this node; empty when they cannot
+     * @param disks the incarnations that this node knows; null to trust any until it has an identity
+     */
+    public ClusterIdentity(
+            String self, String incarnation, String http, @Nullable Identities disks, ClusterRecord record) {
+        this.self = self;
+        this.incarnation = incarnation;
+        this.http = http;
+        this.disks = disks;
+        this.record = record;
+        this.own = new Own(new Stamp(record.cluster(), incarnation, http));
+    }
+
+    /** For a Raft server that is embedded without a node directory. */
+    public static ClusterIdentity inMemory(String self, String http) {
+        return new ClusterIdentity(self, UUID.randomUUID().toString(), http, null, new MemoryRecord());
+    }
+
+    /** Null until it is known. */
+    public @Nullable UUID id() {
+        return own.stamp().cluster();
+    }
+
+    public ClusterRecord record() {
+        return record;
+    }
+
+    /** Keeps an identity for good; false when this node has another one. */
+    public synchronized boolean adopt(UUID cluster) {
+        if (id() == null) {
+            try {
+                record.recordCluster(cluster);
+            } catch (IOException e) {
+                throw new UncheckedIOException("the cluster's identity cannot be recorded: " + e.getMessage(), e);
+            }
+            graceEndNanos = System.nanoTime() + GRACE.toNanos();
+            own = new Own(new Stamp(cluster, incarnation, http));
+            log.atInfo().addKeyValue("cluster", cluster).log("cluster identity recorded");
+        }
+        return cluster.equals(id());
+    }
+
+    /** A format 1 build or its data is part of this cluster, so a member that is down may run that build. */
+    public void endFounding() {
+        try {
+            if (record.isFounding()) {
+                record.endFounding();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Trusts the disks that a node of this cluster knows, including members that joined while this node was down. */
+    public void vouchFor(Collection<String> incarnations) {
+        vouched.addAll(incarnations);
+    }
+
+    /** Whether this node knows one of these disks, other than its own. */
+    public boolean knowsAny(Collection<String> incarnations) {
+        return incarnations.stream().anyMatch(other -> !other.equals(incarnation) && knows(other));
+    }
+
+    /** Whether this node has never met another disk. */
+    public boolean knowsNoOther() {
+        return disks == null || disks.all().keySet().stream().allMatch(self::equals);
+    }
+
+    private boolean knows(String other) {
+        return disks == null || vouched.contains(other) || disks.all().containsValue(other);
+    }
+
+    /** The HTTP address in a member's stamp, for a member that was added without one; null before it has sent any. */
+    public @Nullable String httpAddress(String member) {
+        return httpAddresses.get(member);
+    }
+
+    RaftRpcRequestProto stamp(RaftRpcRequestProto request) {
+        Own now = own;
+        return request.toBuilder()
+                .setRaftGroupId(now.stamp().toggleMask(request.getRaftGroupId()))
+                .setUnknownFields(now.encoded())
+                .build();
+    }
+
+    /** Why a stamped request is refused; null when it is accepted. */
+    @Nullable
+    String refusal(String sender, Stamp stamp) {
+        UUID theirs = stamp.cluster();
+        UUID ours = id();
+        if (ours == null || theirs == null) {
+            if (ours != null && System.nanoTime() - graceEndNanos >= 0) {
+                return self + " belongs to cluster " + ours + ", and " + sender + " knows no cluster identity";
+            }
+            if (!knows(stamp.incarnation())) {
+                return self + " does not know the disk of " + sender + " as part of its cluster";
+            }
+        }
+        if (theirs != null && !theirs.equals(ours) && !adopt(theirs)) {
+            return self + " belongs to cluster " + id() + ", and " + sender + " to cluster " + theirs;
+        }
+        upgraded.add(sender);
+        if (!stamp.http().isEmpty()) {
+            httpAddresses.put(sender, stamp.http());
+        }
+        return null;
+    }
+
+    /** Why a request of a format 1 build is refused; null when it is accepted. */
+    @Nullable
+    String refusalOfUnstamped(String sender) {
+        if (id() != null) {
+            return self + " belongs to cluster " + id() + ", and " + sender
+                    + " runs a build without cluster identities";
+        }
+        boolean isKnown = knowsNoOther() || (disks != null && disks.all().containsKey(sender));
+        if (!isKnown || upgraded.contains(sender)) {
+            return self + " knows no " + sender + " that runs an older build as part of its cluster";
+        }
+        endFounding();
+        return null;
+    }
+
+    NodeDescription describe() {
+        Set<String> known = disks == null ? Set.of() : Set.copyOf(disks.all().values());
+        return new NodeDescription(self, id(), http, record.holdsData(), known);
+    }
+}

@@ -1,0 +1,26 @@
+package dev.minos.kv.internal.cluster;
+
+import java.io.IOException;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The facts about its cluster that a node keeps on disk. A change is durable when the call returns. Any thread. */
+public interface ClusterRecord {
+    /** Null until the cluster has committed an identity and this node has learned it. */
+    @Nullable
+    UUID cluster();
+
+    void recordCluster(UUID cluster) throws IOException;
+
+    /** Whether this build created the directory, and the node has met no older build and no migrated data since. */
+    boolean isFounding();
+
+    void endFounding() throws IOException;
+
+    /** The checksum of the backup that the cluster was restored from, or null. */
+    @Nullable
+    String backup();
+
+    /** Whether a Raft log here has ever had an entry. */
+    boolean holdsData();
+}

@@ -1,0 +1,58 @@
+package dev.minos.kv.internal.cluster;
+
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and replaces the header that each of the five requests between Raft servers has. */
+public final class Envelopes {
+    private Envelopes() {}
+
+    /** A copy of a request with this node's stamp. */
+    public static <Q> Q stamped(Q request, ClusterIdentity identity) {
+        RaftRpcRequestProto header = header(request);
+        if (header == null) {
+            throw new IllegalArgumentException("not a request between Raft servers: " + request.getClass());
+        }
+        return withHeader(request, identity.stamp(header));
+    }
+
+    /** Null for any other message. */
+    static @Nullable RaftRpcRequestProto header(Object message) {
+        if (message instanceof AppendEntriesRequestProto append) {
+            return append.getServerRequest();
+        }
+        if (message instanceof RequestVoteRequestProto vote) {
+            return vote.getServerRequest();
+        }
+        if (message instanceof InstallSnapshotRequestProto install) {
+            return install.getServerRequest();
+        }
+        if (message instanceof StartLeaderElectionRequestProto start) {
+            return start.getServerRequest();
+        }
+        return message instanceof ReadIndexRequestProto read ? read.getServerRequest() : null;
+    }
+
+    @SuppressWarnings("unchecked") // Each branch builds a message of the class that it was given.
+    static <Q> Q withHeader(Q message, RaftRpcRequestProto header) {
+        if (message instanceof AppendEntriesRequestProto append) {
+            return (Q) append.toBuilder().setServerRequest(header).build();
+        }
+        if (message instanceof RequestVoteRequestProto vote) {
+            return (Q) vote.toBuilder().setServerRequest(header).build();
+        }
+        if (message instanceof InstallSnapshotRequestProto install) {
+            return (Q) install.toBuilder().setServerRequest(header).build();
+        }
+        if (message instanceof StartLeaderElectionRequestProto start) {
+            return (Q) start.toBuilder().setServerRequest(header).build();
+        }
+        return (Q) ((ReadIndexRequestProto) message)
+                .toBuilder().setServerRequest(header).build();
+    }
+}

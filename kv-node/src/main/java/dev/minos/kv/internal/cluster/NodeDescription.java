@@ -1,0 +1,44 @@
+package dev.minos.kv.internal.cluster;
+
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a node reports about itself on its Raft port, to a leader that is asked to add it.
+ *
+ * @param http empty when it has no HTTP address
+ * @param incarnations the disks that it knows
+ */
+public record NodeDescription(
+        String id, @Nullable UUID cluster, String http, boolean holdsData, Set<String> incarnations) {
+    public NodeDescription {
+        incarnations = Set.copyOf(incarnations);
+    }
+
+    /** One field a line; a later format may append lines. */
+    String encode() {
+        return String.join(
+                "\n",
+                id,
+                cluster == null ? "" : cluster.toString(),
+                http,
+                String.valueOf(holdsData),
+                String.join(",", incarnations));
+    }
+
+    /** @throws IllegalArgumentException when it is malformed */
+    static NodeDescription decode(String text) {
+        String[] lines = text.split("\n", -1);
+        if (lines.length < 5) {
+            throw new IllegalArgumentException("malformed node description");
+        }
+        return new NodeDescription(
+                lines[0],
+                lines[1].isEmpty() ? null : UUID.fromString(lines[1]),
+                lines[2],
+                Boolean.parseBoolean(lines[3]),
+                Set.copyOf(List.of(lines[4].split(",", -1))));
+    }
+}

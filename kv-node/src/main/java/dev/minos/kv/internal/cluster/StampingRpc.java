@@ -1,0 +1,101 @@
+package dev.minos.kv.internal.cluster;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.ReadIndexReplyProto;
+import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
+
+/**
+ * Ratis' gRPC transport with a {@link Stamp} on each request. Ratis' log appender streams past this interface to
+ * {@link #grpc}, so it stamps its requests itself. Any thread.
+ */
+public record StampingRpc(GrpcServices grpc, ClusterIdentity identity)
+        implements GrpcServices, RaftServerAsynchronousProtocol {
+    @Override
+    public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+        return grpc.requestVote(Envelopes.stamped(request, identity));
+    }
+
+    @Override
+    public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
+        return grpc.appendEntries(Envelopes.stamped(request, identity));
+    }
+
+    @Override
+    public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
+        return grpc.installSnapshot(Envelopes.stamped(request, identity));
+    }
+
+    @Override
+    public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
+            throws IOException {
+        return grpc.startLeaderElection(Envelopes.stamped(request, identity));
+    }
+
+    @Override
+    public RaftServerAsynchronousProtocol async() {
+        return this;
+    }
+
+    @Override
+    public CompletableFuture<AppendEntriesReplyProto> appendEntriesAsync(AppendEntriesRequestProto request)
+            throws IOException {
+        return grpc.async().appendEntriesAsync(Envelopes.stamped(request, identity));
+    }
+
+    @Override
+    public CompletableFuture<ReadIndexReplyProto> readIndexAsync(ReadIndexRequestProto request) throws IOException {
+        return grpc.async().readIndexAsync(Envelopes.stamped(request, identity));
+    }
+
+    @Override
+    public void start() throws IOException {
+        grpc.start();
+    }
+
+    @Override
+    public InetSocketAddress getInetSocketAddress() {
+        return grpc.getInetSocketAddress();
+    }
+
+    @Override
+    public RpcType getRpcType() {
+        return grpc.getRpcType();
+    }
+
+    @Override
+    public void addRaftPeers(Collection<RaftPeer> peers) {
+        grpc.addRaftPeers(peers);
+    }
+
+    @Override
+    public void handleException(RaftPeerId peer, Exception failure, boolean reconnect) {
+        grpc.handleException(peer, failure, reconnect);
+    }
+
+    @Override
+    public void notifyNotLeader(RaftGroupId group) {
+        grpc.notifyNotLeader(group);
+    }
+
+    @Override
+    public void close() throws IOException {
+        grpc.close();
+    }
+}

@@ -1,0 +1,126 @@
+package dev.minos.kv;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Upgrades from the last build with format 1. */
+final class RollingUpgradeIT {
+    private static final String OLD = System.getProperty(
+            "minos.old.classpath", Objects.requireNonNullElse(System.getenv("MINOS_OLD_CLASSPATH"), ""));
+
+    @TempDir
+    Path directory;
+
+    @BeforeEach
+    void needsTheOldBuild() {
+        assumeTrue(!OLD.isBlank(), "set MINOS_OLD_CLASSPATH or -Dminos.old.classpath to the jars of commit 47b6fc6");
+    }
+
+    @Test
+    @TakesLong
+    void aClusterKeepsItsWritesAndGetsAnIdentityWhenItsLastMemberIsUpgraded() throws Exception {
+        try (TestCluster cluster = TestCluster.prepare(directory, 3, "--groups", "2", "--listeners", "n3")) {
+            startOld(cluster);
+            for (String id : List.of("n1", "n2")) {
+                cluster.put("before-" + id, id);
+                upgrade(cluster, id);
+            }
+
+            // The listener still runs format 1, and holds the gate also while it is down.
+            cluster.put("mixed", "1");
+            assertEquals("{\"mixed\":\"1\"}", cluster.read("n3", "/key/mixed").body());
+            cluster.kill("n3");
+            cluster.await(
+                    "the leader to wait for n3",
+                    () -> cluster.ids().stream()
+                            .anyMatch(id -> cluster.status(id).contains("\"format\":1,\"awaitingUpgrade\":[\"n3\"]")));
+            cluster.put("before-n3", "n3");
+            assertEquals("", cluster.clusterId("n1") + cluster.clusterId("n2"));
+
+            upgrade(cluster, "n3");
+            cluster.await(
+                    "one identity",
+                    () -> !cluster.clusterId("n1").isEmpty()
+                            && cluster.ids().stream()
+                                            .map(cluster::clusterId)
+                                            .distinct()
+                                            .count()
+                                    == 1);
+            for (String id : cluster.ids()) {
+                for (String writer : cluster.ids()) {
+                    assertEquals(200, cluster.read(id, "/key/before-" + writer).statusCode());
+                }
+            }
+
+            cluster.kill("n3");
+            cluster.node("n3").build = OLD;
+            cluster.launch("n3");
+            assertEquals(65, cluster.awaitExit("n3"));
+            assertTrue(cluster.said("n3").contains("has format 2, this release knows format 1"), cluster.said("n3"));
+
+            cluster.add("n4").build = OLD;
+            cluster.join("n4", "n1");
+            assertEquals(69, cluster.awaitExit("n4"));
+            assertTrue(cluster.said("n4").contains("n4 runs an older build"), cluster.said("n4"));
+        }
+    }
+
+    @Test
+    @TakesLong
+    void aMigratedNodeWithoutAnIdentityYetIsNotTakenOverByAnotherCluster() throws Exception {
+        Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
+        try (TestCluster mixed = TestCluster.prepare(directory, 2);
+                TestCluster other = TestCluster.prepare(elsewhere, 1)) {
+            startOld(mixed);
+            mixed.put("k", "mixed");
+            mixed.read("n2", "/key/k");
+            upgrade(mixed, "n2");
+            mixed.kill("n1");
+            String join = "{\"id\":\"n2\",\"addr\":\"" + mixed.node("n2").raft + "\"}";
+
+            // The other cluster's leader is an n1 too, first of the old build and then of this one.
+            startOld(other);
+            other.put("k", "other");
+            assertNotEquals(200, other.send("n1", "POST", "/join", join).statusCode());
+            assertTrue(mixed.said("n2").contains("refused a Raft request"), mixed.said("n2"));
+            upgrade(other, "n1");
+            assertFalse(other.clusterId("n1").isEmpty());
+            assertEquals(409, other.send("n1", "POST", "/join", join).statusCode());
+
+            assertEquals("", mixed.clusterId("n2"));
+            upgrade(mixed, "n1");
+            mixed.await("an identity", () -> !mixed.clusterId("n2").isEmpty());
+            assertNotEquals(other.clusterId("n1"), mixed.clusterId("n2"));
+            assertEquals("{\"k\":\"mixed\"}", mixed.read("n2", "/key/k").body());
+        }
+    }
+
+    private static void startOld(TestCluster cluster) throws Exception {
+        for (String id : cluster.ids()) {
+            cluster.node(id).build = OLD;
+            cluster.launch(id);
+        }
+        for (String id : cluster.ids()) {
+            cluster.awaitReady(id);
+        }
+    }
+
+    private static void upgrade(TestCluster cluster, String id) throws Exception {
+        cluster.node(id).process().destroy();
+        cluster.awaitExit(id);
+        cluster.node(id).build = null;
+        cluster.launch(id);
+        cluster.awaitReady(id);
+    }
+}

@@ -1,0 +1,85 @@
+package dev.minos.kv;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A join that cannot finish blocks nothing for long. */
+final class StuckJoinIT {
+    @TempDir
+    Path directory;
+
+    @Test
+    void aJoinShowsInTheStatusTimesOutAndCanBeCancelled() throws Exception {
+        // A long election timeout keeps the leader, which alone knows of a join, on a loaded machine.
+        try (TestCluster cluster = TestCluster.startWithFailpoints(directory, 2, "--election-timeout", "1s..2s")) {
+            String leader = cluster.leader();
+            TestCluster.Node joiner = cluster.add("n3");
+            String join = "{\"id\":\"n3\",\"addr\":\"" + joiner.raft + "\"}";
+
+            HttpResponse<String> unanswered = cluster.send(leader, "POST", "/join", join);
+            assertDefinite(503, "n3 was not added: no node answers at " + joiner.raft, unanswered);
+            String unchanged = cluster.change("/remove", "{\"id\":\"n9\"}");
+            assertTrue(unchanged.contains("\"changed\":false,\"message\":\"n9 is not a member"), unchanged);
+
+            cluster.launch("n3");
+            cluster.await("n3", () -> cluster.status("n3").contains("\"members\":[]"));
+            cluster.rules("n3", "PUT", "/deaf", "{\"point\":\"appends\",\"action\":\"block\"}");
+            CompletableFuture<HttpResponse<String>> stuck = post(cluster, leader, join);
+            awaitCatchingUp(cluster, leader);
+            String follower = leader.equals("n1") ? "n2" : "n1";
+            assertDefinite(
+                    409, "cannot move", cluster.send(leader, "POST", "/transfer", "{\"to\":\"" + follower + "\"}"));
+            cluster.put("k", "written meanwhile");
+
+            String cancelled = cluster.change("/remove", "{\"id\":\"n3\"}");
+            assertTrue(cancelled.contains("\"changed\":false,\"cancelled\":true"), cancelled);
+            assertNotEquals(200, stuck.join().statusCode());
+            assertTrue(cluster.status(leader).contains("\"joins\":[]"), cluster.status(leader));
+
+            stuck = post(cluster, leader, join);
+            awaitCatchingUp(cluster, leader);
+            cluster.await("the join to time out", () -> cluster.status(leader).contains("\"joins\":[]"));
+            assertNotEquals(200, stuck.join().statusCode());
+            assertFalse(cluster.status(leader).contains("\"n3\""), cluster.status(leader));
+            assertTrue(cluster.said(leader).contains("n3 was not added: it stopped catching up"), cluster.said(leader));
+
+            cluster.rules("n3", "DELETE", "/deaf", null);
+            cluster.change("/join", join);
+            assertEquals(
+                    "{\"k\":\"written meanwhile\"}",
+                    cluster.read("n3", "/key/k").body());
+            String removed = cluster.change("/remove", "{\"id\":\"n3\"}");
+            assertTrue(removed.contains("\"changed\":true"), removed);
+            assertDefinite(400, "Did you mean 'addr'?", cluster.send(leader, "POST", "/join", "{\"adr\":\"x\"}"));
+        }
+    }
+
+    private static void awaitCatchingUp(TestCluster cluster, String leader) throws Exception {
+        cluster.await("the join in the status", () -> cluster.status(leader).contains("\"phase\":\"catching_up\""));
+    }
+
+    private static void assertDefinite(int status, String message, HttpResponse<String> reply) {
+        assertEquals(status, reply.statusCode(), reply.body());
+        assertTrue(reply.body().contains(message) && reply.body().contains("\"definite\":true"), reply.body());
+    }
+
+    private static CompletableFuture<HttpResponse<String>> post(TestCluster cluster, String id, String join) {
+        return CompletableFuture.supplyAsync(() -> {
+            try {
+                return cluster.send(id, "POST", "/join", join);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+}
