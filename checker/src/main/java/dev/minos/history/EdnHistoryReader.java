@@ -1,10 +1,9 @@
 package dev.minos.history;
 
+import dev.minos.history.internal.text.BadInput;
+import dev.minos.history.internal.text.RecordReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class EdnHistoryReader {
     private static final int NO_CLOSER = -2;
 
-    private final String file;
+    private final RecordReader text;
     private final EdnReader edn;
     private final JepsenEvents events;
     private final Dialect dialect;
@@ -24,12 +23,15 @@ final class EdnHistoryReader {
         PORCUPINE
     }
 
-    EdnHistoryReader(InputStream in, String file, ReadOptions.Keys keys, Dialect dialect) {
-        this.file = file;
+    EdnHistoryReader(InputStream in, ReadOptions.Keys keys, Dialect dialect) {
         this.dialect = dialect;
-        Reader reader = new InputStreamReader(in, StandardCharsets.UTF_8);
-        edn = new EdnReader(reader);
-        events = JepsenEvents.of(keys);
+        text = new RecordReader(in);
+        edn = new EdnReader(text);
+        events = new JepsenEvents(
+                keys,
+                dialect == Dialect.PORCUPINE
+                        ? JepsenEvents.KeyField.ALWAYS_THE_KEY
+                        : JepsenEvents.KeyField.MAYBE_THE_TESTS_OWN);
     }
 
     History read() throws IOException {
@@ -39,20 +41,24 @@ final class EdnHistoryReader {
             while (true) {
                 int c = edn.skipToForm();
                 line = edn.line();
+                text.startRecord(line);
                 if (c == closer) {
                     edn.enter();
                     closer = NO_CLOSER;
                 } else if (c < 0) {
                     break;
                 } else {
-                    add(edn.next());
+                    add(line, edn.next());
                 }
             }
             if (closer != NO_CLOSER) {
                 throw new IllegalArgumentException("expected " + (char) closer + " before the end of the file");
             }
-        } catch (IllegalArgumentException | ArithmeticException e) {
-            throw new HistoryFormatException(file, Math.max(line, edn.line()), String.valueOf(e.getMessage()));
+        } catch (IllegalArgumentException e) {
+            String problem = String.valueOf(e.getMessage());
+            throw new BadInput(
+                    edn.line(),
+                    edn.line() == line ? problem : problem + " (in the event that starts on line " + line + ")");
         }
         return events.build();
     }
@@ -67,42 +73,24 @@ final class EdnHistoryReader {
         return first == '[' ? ']' : ')';
     }
 
-    private void add(@Nullable Object form) {
+    private void add(long line, @Nullable Object form) {
         if (form == EdnReader.END) {
             return; // a comment or a discarded form was the last
         }
         if (!(form instanceof Map<?, ?> map)) {
             throw new IllegalArgumentException(
-                    "expected a map with :process, :type, :f and :value, found " + brief(form));
+                    "expected a map with :process, :type, :f and :value, found " + BadInput.brief(Edn.print(form)));
         }
-        JepsenEvents.Raw raw = new JepsenEvents.Raw();
+        JepsenEvents.Raw raw = new JepsenEvents.Raw(line);
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-            if (entry.getKey() instanceof EdnText field) {
-                put(raw, field.text(), entry.getValue());
+            if (entry.getKey() instanceof EdnText field && field.text().startsWith(":")) {
+                raw.put(field.text().substring(1), entry.getValue());
             }
+        }
+        if (dialect == Dialect.PORCUPINE) {
+            raw.f = translated(raw.f);
         }
         events.add(raw);
-    }
-
-    private void put(JepsenEvents.Raw raw, String field, @Nullable Object value) {
-        switch (field) {
-            case ":process" -> raw.process = value;
-            case ":type" -> raw.type = value;
-            case ":f" -> raw.f = dialect == Dialect.PORCUPINE ? translated(value) : value;
-            case ":value" -> raw.value = value;
-            case ":key" -> raw.key = value;
-            case ":error" -> raw.error = value;
-            case ":node" -> raw.node = value;
-            case ":mode" -> raw.mode = value;
-            case ":time" -> raw.timeNanos = number(field, value);
-            case ":index" -> raw.index = number(field, value);
-            case ":version" -> raw.version = number(field, value);
-            case ":actual" -> {
-                raw.actual = value;
-                raw.actualKnown = true;
-            }
-            default -> {} // other fields are the test's own
-        }
     }
 
     private static @Nullable Object translated(@Nullable Object f) {
@@ -111,20 +99,5 @@ final class EdnHistoryReader {
             case "put" -> Operation.WRITE;
             default -> f;
         };
-    }
-
-    private static long number(String field, @Nullable Object value) {
-        if (value == null) {
-            return -1;
-        }
-        if (!(value instanceof Number number)) {
-            throw new IllegalArgumentException("expected a number as " + field + ", not " + brief(value));
-        }
-        return number.longValue();
-    }
-
-    private static String brief(@Nullable Object form) {
-        String printed = Edn.print(form);
-        return printed.length() <= 60 ? printed : printed.substring(0, 57) + "…";
     }
 }

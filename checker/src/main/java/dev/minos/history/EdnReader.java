@@ -1,7 +1,11 @@
 package dev.minos.history;
 
+import dev.minos.history.internal.text.BadInput;
+import dev.minos.history.internal.text.Limits;
+import dev.minos.history.internal.text.Lookalikes;
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringReader;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -9,6 +13,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -31,18 +36,34 @@ final class EdnReader {
     /** What {@code #_ form} reads as. */
     private static final Object NOTHING = new Object();
 
-    private static final int DEEPEST = 200;
     private static final String CLOSERS = ")]}";
 
     private final Reader in;
-    private final char[] buffer = new char[1 << 15];
+    private final char[] buffer;
     private int filled;
     private int at;
+    private int values;
     private long line = 1;
     private final StringBuilder token = new StringBuilder();
 
     EdnReader(Reader in) {
         this.in = in;
+        buffer = new char[1 << 15];
+    }
+
+    /** Reads a text that is in memory. */
+    EdnReader(String text) {
+        in = new StringReader(text);
+        buffer = new char[Math.min(1 << 15, text.length() + 1)];
+    }
+
+    /** The text that has not been read yet. */
+    String rest() throws IOException {
+        StringBuilder rest = new StringBuilder();
+        for (int c = read(); c >= 0; c = read()) {
+            rest.append((char) c);
+        }
+        return rest.toString();
     }
 
     /** The line at which the reader stands, from 1. */
@@ -53,6 +74,7 @@ final class EdnReader {
     /** The next form, {@link #END} at the end. */
     @Nullable
     Object next() throws IOException {
+        values = 0;
         while (true) {
             int c = skipToForm();
             Object form = c < 0 ? END : form(c, 0);
@@ -82,8 +104,11 @@ final class EdnReader {
     }
 
     private @Nullable Object form(int first, int depth) throws IOException {
-        if (depth > DEEPEST) {
-            throw new IllegalArgumentException("forms nested more than " + DEEPEST + " deep");
+        if (depth > Limits.DEPTH) {
+            throw new IllegalArgumentException(Limits.TOO_DEEP);
+        }
+        if (++values > Limits.VALUES) {
+            throw new IllegalArgumentException(Limits.TOO_MANY_VALUES);
         }
         return switch (first) {
             case '(' -> many(')', depth);
@@ -122,14 +147,14 @@ final class EdnReader {
     private Map<@Nullable Object, @Nullable Object> map(int depth) throws IOException {
         List<@Nullable Object> entries = many('}', depth);
         if (entries.size() % 2 != 0) {
-            throw new IllegalArgumentException(
-                    "a map with a key but no value for it: " + entries.get(entries.size() - 1));
+            throw new IllegalArgumentException("a map with a key but no value for it: "
+                    + BadInput.brief(Edn.print(entries.get(entries.size() - 1))));
         }
         Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
         for (int i = 0; i < entries.size(); i += 2) {
             map.put(entries.get(i), entries.get(i + 1));
         }
-        return Collections.unmodifiableMap(map);
+        return map.isEmpty() ? Collections.emptyMap() : Collections.unmodifiableMap(map);
     }
 
     private @Nullable Object dispatch(int depth) throws IOException {
@@ -138,7 +163,7 @@ final class EdnReader {
         switch (c) {
             case '{':
                 Set<@Nullable Object> set = new LinkedHashSet<>(many('}', depth));
-                return Collections.unmodifiableSet(set);
+                return set.isEmpty() ? Collections.emptySet() : Collections.unmodifiableSet(set);
             case '_':
                 read();
                 tagged(depth);
@@ -198,11 +223,15 @@ final class EdnReader {
             case 'b' -> '\b';
             case 'f' -> '\f';
             case 'u' -> {
-                char[] digits = new char[4];
+                int code = 0;
                 for (int i = 0; i < 4; i++) {
-                    digits[i] = (char) read();
+                    int digit = Character.digit(read(), 16);
+                    if (digit < 0) {
+                        throw new IllegalArgumentException("expected four hexadecimal digits after \\u in a string");
+                    }
+                    code = code * 16 + digit;
                 }
-                yield (char) Integer.parseInt(new String(digits), 16);
+                yield (char) code;
             }
             case '"', '\\', '/', '\'' -> (char) c;
             default -> {
@@ -230,7 +259,7 @@ final class EdnReader {
     private @Nullable Object atom() throws IOException {
         String text = bare();
         if (text.isEmpty()) {
-            throw new IllegalArgumentException("unexpected " + (char) peek());
+            throw new IllegalArgumentException(String.format(Locale.ROOT, "unexpected character U+%04X", peek()));
         }
         switch (text) {
             case "nil":
@@ -248,6 +277,9 @@ final class EdnReader {
     }
 
     private static Object number(String text) {
+        if (text.length() > Limits.NUMBER_LENGTH) {
+            throw new IllegalArgumentException(Limits.NUMBER_TOO_LONG);
+        }
         try {
             char last = text.charAt(text.length() - 1);
             if (text.contains("0x") || text.contains("0X")) {
@@ -265,11 +297,11 @@ final class EdnReader {
             boolean fraction = text.indexOf('.') >= 0 || text.indexOf('e') >= 0 || text.indexOf('E') >= 0;
             return fraction ? (Object) Double.valueOf(text) : whole(text);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("expected a number, found " + text, e);
+            throw new IllegalArgumentException("expected a number, found " + BadInput.brief(text), e);
         }
     }
 
-    private static Object whole(String text) {
+    static Object whole(String text) {
         if (text.length() <= 18) {
             return Long.valueOf(text);
         }
@@ -281,6 +313,10 @@ final class EdnReader {
     private String bare() throws IOException {
         token.setLength(0);
         for (int c = peek(); c >= 0 && !delimits(c); c = peek()) {
+            String lookalike = c < 0x80 ? null : Lookalikes.describe(c);
+            if (lookalike != null) {
+                throw new IllegalArgumentException(lookalike);
+            }
             token.append((char) read());
         }
         return token.toString();

@@ -1,5 +1,6 @@
 package dev.minos.history;
 
+import dev.minos.history.internal.text.TextInput;
 import java.io.BufferedInputStream;
 import java.io.BufferedWriter;
 import java.io.EOFException;
@@ -26,13 +27,17 @@ public final class Histories {
      * @throws HistoryFormatException naming file, line and what was expected there
      */
     public static History read(Path file, ReadOptions options) throws IOException {
-        try (BufferedInputStream in = open(file)) {
-            Format format = options.format() == null ? detect(in) : options.format();
+        ReadOptions.Keys keys = options.forFile(file).keys();
+        try (BufferedInputStream in = TextInput.open(file)) {
+            FormatDetection content = new FormatDetection(TextInput.sample(in));
+            Format format = options.format() == null ? content.format() : options.format();
             if (format == null) {
-                throw new HistoryFormatException(
-                        file.toString(), 1, "this is none of the known formats of histories: " + Format.labels());
+                throw new HistoryFormatException(file.toString(), 1, content.problem());
             }
-            return format.read(in, file.toString(), options.keys());
+            if (format == Format.JSONL && keys == ReadOptions.Keys.INDEPENDENT && content.hasKeysInValues()) {
+                format = Format.JSON;
+            }
+            return format.read(in, file.toString(), keys);
         } catch (ZipException | EOFException e) {
             throw damaged(file, e);
         }
@@ -44,8 +49,21 @@ public final class Histories {
      * @throws HistoryFormatException if it is a damaged gzip file
      */
     public static @Nullable Format format(Path file) throws IOException {
-        try (BufferedInputStream in = open(file)) {
-            return detect(in);
+        try (BufferedInputStream in = TextInput.open(file)) {
+            return new FormatDetection(TextInput.sample(in)).format();
+        } catch (ZipException | EOFException e) {
+            throw damaged(file, e);
+        }
+    }
+
+    /**
+     * Whether the file starts like a history with operations, rather than like other JSON, EDN, CSV or a log.
+     *
+     * @throws HistoryFormatException if it is a damaged gzip file
+     */
+    public static boolean isHistory(Path file) throws IOException {
+        try (BufferedInputStream in = TextInput.open(file)) {
+            return new FormatDetection(TextInput.sample(in)).hasOperations();
         } catch (ZipException | EOFException e) {
             throw damaged(file, e);
         }
@@ -53,7 +71,7 @@ public final class Histories {
 
     /** {@link GZIPInputStream} tells of data cut short by the end of the file, with or without a word. */
     private static HistoryFormatException damaged(Path file, IOException e) {
-        String how = e instanceof EOFException ? "it ends too early" : String.valueOf(e.getMessage());
+        String how = e instanceof EOFException ? "it ends too early" : "its data is corrupt";
         return new HistoryFormatException(file.toString(), 1, "a damaged gzip file: " + how);
     }
 
@@ -69,20 +87,5 @@ public final class Histories {
         try (BufferedWriter out = Files.newBufferedWriter(file)) {
             EdnWriter.write(history, out);
         }
-    }
-
-    private static @Nullable Format detect(BufferedInputStream in) throws IOException {
-        in.mark(Format.SAMPLE_BYTES + 1);
-        byte[] sample = in.readNBytes(Format.SAMPLE_BYTES);
-        in.reset();
-        return Format.detect(sample, sample.length);
-    }
-
-    private static BufferedInputStream open(Path file) throws IOException {
-        BufferedInputStream raw = new BufferedInputStream(Files.newInputStream(file), 1 << 16);
-        raw.mark(2);
-        boolean gzipped = raw.read() == 0x1f && raw.read() == 0x8b;
-        raw.reset();
-        return gzipped ? new BufferedInputStream(new GZIPInputStream(raw, 1 << 16), 1 << 16) : raw;
     }
 }

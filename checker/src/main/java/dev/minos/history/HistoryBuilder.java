@@ -164,7 +164,7 @@ public final class HistoryBuilder {
         return this;
     }
 
-    /** The outcome is unknown, but the process goes on, as in old logs that call a time-out a failure. */
+    /** The outcome is unknown, but the process goes on, as it may in a table of operations. */
     HistoryBuilder unknown(int process, @Nullable String error) {
         info(process, error);
         processes.put(process, Processes.IDLE);

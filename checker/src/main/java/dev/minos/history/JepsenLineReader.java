@@ -1,93 +1,155 @@
 package dev.minos.history;
 
+import dev.minos.history.internal.text.BadInput;
+import dev.minos.history.internal.text.Limits;
+import dev.minos.history.internal.text.Lookalikes;
+import dev.minos.history.internal.text.RecordReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads Jepsen's {@code history.txt} and the operations in old logs: {@code process TAB :type TAB :f TAB value [TAB
- * error]}, in a log after the logger's own words. One thread, one file.
+ * Reads Jepsen's {@code history.txt} and the operations in its logs: {@code process TAB :type TAB :f TAB value [TAB
+ * error]}, in a log after the logger's prefix. The value is EDN, with tabs and line ends escaped. The error is printed as it
+ * is, so it may be any text and run over several lines. One thread, one file.
  */
 final class JepsenLineReader {
-    /** Process, type, f and the rest; some old logs have spaces for tabs. */
-    static final Pattern OPERATION = Pattern.compile(
-            "(?:|.*?\\s)(\\d+|:\\S+)\\s+(:(?:invoke|ok|fail|info))\\s+(:?[^\\s:]\\S*|nil)(?:\\s+(.*?))?\\s*");
+    /** Process, type and f; some old logs have spaces for tabs. A printed map's {@code :type :ok :f} is no operation. */
+    private static final Pattern OPERATION =
+            Pattern.compile("(?<!\\S)(\\d++|:(?!type\\s)\\S++)\\s++(:(?:invoke|ok|fail|info))\\s++(:?[^\\s:]\\S*+)");
 
-    private final String file;
+    /** The start of a line of {@code history.txt}: even if the rest is damaged, it does not continue an error. */
+    private static final Pattern PROCESS_COLUMN =
+            Pattern.compile("(\\d++|:nemesis)(\t:|\t(invoke|ok|fail|info)\t|\u00A0)");
+
+    private static final Pattern LOGGER = Pattern.compile("\\bjepsen\\.(util|print|core)(:| -)?\\s++\\z");
+    /** Only in logs of this old layout does a cas that fails without an error mean that the value differed. */
+    private static final Pattern OLD_LOGGER = Pattern.compile("\\bjepsen\\.util -\\s++\\z");
+
+    private static final int LONGEST_PREFIX = 4096;
+
     private final LineSource lines;
     private final JepsenEvents events;
-    private final boolean otherLines;
+    private final Format format;
+    private boolean inError;
+    private boolean sawLogger;
 
-    private JepsenLineReader(InputStream in, String file, JepsenEvents events, boolean otherLines) {
-        this.file = file;
-        this.events = events;
-        this.otherLines = otherLines;
+    /** The format is {@link Format#JEPSEN_TXT} or {@link Format#JEPSEN_LOG}. */
+    JepsenLineReader(InputStream in, String file, ReadOptions.Keys keys, Format format) {
+        this.format = format;
+        events = new JepsenEvents(keys, JepsenEvents.KeyField.ALWAYS_THE_KEY);
         lines = new LineSource(in, file);
     }
 
-    /** Every line is an operation. */
-    static JepsenLineReader ofText(InputStream in, String file, ReadOptions.Keys keys) {
-        return new JepsenLineReader(in, file, JepsenEvents.of(keys), false);
+    static boolean isText(String sample) {
+        return OPERATION.matcher(sample.stripLeading()).lookingAt();
     }
 
-    /** Lines that hold no operation are passed over; a cas that failed observed a mismatch. */
-    static JepsenLineReader ofLog(InputStream in, String file, ReadOptions.Keys keys) {
-        return new JepsenLineReader(in, file, JepsenEvents.refusesByFailing(keys), true);
+    static boolean isLog(String sample) {
+        return sample.lines().anyMatch(line -> operation(line) != null);
     }
 
     History read() throws IOException {
         while (lines.next()) {
-            String line = new String(lines.buffer(), lines.from(), lines.to() - lines.from(), StandardCharsets.UTF_8);
+            String line = RecordReader.decode(lines.buffer(), lines.from(), lines.to());
             try {
-                add(line);
-            } catch (IllegalArgumentException | ArithmeticException e) {
-                throw new HistoryFormatException(file, lines.line(), String.valueOf(e.getMessage()));
+                if (format == Format.JEPSEN_LOG) {
+                    addLogLine(line);
+                } else {
+                    addTextLine(line);
+                }
+            } catch (IllegalArgumentException e) {
+                throw new BadInput(lines.line(), String.valueOf(e.getMessage()));
             }
         }
         return events.build();
     }
 
-    private void add(String line) throws IOException {
-        var match = OPERATION.matcher(line);
-        if (!match.matches()) {
-            if (otherLines || line.isBlank()) {
-                return;
-            }
-            throw new IllegalArgumentException("expected process, :type, :f and value, separated by tabs");
-        }
-        JepsenEvents.Raw raw = new JepsenEvents.Raw();
-        raw.process = only(match.group(1));
-        raw.type = only(match.group(2));
-        raw.f = only(match.group(3));
-        String rest = match.group(4);
-        if (rest != null) {
-            List<@Nullable Object> forms = forms(rest);
-            raw.value = forms.get(0);
-            raw.error = forms.size() > 1 ? forms.get(1) : null;
-        }
-        events.add(raw);
+    private static @Nullable Matcher operation(String line) {
+        Matcher match = OPERATION.matcher(line).region(0, Math.min(line.length(), LONGEST_PREFIX));
+        return match.find() ? match : null;
     }
 
-    /** Value and error; text that is no EDN (the nemesis prints sentences) stays text. */
-    private static List<@Nullable Object> forms(String text) throws IOException {
-        List<@Nullable Object> forms = new ArrayList<>();
+    private void addTextLine(String line) throws IOException {
+        Matcher match = operation(line);
+        if (match != null && line.substring(0, match.start()).isBlank()) {
+            JepsenEvents.Raw raw = event(line, match);
+            inError = raw.error != null;
+            events.add(raw);
+        } else if (!line.isBlank() && (!inError || PROCESS_COLUMN.matcher(line).lookingAt())) {
+            throw new IllegalArgumentException(
+                    Lookalikes.orElse(line, "expected process, :type, :f and value, separated by tabs"));
+        } else {
+            refuseDisguised(line);
+        }
+    }
+
+    private void addLogLine(String line) throws IOException {
+        Matcher match = operation(line);
+        if (match == null) {
+            refuseDisguised(line);
+            return;
+        }
+        // Nodes' output and the analysis at the end of a log may quote operations.
+        String prefix = line.substring(0, match.start());
+        boolean logged = LOGGER.matcher(prefix).find();
+        sawLogger |= logged;
+        if (logged || (!sawLogger && !prefix.contains(" stderr]"))) {
+            JepsenEvents.Raw raw = event(line, match);
+            raw.failedCasObserves = OLD_LOGGER.matcher(prefix).find();
+            events.add(raw);
+        }
+    }
+
+    /** A line that is skipped must not be an operation with non-breaking spaces. */
+    private static void refuseDisguised(String line) {
+        if (line.indexOf('\u00A0') >= 0 && operation(line.replace('\u00A0', ' ')) != null) {
+            throw new IllegalArgumentException(Lookalikes.describe('\u00A0'));
+        }
+    }
+
+    private JepsenEvents.Raw event(String line, Matcher match) throws IOException {
+        JepsenEvents.Raw raw = new JepsenEvents.Raw(lines.line());
+        raw.process = new EdnReader(match.group(1)).next();
+        raw.type = new EdnText(match.group(2));
+        String rest = line.substring(match.end()).strip();
+        int tab = rest.indexOf('\t');
+        String value = tab < 0 ? rest : rest.substring(0, tab);
+        raw.error = tab < 0 ? null : error(rest.substring(tab + 1).strip());
+        raw.f = new EdnText(match.group(3));
         try {
-            EdnReader reader = new EdnReader(new StringReader(text));
-            for (Object form = reader.next(); form != EdnReader.END; form = reader.next()) {
-                forms.add(form);
-            }
+            raw.f = new EdnReader(match.group(3)).next();
+            readValue(raw, value);
         } catch (IllegalArgumentException e) {
-            return List.of(text);
+            // The nemesis prints sentences, and old logs put the reason for a failure in place of the value.
+            boolean checked = raw.process instanceof Long && match.group(2).matches(":invoke|:ok");
+            if (checked || Limits.isExceeded(e)) {
+                throw e;
+            }
+            raw.value = value;
         }
-        return forms.isEmpty() || forms.size() > 2 ? List.of(text) : forms;
+        return raw;
     }
 
-    private static @Nullable Object only(String text) throws IOException {
-        return new EdnReader(new StringReader(text)).next();
+    /** Where spaces separate the columns, the error is whatever follows the first form. */
+    private static void readValue(JepsenEvents.Raw raw, String column) throws IOException {
+        EdnReader reader = new EdnReader(column);
+        Object form = reader.next();
+        String rest = reader.rest().strip();
+        boolean sentence =
+                !rest.isEmpty() && form instanceof EdnText word && !word.text().startsWith(":");
+        if (sentence) {
+            raw.value = column;
+        } else if (form != EdnReader.END) {
+            raw.value = form;
+            raw.error = rest.isEmpty() ? raw.error : error(rest);
+        }
+    }
+
+    private static Object error(String text) {
+        boolean quoted = text.length() > 1 && text.startsWith("\"") && text.endsWith("\"");
+        return quoted ? text.substring(1, text.length() - 1) : new EdnText(text);
     }
 }

@@ -3,6 +3,10 @@ package dev.minos.history;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.async.ByteArrayFeeder;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import dev.minos.history.internal.text.JsonErrors;
+import dev.minos.history.internal.text.RecordReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -237,7 +241,9 @@ final class JsonLine {
     }
 
     private void parseWithJackson(byte[] line, int from, int to) throws IOException {
-        try (JsonParser parser = Json.FACTORY.createParser(line, from, to - from)) {
+        // Characters, not bytes: then an error names the whole character, and any encoding is read.
+        try (JsonParser parser = Json.FACTORY.createParser(RecordReader.decode(line, from, to))) {
+            Json values = new Json(parser);
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 throw new IllegalArgumentException("expected a JSON object, one a line");
             }
@@ -247,17 +253,39 @@ final class JsonLine {
                 if (field < 0) {
                     parser.skipChildren();
                 } else {
-                    put(field, Json.value(parser));
+                    put(field, values.value());
                 }
             }
             if (parser.nextToken() != null) {
                 throw new IllegalArgumentException("expected the end of the line after one JSON object");
             }
         } catch (JsonProcessingException e) {
+            String cause = JsonErrors.describe(e);
             throw new IllegalArgumentException(
-                    "expected a JSON object, one a line: "
-                            + e.getOriginalMessage().lines().findFirst().orElse(""),
+                    e instanceof StreamConstraintsException ? cause : "expected a JSON object, one a line: " + cause,
                     e);
+        }
+    }
+
+    /** Whether the text is the start of a JSON object and no more, followed at most by the zeros of a power loss. */
+    static boolean isTorn(byte[] line, int from, int to) throws IOException {
+        int end = to;
+        while (end > from && line[end - 1] == 0) {
+            end--;
+        }
+        try (JsonParser parser = Json.FACTORY.createNonBlockingByteArrayParser()) {
+            ((ByteArrayFeeder) parser.getNonBlockingInputFeeder()).feedInput(line, from, end);
+            JsonToken token = parser.nextToken();
+            if (token != JsonToken.START_OBJECT) {
+                return end == from;
+            }
+            while (token != JsonToken.NOT_AVAILABLE
+                    && !parser.getParsingContext().inRoot()) {
+                token = parser.nextToken();
+            }
+            return token == JsonToken.NOT_AVAILABLE || end < to;
+        } catch (JsonProcessingException e) {
+            return false;
         }
     }
 

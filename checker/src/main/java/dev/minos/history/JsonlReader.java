@@ -1,37 +1,46 @@
 package dev.minos.history;
 
+import dev.minos.history.internal.text.Limits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
 /** Reads {@code history.jsonl}. One thread, one file. */
 final class JsonlReader {
     private final String file;
+    private final ReadOptions.Keys keys;
     private final LineSource lines;
     private final JsonLine line = new JsonLine();
     private final HistoryBuilder to = History.builder();
     private final Columns columns = to.columns;
     private final Names types = new Names();
+    private final short read = to.functions.id(Operation.READ);
     private final short invoke = types.id("invoke");
     private final short ok = types.id("ok");
     private final short fail = types.id("fail");
     private final short info = types.id("info");
 
     JsonlReader(InputStream in, String file) {
+        this(in, file, ReadOptions.Keys.NONE);
+    }
+
+    JsonlReader(InputStream in, String file, ReadOptions.Keys keys) {
         this.file = file;
+        this.keys = keys;
         lines = new LineSource(in, file);
     }
 
     History read() throws IOException {
         while (lines.next()) {
-            if (lines.from() == lines.to()) {
+            if (lines.blank()) {
                 continue;
             }
             try {
                 line.parse(lines.buffer(), lines.from(), lines.to());
             } catch (IllegalArgumentException e) {
-                if (lines.terminated()) {
+                if (lines.terminated()
+                        || Limits.isExceeded(e)
+                        || !JsonLine.isTorn(lines.buffer(), lines.from(), lines.to())) {
                     throw malformed(e);
                 }
                 to.note("the last line (" + lines.line()
@@ -43,6 +52,10 @@ final class JsonlReader {
             } catch (IllegalArgumentException e) {
                 throw malformed(e);
             }
+        }
+        Indexes.repair(to);
+        if (keys == ReadOptions.Keys.INDEPENDENT) {
+            to.note("--independent says nothing of this format, whose operations name their keys");
         }
         return to.build();
     }
@@ -90,18 +103,16 @@ final class JsonlReader {
             throw new IllegalArgumentException(
                     "a \"" + what + "\" by the process \"" + process + "\"; clients have numbers");
         }
-        to.at(number(JsonLine.TIME, -1));
-        to.event(
-                (int) number(JsonLine.INDEX, to.events()),
-                process,
-                types.all().get(type),
-                what,
-                line.object(JsonLine.VALUE));
+        to.at(time());
+        to.event(index(to.events()), process, types.all().get(type), what, line.object(JsonLine.VALUE));
     }
 
     private void invoke(int process, short f) {
         int argument = Values.NULL;
         int expected = History.NONE;
+        if ((f == read || f == to.cas) && !said(JsonLine.KEY) && said(JsonLine.VALUE)) {
+            IndependentValue.refuse(f == read ? Operation.READ : Operation.CAS, line.object(JsonLine.VALUE));
+        }
         if (f == to.cas) {
             if (line.kind(JsonLine.VALUE) != JsonLine.PAIR) {
                 throw new IllegalArgumentException("expected the \"value\" of a cas to be [expected, new]");
@@ -114,8 +125,8 @@ final class JsonlReader {
         int position = columns.events;
         int row = to.open(process, f, key(), argument);
         columns.expected.set(row, expected);
-        columns.invokedIndexShift.set(row, (int) number(JsonLine.INDEX, position) - position);
-        columns.invokedNanos.set(row, number(JsonLine.TIME, -1));
+        columns.invokedIndexShift.set(row, index(position) - position);
+        columns.invokedNanos.set(row, time());
         optional(row);
     }
 
@@ -130,12 +141,12 @@ final class JsonlReader {
             refuseOther(open, process);
         }
         int row = to.close(process, type == ok ? Outcome.OK : type == fail ? Outcome.FAIL : Outcome.INFO);
-        columns.completedNanos.set(row, number(JsonLine.TIME, -1));
+        columns.completedNanos.set(row, time());
         if (type == ok && to.returnsResult(row)) {
             columns.result.set(row, value(JsonLine.VALUE));
         }
-        if (line.kind(JsonLine.VERSION) != JsonLine.ABSENT) {
-            columns.version.set(row, number(JsonLine.VERSION, -1));
+        if (line.kind(JsonLine.VERSION) == JsonLine.LONG) {
+            columns.version.set(row, line.number(JsonLine.VERSION));
         }
         if (type != ok) {
             columns.error.set(row, error());
@@ -185,6 +196,9 @@ final class JsonlReader {
     }
 
     private int key() {
+        if (keys == ReadOptions.Keys.SINGLE) {
+            return History.NONE;
+        }
         return switch (line.kind(JsonLine.KEY)) {
             case JsonLine.SLICE -> to.keys.internString(line.buffer(), line.from(JsonLine.KEY), line.to(JsonLine.KEY));
             case JsonLine.ABSENT, JsonLine.NULL -> History.NONE;
@@ -225,17 +239,14 @@ final class JsonlReader {
         };
     }
 
-    private long number(int field, long absent) {
-        return switch (line.kind(field)) {
-            case JsonLine.LONG -> line.number(field);
-            case JsonLine.ABSENT, JsonLine.NULL -> absent;
-            default ->
-                throw new IllegalArgumentException(
-                        "expected a whole number as \"index\", \"time\" and \"version\", not " + describe(field));
-        };
+    private long time() {
+        return line.kind(JsonLine.TIME) == JsonLine.LONG
+                ? line.number(JsonLine.TIME)
+                : JepsenEvents.nanos(line.object(JsonLine.TIME), "a whole number as \"time\"");
     }
 
-    private @Nullable Object describe(int field) {
-        return line.object(field);
+    private int index(int position) {
+        long index = line.kind(JsonLine.INDEX) == JsonLine.LONG ? line.number(JsonLine.INDEX) : -1;
+        return index < 0 || index > Integer.MAX_VALUE ? position : (int) index;
     }
 }

@@ -1,12 +1,16 @@
 package dev.minos.history;
 
+import dev.minos.history.internal.text.Limits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 
 /** The lines of a stream, as slices of its own buffer. One thread. */
 final class LineSource {
-    private static final int LONGEST_LINE = 1 << 27;
+    /** With room for the line end. */
+    private static final int LONGEST_LINE = Limits.RECORD_LENGTH + 2;
+
+    private static final byte[] MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
     private final InputStream in;
     private final String file;
@@ -61,13 +65,25 @@ final class LineSource {
         return line;
     }
 
+    /** Whether the line has only spaces and tabs. */
+    boolean blank() {
+        int at = from;
+        while (at < to && (buffer[at] == ' ' || buffer[at] == '\t')) {
+            at++;
+        }
+        return at == to;
+    }
+
     /** Whether the line ended with a newline, as every line but a torn last one does. */
     boolean terminated() {
         return terminated;
     }
 
     private boolean line(int end, int following, boolean complete) {
-        from = next;
+        // Files that were concatenated have a byte order mark at the start of each.
+        boolean marked =
+                end - next >= MARK.length && Arrays.equals(buffer, next, next + MARK.length, MARK, 0, MARK.length);
+        from = marked ? next + MARK.length : next;
         to = end > from && buffer[end - 1] == '\r' ? end - 1 : end;
         next = following;
         terminated = complete;
@@ -91,9 +107,9 @@ final class LineSource {
         next = 0;
         if (filled == buffer.length) {
             if (filled >= LONGEST_LINE) {
-                throw new HistoryFormatException(file, line + 1, "a line of more than " + LONGEST_LINE + " bytes");
+                throw new HistoryFormatException(file, line + 1, Limits.TOO_LONG);
             }
-            buffer = Arrays.copyOf(buffer, buffer.length * 2);
+            buffer = Arrays.copyOf(buffer, 2 * filled < Limits.RECORD_LENGTH ? 2 * filled : LONGEST_LINE);
         }
         int read = in.readNBytes(buffer, filled, buffer.length - filled);
         filled += read;

@@ -1,5 +1,7 @@
 package dev.minos.history;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,10 +13,12 @@ import org.jspecify.annotations.Nullable;
 public record ReadOptions(@Nullable Format format, Keys keys) {
     /** Where the keys of a Jepsen history are. */
     public enum Keys {
-        /** There are none: one object. */
+        /** Not in the values: in a field {@code key}, or there is one object. */
         NONE,
         /** Each value is {@code [key value]}, as Jepsen's independent workloads write it. */
-        INDEPENDENT
+        INDEPENDENT,
+        /** All operations are on one object, even if they have a field {@code key}. */
+        SINGLE
     }
 
     /** Finds the format from the content; takes values as they are. */
@@ -30,5 +34,22 @@ public record ReadOptions(@Nullable Format format, Keys keys) {
     /** The same with each value read as {@code [key value]}. */
     public ReadOptions independent() {
         return new ReadOptions(format, Keys.INDEPENDENT);
+    }
+
+    /** The same with key fields ignored, as Knossos ignores them. */
+    public ReadOptions singleKey() {
+        return new ReadOptions(format, Keys.SINGLE);
+    }
+
+    /**
+     * The options that {@link Histories#read(Path, ReadOptions)} applies to this file. The history of a Jepsen run has
+     * independent keys if the run has a directory {@code independent}.
+     */
+    public ReadOptions forFile(Path file) {
+        String name = String.valueOf(file.getFileName());
+        boolean ofRun = name.matches("(history\\.(edn|txt|json)|jepsen\\.log)(\\.gz)?");
+        return keys == Keys.NONE && ofRun && Files.isDirectory(file.resolveSibling("independent"))
+                ? independent()
+                : this;
     }
 }

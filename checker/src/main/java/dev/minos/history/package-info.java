@@ -3,7 +3,7 @@
  * ({@link dev.minos.history.HistoryBuilder}), recorded while it happens ({@link dev.minos.history.Recorder}) and in
  * files ({@link dev.minos.history.Histories}).
  *
- * <p>Anybody may depend on it. It depends on nothing but Jackson's streaming core, and knows of no judge.
+ * <p>Anybody may depend on it. It depends on nothing but Jackson's streaming core and FastCSV, and knows of no judge.
  */
 @NullMarked
 package dev.minos.history;

@@ -127,8 +127,10 @@ class JepsenFormatsTest {
         assertEquals(4L, history.operation(0).argument());
         assertEquals(Outcome.INFO, history.outcome(0));
         assertTrue(history.refused(1));
-        assertEquals(Outcome.INFO, history.outcome(2));
-        assertEquals(Outcome.INFO, history.outcome(3));
+        assertEquals(Outcome.FAIL, history.outcome(2));
+        assertFalse(history.refused(2));
+        assertEquals(Outcome.FAIL, history.outcome(3));
+        assertEquals("timed-out", history.error(3));
         assertEquals(Outcome.FAIL, history.outcome(4));
         assertEquals(1, history.events().size());
     }

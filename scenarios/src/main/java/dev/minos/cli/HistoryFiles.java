@@ -1,28 +1,38 @@
 package dev.minos.cli;
 
-import dev.minos.history.Format;
 import dev.minos.history.Histories;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Finds the histories in a directory: those of runs, of Jepsen's store, or any files that look like one. */
+/** Finds the histories in a directory: one for each run of Minos, Jepsen or Maelstrom, and elsewhere all there are. */
 final class HistoryFiles {
-    /** One of these in a directory is its history; what else lies there was made with it. */
-    private static final List<String> PREFERRED =
-            List.of("history.jsonl", "history.jsonl.gz", "history.edn", "history.edn.gz", "history.txt");
+    /** The first of these in a directory is the history of a run; the other files there were made from it. */
+    private static final List<String> PREFERRED = List.of(
+            "history.jsonl", "history.jsonl.gz", "history.edn", "history.edn.gz", "history.txt", "history.txt.gz");
 
-    private static final List<String> ENDINGS = List.of(".jsonl", ".edn", ".log", ".txt");
-    private static final List<String> NO_HISTORIES =
-            List.of("faults.jsonl", "status.jsonl", "results.edn", "test.edn", "jepsen.log");
+    /** A directory with one of these is a run of Jepsen or Maelstrom. */
+    private static final List<String> OF_JEPSEN = List.of("jepsen.log", "results.edn", "test.jepsen", "test.fressian");
+
+    private static final Pattern DATA = Pattern.compile(".*\\.(jsonl|ndjson|json|edn|csv|tsv)(\\.gz)?");
+    private static final Pattern LOG = Pattern.compile(".*\\.(log|txt)(\\.gz)?");
+    private static final Set<String> NO_HISTORIES =
+            Set.of("faults.jsonl", "status.jsonl", "results.edn", "test.edn", "jepsen.log");
+    /** Unreadable, but reading one says what it is, which helps more than "no history". */
+    private static final Set<String> NAMED = Set.of("operations.json", "test.jepsen");
+    /** Jepsen's links to its newest run. Archives of CI jobs turn them into copies. */
+    private static final Set<String> LINKS = Set.of("latest", "current");
+
+    private final List<Path> found = new ArrayList<>();
+    private final List<Path> unreadable = new ArrayList<>();
 
     private HistoryFiles() {}
 
@@ -31,66 +41,93 @@ final class HistoryFiles {
         if (!Files.isDirectory(path)) {
             return List.of(path);
         }
-        List<Path> found = new ArrayList<>();
-        Path real =
-                path.toRealPath(); // the start may be a link (runs/latest); links below it lead to what is there anyway
-        Files.walkFileTree(real, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes unused) throws IOException {
-                boolean hidden = String.valueOf(directory.getFileName()).startsWith(".");
-                boolean nodes = directory.endsWith("nodes") && Files.exists(directory.resolveSibling("history.jsonl"));
-                if (!directory.equals(real) && (hidden || nodes)) {
-                    return FileVisitResult.SKIP_SUBTREE;
-                }
-                for (Path file : of(directory)) {
-                    found.add(path.resolve(real.relativize(file)));
-                }
-                return FileVisitResult.CONTINUE;
+        HistoryFiles files = new HistoryFiles();
+        files.search(path, List.of(DATA, LOG));
+        if (files.found.isEmpty()) {
+            return files.unreadable.stream().limit(1).toList();
+        }
+        List<Path> distinct = new ArrayList<>();
+        for (Path file : files.found) {
+            if (!files.isCopyOfNewest(file)) {
+                distinct.add(file);
             }
-        });
-        found.sort(null);
-        return found;
+        }
+        distinct.sort(null);
+        return distinct;
     }
 
-    private static List<Path> of(Path directory) throws IOException {
-        for (String name : PREFERRED) {
-            if (Files.isRegularFile(directory.resolve(name))) {
-                return List.of(directory.resolve(name));
+    /** The start may be a link ({@code store/latest}); links to directories below it are not followed. */
+    private void search(Path directory, List<Pattern> names) throws IOException {
+        List<Path> entries;
+        try (Stream<Path> listed = Files.list(directory)) {
+            entries = listed.sorted().toList();
+        }
+        entries.stream().filter(entry -> NAMED.contains(name(entry))).forEach(unreadable::add);
+        Path preferred = preferred(directory, names);
+        List<Path> here = preferred == null ? others(directory, entries, names) : List.of(preferred);
+        found.addAll(here);
+        boolean jepsen = OF_JEPSEN.stream().anyMatch(name -> Files.exists(directory.resolve(name)))
+                || (preferred != null && Files.isDirectory(directory.resolve("independent")));
+        // Below a run, logs are those of its nodes. Below one of Jepsen's, only another run can have a history.
+        List<Pattern> below = jepsen || names.isEmpty() ? List.of() : preferred == null ? names : List.of(DATA);
+        for (Path entry : entries) {
+            String name = name(entry);
+            boolean ofThisRun = (jepsen && !here.isEmpty() && name.equals("independent"))
+                    || (preferred != null && name.equals("nodes"));
+            if (!name.startsWith(".") && !ofThisRun && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                search(entry, below);
             }
         }
-        List<Path> found = new ArrayList<>();
-        try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : (Iterable<Path>) files.sorted()::iterator) {
-                if (Files.isRegularFile(file) && looksLikeHistory(file)) {
-                    found.add(file);
-                }
-            }
-        }
-        return found;
     }
 
-    private static boolean looksLikeHistory(Path file) throws IOException {
-        String name = String.valueOf(file.getFileName());
-        String plain = name.endsWith(".gz") ? name.substring(0, name.length() - 3) : name;
-        if (ENDINGS.stream().noneMatch(plain::endsWith) || NO_HISTORIES.contains(plain)) {
-            return false;
-        }
-        Format format;
+    private static @Nullable Path preferred(Path directory, List<Pattern> names) {
+        return PREFERRED.stream()
+                .map(directory::resolve)
+                .filter(file -> names.isEmpty() ? isHistory(file) : Files.isRegularFile(file))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** A run that crashed before it wrote its history still has its log. */
+    private static List<Path> others(Path directory, List<Path> entries, List<Pattern> names) {
+        List<Path> histories = entries.stream()
+                .filter(file -> isCandidate(name(file), names) && isHistory(file))
+                .toList();
+        Path log = directory.resolve("jepsen.log");
+        return histories.isEmpty() && isHistory(log) ? List.of(log) : histories;
+    }
+
+    private static boolean isCandidate(String name, List<Pattern> names) {
+        String plain = name.toLowerCase(Locale.ROOT);
+        return !NO_HISTORIES.contains(plain.replaceFirst("\\.gz$", ""))
+                && names.stream().anyMatch(pattern -> pattern.matcher(plain).matches());
+    }
+
+    private static boolean isHistory(Path file) {
         try {
-            format = Histories.format(file);
+            return Files.isRegularFile(file) && Histories.isHistory(file);
         } catch (IOException damaged) {
             return true; // reading it will say what is wrong
         }
-        return format != null && (format != Format.JSONL || plain.endsWith(".jsonl") && hasEvents(file));
     }
 
-    private static boolean hasEvents(Path file) throws IOException {
-        if (String.valueOf(file.getFileName()).endsWith(".gz")) {
-            return true;
+    private boolean isCopyOfNewest(Path file) throws IOException {
+        if (isInLink(file)) {
+            for (Path other : found) {
+                if (!isInLink(other) && Files.size(other) == Files.size(file) && Files.mismatch(other, file) < 0) {
+                    return true;
+                }
+            }
         }
-        try (BufferedReader reader = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1)) {
-            String first = reader.readLine();
-            return first != null && first.contains("\"process\"") && first.contains("\"type\"");
-        }
+        return false;
+    }
+
+    private static boolean isInLink(Path file) {
+        Path directory = file.getParent();
+        return directory != null && LINKS.contains(name(directory));
+    }
+
+    private static String name(Path path) {
+        return String.valueOf(path.getFileName());
     }
 }

@@ -1,0 +1,234 @@
+package dev.minos.history.internal.rows;
+
+import de.siegmar.fastcsv.reader.CsvParseException;
+import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.CsvRecord;
+import de.siegmar.fastcsv.reader.CsvRecordHandler;
+import dev.minos.history.internal.text.BadInput;
+import dev.minos.history.internal.text.Limits;
+import dev.minos.history.internal.text.RecordReader;
+import dev.minos.history.internal.text.TextInput;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads CSV as programs and spreadsheets save it. All cells stay text. One thread, one file. */
+public final class CsvTable {
+    private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
+    private static final int MOST_TITLE_LINES = 100;
+    private static final int LONGEST_HEADER = 1 << 14;
+    private static final int MOST_COLUMNS = 16_384;
+    /** Appended to the input. FastCSV lets an unclosed quote take in the rest of the file, and then this is missing. */
+    private static final String LAST_LINE = "\u0000end";
+
+    private static final Pattern RULE = Pattern.compile("[-=:+]*|```");
+
+    private final Layout layout;
+    private final Table table;
+    private @Nullable Header header;
+    private long shortRows;
+    private long firstShortRow;
+
+    /** Where the header is (from 0), and what separates its names. */
+    public record Layout(int titleLines, char separator) {}
+
+    private CsvTable(Layout layout) {
+        this.layout = layout;
+        table = new Table(layout.separator() == ';' ? ',' : '.');
+    }
+
+    /** Finds the header in the start of a file; null if there is none. */
+    public static @Nullable Layout layout(String sample) {
+        Layout best = null;
+        int mostKnown = 2;
+        List<String> lines = sample.lines().limit(MOST_TITLE_LINES + 1).toList();
+        for (int line = 0; line < lines.size(); line++) {
+            for (char separator : SEPARATORS) {
+                String text = lines.get(line);
+                if (text.length() <= LONGEST_HEADER && text.indexOf(separator) >= 0) {
+                    Header names = split(text, separator);
+                    if (names.known() > mostKnown) {
+                        best = new Layout(line, separator);
+                        mostKnown = names.known();
+                    }
+                    if (names.isComplete()) {
+                        return new Layout(line, separator);
+                    }
+                }
+            }
+        }
+        return best;
+    }
+
+    /** Whether the start of a file has a header with all required columns. */
+    public static boolean hasOperations(String sample) {
+        Layout layout = layout(sample);
+        return layout != null
+                && split(sample.lines().skip(layout.titleLines()).findFirst().orElseThrow(), layout.separator())
+                        .isComplete();
+    }
+
+    private static Header split(String line, char separator) {
+        return new Header(Arrays.asList(line.split(Pattern.quote(String.valueOf(separator)), -1)));
+    }
+
+    /** Reads the rows below the header; refuses malformed input with a {@link BadInput}. */
+    public static Table read(BufferedInputStream in) throws IOException {
+        Layout layout = layout(TextInput.sample(in));
+        if (layout == null) {
+            throw new BadInput(1, "expected a header row: process, f, key, value, start, end, outcome");
+        }
+        byte[] last = ("\n" + LAST_LINE).getBytes(StandardCharsets.UTF_8);
+        try {
+            return new CsvTable(layout)
+                    .read(new RecordReader(new SequenceInputStream(in, new ByteArrayInputStream(last))));
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    private Table read(RecordReader text) {
+        // The reader's limit is reached before these.
+        int roomy = Limits.RECORD_LENGTH + (1 << 16);
+        CsvReader<CsvRecord> csv = CsvReader.builder()
+                .fieldSeparator(layout.separator())
+                .allowExtraFields(true)
+                .allowMissingFields(true)
+                .skipEmptyLines(false)
+                .trimWhitespacesAroundQuotes(layout.separator() != '\t')
+                .maxBufferSize(roomy)
+                .build(
+                        CsvRecordHandler.of(limits ->
+                                limits.maxRecordSize(roomy).maxFieldSize(roomy).maxFields(MOST_COLUMNS)),
+                        text);
+        csv.skipLines(layout.titleLines());
+        long next = layout.titleLines() + 1L;
+        try {
+            for (CsvRecord record : csv) {
+                String lastCell = record.getField(record.getFieldCount() - 1);
+                if (lastCell.equals(LAST_LINE)) {
+                    return finish();
+                }
+                if (lastCell.endsWith(LAST_LINE)) {
+                    break;
+                }
+                add(next, record.getFields().stream().map(CsvTable::trimmed).toList());
+                next += 1
+                        + record.getFields().stream()
+                                .mapToLong(CsvTable::lineEnds)
+                                .sum();
+                text.startRecord(next);
+            }
+        } catch (CsvParseException e) {
+            throw malformed(e, next);
+        }
+        throw new BadInput(next, "a quote is opened and never closed");
+    }
+
+    private static long lineEnds(String cell) {
+        return cell.indexOf('\n') < 0 ? 0 : cell.chars().filter(c -> c == '\n').count();
+    }
+
+    private static BadInput malformed(CsvParseException e, long line) {
+        Throwable cause = e;
+        while (cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        if (cause instanceof BadInput known) {
+            return known;
+        }
+        return new BadInput(
+                line,
+                String.valueOf(cause.getMessage()).contains("number of fields")
+                        ? "a row has more cells than the limit of " + MOST_COLUMNS
+                        : "text follows a closing quote; write a quote inside a quoted cell twice (\"\")");
+    }
+
+    private static String trimmed(String cell) {
+        int from = 0;
+        int to = cell.length();
+        while (from < to && isPadding(cell.charAt(from))) {
+            from++;
+        }
+        while (from < to && isPadding(cell.charAt(to - 1))) {
+            to--;
+        }
+        return cell.substring(from, to);
+    }
+
+    private static boolean isPadding(char c) {
+        return Character.isWhitespace(c) || Character.isSpaceChar(c) || c == '\uFEFF';
+    }
+
+    private void add(long line, List<String> cells) {
+        Header names = header;
+        if (names == null) {
+            header = header(line, cells);
+            return;
+        }
+        if (cells.stream().allMatch(cell -> RULE.matcher(cell).matches()) || cells.equals(names.names())) {
+            return;
+        }
+        Row row = new Row(line, names, new ArrayList<>(cells));
+        if (cells.get(0).startsWith("#")) {
+            if (hasDigit(row.text(Column.START))) {
+                throw new BadInput(line, "a row starts with #; delete the row if it is commented out, or else the #");
+            }
+        } else if (table.rows().isEmpty() && isUnits(row)) {
+            table.unit(row.word(Column.START));
+        } else {
+            checkWidth(line, cells, names.names().size());
+            table.add(row);
+        }
+    }
+
+    private static Header header(long line, List<String> cells) {
+        Header header = new Header(cells);
+        if (header.repeated() != null) {
+            throw new BadInput(line, "two columns are named \"" + header.repeated() + "\"");
+        }
+        for (Column column : List.of(Column.F, Column.START, Column.END)) {
+            if (!header.has(column)) {
+                throw new BadInput(line, Table.missing(column, BadInput.brief(String.join(", ", header.ignored()))));
+            }
+        }
+        return header;
+    }
+
+    private static boolean isUnits(Row row) {
+        return Header.unitExponent(row.word(Column.START)) >= 0
+                || (row.word(Column.F).isEmpty() && row.cells().stream().noneMatch(cell -> hasDigit((String) cell)));
+    }
+
+    private static boolean hasDigit(@Nullable String cell) {
+        return cell != null && cell.chars().anyMatch(Character::isDigit);
+    }
+
+    private void checkWidth(long line, List<String> cells, int width) {
+        if (cells.stream().skip(width).anyMatch(cell -> !cell.isEmpty())) {
+            throw new BadInput(
+                    line,
+                    "the row has " + cells.size() + " cells and the header " + width
+                            + "; put a cell that contains the separator in double quotes");
+        }
+        if (header != null && cells.size() <= header.position(Column.END) && shortRows++ == 0) {
+            firstShortRow = line;
+        }
+    }
+
+    private Table finish() {
+        if (shortRows > 0) {
+            table.note("rows that stop before the end column are indeterminate: " + shortRows + ", the first on line "
+                    + firstShortRow);
+        }
+        return table;
+    }
+}

@@ -1,0 +1,118 @@
+package dev.minos.history.internal.rows;
+
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The header of a table, or the field names of a JSON object, matched to columns. Immutable. */
+public final class Header {
+    private static final Pattern NOT_A_LETTER = Pattern.compile("[^\\p{L}\\p{N}]+");
+    private static final String UNIT =
+            "(ns|nanos|nanoseconds|us|μs|micros|microseconds|ms|millis|milliseconds|s|secs?|seconds)";
+    /** {@code start_time_ms}, {@code Start (ms)}, {@code startedAt}, {@code t_start}; {@code _ts} is no unit. */
+    private static final Pattern TIME = Pattern.compile("(?:t|ts|time)?("
+            + String.join("|", Column.START.names()) + "|" + String.join("|", Column.END.names())
+            + ")(?:timestamp|time|ts|at)?(?:utc)?" + UNIT + "?");
+
+    private final List<String> names;
+    private final Map<Column, Integer> positions = new EnumMap<>(Column.class);
+    private final List<String> ignored = new ArrayList<>();
+    private @Nullable String repeated;
+
+    /** Case, spaces and punctuation in the names do not matter. */
+    public Header(List<String> names) {
+        this.names = List.copyOf(names);
+        List<String> plain = names.stream().map(Header::plain).toList();
+        List<String> stems = new ArrayList<>(plain.stream().map(Header::stem).toList());
+        for (Column column : Column.values()) {
+            for (String name : column.names()) {
+                int at = stems.indexOf(name);
+                if (at >= 0) {
+                    positions.put(column, at);
+                    stems.set(at, "");
+                    repeated = Collections.frequency(plain, plain.get(at)) > 1 ? names.get(at) : repeated;
+                    break;
+                }
+            }
+        }
+        for (int i = 0; i < stems.size(); i++) {
+            if (!stems.get(i).isEmpty()) {
+                ignored.add(names.get(i));
+            }
+        }
+    }
+
+    /** The lower-case letters and digits of a name or keyword. */
+    static String plain(String name) {
+        String folded = Normalizer.normalize(name, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+        return NOT_A_LETTER.matcher(folded).replaceAll("");
+    }
+
+    private static String stem(String plain) {
+        Matcher time = TIME.matcher(plain);
+        return time.matches() ? time.group(1) : plain;
+    }
+
+    /** The power of ten that converts the named unit to nanoseconds; -1 if it is no unit. */
+    static int unitExponent(String unit) {
+        return switch (plain(unit)) {
+            case "ns", "nanos", "nanoseconds" -> 0;
+            case "us", "μs", "micros", "microseconds" -> 3;
+            case "ms", "millis", "milliseconds" -> 6;
+            case "s", "sec", "secs", "seconds" -> 9;
+            default -> -1;
+        };
+    }
+
+    /** The same for the unit in the name of a time column. */
+    int unitExponent(Column column) {
+        Matcher time = TIME.matcher(plain(name(column)));
+        return time.matches() && time.group(2) != null ? unitExponent(time.group(2)) : -1;
+    }
+
+    public boolean has(Column column) {
+        return positions.containsKey(column);
+    }
+
+    /** Whether it has the columns that every table needs. */
+    boolean isComplete() {
+        return has(Column.F) && has(Column.START) && has(Column.END);
+    }
+
+    /** From 0; -1 if the column is absent. */
+    public int position(Column column) {
+        return positions.getOrDefault(column, -1);
+    }
+
+    /** The column's name in the file. */
+    String name(Column column) {
+        return has(column) ? names.get(position(column)) : column.label();
+    }
+
+    List<String> names() {
+        return names;
+    }
+
+    /** How many columns were recognized. */
+    int known() {
+        return positions.size();
+    }
+
+    /** The names that were not. */
+    List<String> ignored() {
+        return ignored;
+    }
+
+    /** A recognized name that occurs twice, or null. */
+    @Nullable
+    String repeated() {
+        return repeated;
+    }
+}

@@ -1,0 +1,38 @@
+package dev.minos.history.internal.rows;
+
+import dev.minos.history.internal.text.BadInput;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One operation as it is in the file.
+ *
+ * @param cells in the order of the header; times are still text, so that no digit is lost
+ */
+public record Row(long line, Header header, List<@Nullable Object> cells) {
+    /** Null if the column is absent or the cell is empty. */
+    public @Nullable Object get(Column column) {
+        int at = header.position(column);
+        return at < 0 || at >= cells.size() ? null : cells.get(at);
+    }
+
+    /** The cell as text; null if it is empty. */
+    public @Nullable String text(Column column) {
+        Object cell = get(column);
+        String text = cell == null ? "" : cell.toString().strip();
+        return text.isEmpty() ? null : text;
+    }
+
+    /** The cell as a keyword, without case and punctuation; empty if the cell is. */
+    public String word(Column column) {
+        String text = text(column);
+        return text == null ? "" : Header.plain(text);
+    }
+
+    /** An error that names the column and quotes the cell. */
+    public BadInput bad(Column column, String problem) {
+        String text = text(column);
+        String found = text == null ? "empty" : "'" + BadInput.brief(text) + "'";
+        return new BadInput(line, "\"" + header.name(column) + "\" is " + found + "; " + problem);
+    }
+}

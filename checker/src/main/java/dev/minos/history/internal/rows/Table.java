@@ -1,0 +1,100 @@
+package dev.minos.history.internal.rows;
+
+import dev.minos.history.internal.text.BadInput;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The rows of one file, in the file's order. One thread. */
+public final class Table {
+    private final List<Row> rows = new ArrayList<>();
+    private final Set<Header> headers = new LinkedHashSet<>();
+    private final List<String> notes = new ArrayList<>();
+    private final char likelyDecimalMark;
+    private int unitExponent = -1;
+
+    /** The decimal mark decides how {@code 1,250} and {@code 1.250} are read when no other number does. */
+    public Table(char likelyDecimalMark) {
+        this.likelyDecimalMark = likelyDecimalMark;
+    }
+
+    public void add(Row row) {
+        rows.add(row);
+        headers.add(row.header());
+    }
+
+    public List<Row> rows() {
+        return rows;
+    }
+
+    /** What the user should know about how the file was read. */
+    public List<String> notes() {
+        List<String> all = new ArrayList<>(notes);
+        if (!ignored().isEmpty()) {
+            all.add("ignored columns: " + ignored());
+        }
+        return all;
+    }
+
+    /** A misspelled column must not pass for an empty one: without ends or values, every history is linearizable. */
+    public void requireColumns() {
+        for (Column column : List.of(Column.F, Column.START, Column.END, Column.VALUE)) {
+            boolean present = headers.stream().anyMatch(header -> header.has(column));
+            if (!present && !rows.isEmpty() && isNeeded(column)) {
+                throw new BadInput(rows.get(0).line(), missing(column, ignored()));
+            }
+        }
+    }
+
+    private boolean isNeeded(Column column) {
+        return switch (column) {
+            case END -> rows.size() > 1 || !ignored().isEmpty();
+            case VALUE -> rows.stream().anyMatch(row -> row.word(Column.F).matches("write|put|set"));
+            default -> true;
+        };
+    }
+
+    static String missing(Column column, String unknown) {
+        return "there is no column \"" + column.label() + "\"; expected process, f, key, value, start, end and outcome"
+                + (unknown.isEmpty() ? "" : " (not recognized: " + unknown + ")");
+    }
+
+    private String ignored() {
+        List<String> names = headers.stream()
+                .flatMap(header -> header.ignored().stream())
+                .distinct()
+                .limit(10)
+                .map(BadInput::brief)
+                .toList();
+        return String.join(", ", names);
+    }
+
+    void note(String note) {
+        notes.add(note);
+    }
+
+    char likelyDecimalMark() {
+        return likelyDecimalMark;
+    }
+
+    /** Takes the unit of times from a row of units. */
+    void unit(String name) {
+        unitExponent = Header.unitExponent(name);
+    }
+
+    /** The power of ten that converts numeric times to nanoseconds; -1 if the file names no unit. */
+    int unitExponent() {
+        int found = unitExponent;
+        for (Header header : headers) {
+            for (Column column : List.of(Column.START, Column.END)) {
+                int named = header.unitExponent(column);
+                if (named >= 0 && found >= 0 && named != found) {
+                    throw new BadInput(rows.get(0).line(), "the time columns have different units; use one for all");
+                }
+                found = Math.max(found, named);
+            }
+        }
+        return found;
+    }
+}

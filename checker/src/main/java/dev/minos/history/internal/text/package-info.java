@@ -1,0 +1,8 @@
+/**
+ * The text of a history file before any format is applied: compression, encodings and line ends ({@link
+ * dev.minos.history.internal.text.TextInput}), size limits, and error messages. Not part of the API.
+ */
+@NullMarked
+package dev.minos.history.internal.text;
+
+import org.jspecify.annotations.NullMarked;
