@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -124,13 +125,26 @@ final class JsonHistoryReader {
             addRow(line, fields);
         } else {
             JepsenEvents.Raw raw = new JepsenEvents.Raw(line);
-            fields.forEach(raw::put);
+            fields.forEach((name, value) -> raw.put(name, tidied(name, value)));
             if (raw.type == null) {
                 throw new IllegalArgumentException(
                         "expected a field \"type\" (an event), or \"start\" and \"end\" (a whole operation)");
             }
             events.add(raw);
         }
+    }
+
+    /** Home-made recorders print the names of an enum as they are, and 64-bit numbers as text. Values stay as they are. */
+    private static @Nullable Object tidied(String name, @Nullable Object value) {
+        boolean scalar = value instanceof String || value instanceof Double;
+        String text = scalar ? String.valueOf(value).strip() : "";
+        return switch (name) {
+            case "type" -> scalar ? text.toLowerCase(Locale.ROOT) : value;
+            case "process", "index" ->
+                text.matches("\\d{1,19}(\\.0)?") ? EdnReader.whole(text.replace(".0", "")) : value;
+            case "time" -> text.matches("\\d{1,19}") ? EdnReader.whole(text) : value;
+            default -> value;
+        };
     }
 
     private void addRow(long line, Map<String, @Nullable Object> fields) {

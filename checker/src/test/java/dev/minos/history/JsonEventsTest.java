@@ -27,6 +27,7 @@ class JsonEventsTest extends HistoryFileFixture {
                 ARRAY.replace("\n", ""),
                 ARRAY.replace("{", "\n  {\n    ").replace(",\"", ",\n    \""),
                 LINES.replace("{", "{\n  "),
+                ARRAY.replace("invoke", "INVOKE").replace(":3,", ":\"3\",").replace("12.5", "\"12\""),
                 "// run 4\n" + ARRAY.replace("}]", "},\n]"),
                 "{\"test\":\"mine\",\"history\":" + ARRAY + ",\"seed\":4}")) {
             assertEquals(Format.JSON, Histories.format(file(text)), text);
