@@ -2,6 +2,7 @@ package dev.minos.system;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.kv.client.internal.sse.EventParser;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +15,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -69,6 +71,12 @@ final class MinosEvents implements EventStream {
                     ? new ForgottenException("410: changes behind " + cursor + " are forgotten")
                     : new IOException("HTTP " + answer.statusCode());
         }
+        Optional<String> unavailable = answer.headers().firstValue("Minos-Unavailable");
+        if (unavailable.isPresent()) {
+            // The node's form of 503 for an event stream.
+            answer.body().close();
+            throw new IOException("the node declined the watch: " + unavailable.get());
+        }
         MinosEvents events = new MinosEvents(answer.body());
         Thread thread = new Thread(events::read, "events-" + address.getPort());
         thread.setDaemon(true);
@@ -111,27 +119,12 @@ final class MinosEvents implements EventStream {
     private void read() {
         IOException end = new IOException("the stream ended");
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
-            String id = null;
-            String kind = null;
-            String data = null;
+            EventParser parser = new EventParser();
             for (String line = lines.readLine(); line != null && !closed; line = lines.readLine()) {
                 heardNanos = System.nanoTime();
-                int colon = line.indexOf(':');
-                if (line.isEmpty()) {
-                    tell(id, kind, data);
-                    id = null;
-                    kind = null;
-                    data = null;
-                } else if (colon > 0) {
-                    String value = line.substring(colon + 1).stripLeading();
-                    switch (line.substring(0, colon)) {
-                        case "id" -> id = value;
-                        case "event" -> kind = value;
-                        case "data" -> data = data == null ? value : data + "\n" + value;
-                        default -> {
-                            // Nothing that we know.
-                        }
-                    }
+                EventParser.Dispatch complete = parser.accept(line);
+                if (complete != null) {
+                    tell(complete.lastEventId(), complete.type(), complete.data());
                 }
             }
         } catch (IOException e) {
@@ -140,14 +133,14 @@ final class MinosEvents implements EventStream {
         put(new Said(null, end));
     }
 
-    private void tell(@Nullable String id, @Nullable String kind, @Nullable String data) throws IOException {
+    private void tell(@Nullable String id, String kind, @Nullable String data) throws IOException {
         if (data != null && "error".equals(kind)) {
             throw new ForgottenException("the watch was too slow: " + data);
         }
         if (id == null) {
             return;
         }
-        if (data == null || kind == null) {
+        if (data == null) {
             put(new Said(new Told(null, "", null, -1, id), null));
             return;
         }

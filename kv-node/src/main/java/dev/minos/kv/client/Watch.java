@@ -1,5 +1,6 @@
 package dev.minos.kv.client;
 
+import dev.minos.kv.client.internal.sse.EventParser;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -199,9 +200,7 @@ public final class Watch implements AutoCloseable {
         private boolean full;
         private long heardNanos = System.nanoTime();
         private long lines;
-        private @Nullable String id;
-        private @Nullable String kind;
-        private @Nullable String data;
+        private final EventParser parser = new EventParser();
 
         Stream(URI origin) {
             this.origin = origin;
@@ -259,7 +258,10 @@ public final class Watch implements AutoCloseable {
                 }
                 heardNanos = System.nanoTime();
                 lines++;
-                take(line);
+                EventParser.Dispatch complete = parser.accept(line);
+                if (complete != null) {
+                    dispatch(complete.lastEventId(), complete.type(), complete.data());
+                }
                 if (waiting.size() < MOST_WAITING) {
                     subscription.request(1);
                 } else {
@@ -268,27 +270,13 @@ public final class Watch implements AutoCloseable {
             }
         }
 
-        private void take(String line) {
-            int colon = line.indexOf(':');
-            if (line.isEmpty()) {
-                dispatch();
-            } else if (colon > 0) {
-                String value = line.substring(colon + 1);
-                value = value.startsWith(" ") ? value.substring(1) : value;
-                switch (line.substring(0, colon)) {
-                    case "id" -> id = value;
-                    case "event" -> kind = value;
-                    case "data" -> data = data == null ? value : data + "\n" + value;
-                    default -> {}
-                }
-            }
-        }
-
-        private void dispatch() {
+        private void dispatch(@Nullable String id, String kind, @Nullable String data) {
             try {
                 if (data != null && "error".equals(kind)) {
                     fail(new WatchCompactedException("this watch was too slow: what comes next is forgotten"));
-                } else if (data != null && id != null && kind != null) {
+                    return;
+                }
+                if (data != null && id != null) {
                     if (waiting.isEmpty()) {
                         taken = received; // what came before was taken, or was no change
                     }
@@ -303,9 +291,6 @@ public final class Watch implements AutoCloseable {
                 // No node of ours sends this; to go on would be to leave out a change.
                 fail(new RequestRefusedException(200, "not_understood", "an event is not understood: " + data));
             }
-            id = null;
-            kind = null;
-            data = null;
         }
 
         private Event event(String name, Map<String, @Nullable Object> json, String cursor) {

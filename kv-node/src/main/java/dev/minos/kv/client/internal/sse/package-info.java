@@ -1,0 +1,5 @@
+/** The parser of server-sent events that the Java client and the testbed share. */
+@NullMarked
+package dev.minos.kv.client.internal.sse;
+
+import org.jspecify.annotations.NullMarked;
