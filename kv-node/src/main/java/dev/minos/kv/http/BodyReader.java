@@ -41,6 +41,7 @@ final class BodyReader {
     private byte[] body = new byte[0];
     private long total;
     private Share share = Share.NONE;
+    private XnioExecutor.@Nullable Key late;
     private boolean isWaiting;
     private boolean isEnded;
     private @Nullable BadRequestException wrong;
@@ -73,17 +74,9 @@ final class BodyReader {
             reader.end();
             return;
         }
-        XnioExecutor.Key late = exchange.getIoThread()
+        reader.late = exchange.getIoThread()
                 .executeAfter(() -> reader.giveUp(channel, patience), patience.toMillis(), TimeUnit.MILLISECONDS);
-        channel.getReadSetter().set(ready -> {
-            if (reader.isOver(ready)) {
-                late.remove();
-                ready.suspendReads();
-                Connectors.executeRootHandler(same -> reader.end(), exchange);
-            } else if (reader.isWaiting) {
-                ready.suspendReads();
-            }
-        });
+        channel.getReadSetter().set(reader::readable);
         // Also while it waits for memory: Undertow ends an exchange that neither reads nor is dispatched.
         channel.resumeReads();
     }
@@ -107,6 +100,18 @@ final class BodyReader {
     private static void cut(HttpServerExchange exchange) {
         exchange.setPersistent(false);
         Connectors.terminateRequest(exchange);
+    }
+
+    private void readable(StreamSourceChannel channel) {
+        if (!isEnded && isOver(channel)) {
+            if (late != null) {
+                late.remove();
+            }
+            channel.suspendReads();
+            Connectors.executeRootHandler(same -> end(), exchange);
+        } else if (isWaiting) {
+            channel.suspendReads();
+        }
     }
 
     private void giveUp(StreamSourceChannel channel, Duration patience) {
@@ -189,7 +194,8 @@ final class BodyReader {
                             if (isEnded) {
                                 share.close();
                             } else {
-                                channel.wakeupReads();
+                                channel.resumeReads();
+                                readable(channel);
                             }
                         },
                         exchange.getIoThread());

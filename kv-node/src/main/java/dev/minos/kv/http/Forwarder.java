@@ -1,5 +1,6 @@
 package dev.minos.kv.http;
 
+import dev.minos.kv.internal.memory.Heap;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.AttachmentKey;
 import io.undertow.util.HeaderMap;
@@ -56,6 +57,14 @@ final class Forwarder {
     private final Duration timeout;
     private final Executor executor;
     private final Semaphore room = new Semaphore(AT_ONCE);
+    private volatile Answered answered = new Answered("", 0);
+
+    /** The latest response of a leader. */
+    private record Answered(String address, long nanos) {
+        boolean isSince(String leaderAddress, long sinceNanos) {
+            return address.equals(leaderAddress) && nanos - sinceNanos > 0;
+        }
+    }
 
     /** @param timeout longer than a leader takes to give up a write, so that its own answer arrives first */
     Forwarder(String id, PeerHttp peers, Duration timeout, Executor executor) {
@@ -93,16 +102,31 @@ final class Forwarder {
             Replies.sendError(exchange, 503, "overloaded", AT_ONCE + " requests are being forwarded already", true);
             return;
         }
-        CompletableFuture<HttpResponse<Relay>> asked = peers.client().sendAsync(request, Relay::subscriber);
-        // The request's own time ends when the headers are there, and a link may fail behind them.
+        long deadlineNanos = System.nanoTime() + Heap.PATIENCE.toNanos();
+        await(exchange, peers.client().sendAsync(request, Relay::subscriber), leaderAddress, deadlineNanos);
+    }
+
+    /** A leader that answers other requests is not lost: this one may be waiting there for memory. */
+    private void await(
+            HttpServerExchange exchange,
+            CompletableFuture<HttpResponse<Relay>> asked,
+            String leaderAddress,
+            long deadlineNanos) {
+        long startNanos = System.nanoTime();
         asked.copy()
-                .orTimeout(timeout.plus(Patience.LONGEST).toMillis(), TimeUnit.MILLISECONDS)
+                .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .whenCompleteAsync(
                         (reply, failure) -> {
                             if (failure == null) {
+                                answered = new Answered(leaderAddress, System.nanoTime());
                                 exchange.getIoThread().execute(() -> answer(exchange, reply));
+                            } else if (failure instanceof TimeoutException
+                                    && answered.isSince(leaderAddress, startNanos)
+                                    && System.nanoTime() - deadlineNanos < 0) {
+                                await(exchange, asked, leaderAddress, deadlineNanos);
                             } else {
                                 asked.cancel(true);
+                                asked.thenAccept(late -> late.body().discard());
                                 room.release();
                                 lost(exchange, Replies.cause(failure), leaderAddress);
                             }
@@ -115,7 +139,6 @@ final class Forwarder {
         byte[] body = exchange.getAttachment(BODY);
         HttpRequest.Builder request = HttpRequest.newBuilder(
                         peers.uri(leaderAddress, Target.of(exchange).path() + query))
-                .timeout(timeout)
                 .method(
                         HttpServer.method(exchange),
                         body == null || body.length == 0

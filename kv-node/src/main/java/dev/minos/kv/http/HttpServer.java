@@ -1,11 +1,10 @@
 package dev.minos.kv.http;
 
 import dev.minos.kv.internal.memory.Heap;
+import dev.minos.kv.internal.server.Listener;
 import dev.minos.kv.raft.GroupClosedException;
 import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.security.Tls;
-import io.undertow.Undertow;
-import io.undertow.UndertowOptions;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.server.handlers.HttpContinueReadHandler;
 import io.undertow.util.Headers;
@@ -20,8 +19,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.xnio.Options;
-import org.xnio.Sequence;
 
 /**
  * Serves a node over HTTP. Sockets are served by two I/O threads, which never wait; every request is handled on a
@@ -29,7 +26,6 @@ import org.xnio.Sequence;
  */
 public final class HttpServer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HttpServer.class);
-    private static final int WORKERS = 16;
     private static final Duration GRACE = Duration.ofSeconds(1);
 
     private final HttpSettings settings;
@@ -39,14 +35,15 @@ public final class HttpServer implements AutoCloseable {
     private final Guard guard;
     private final Metrics metrics;
     private final StoppableHandler handler;
-    private final Undertow undertow;
+    private final Listener listener;
     private final List<Route> early;
     private volatile @Nullable Serving serving;
 
     /** What is served once the node has started, with what is served before. */
     private record Serving(RaftNode raft, Replies replies, WatchHandler watches, List<Route> routes) {}
 
-    private HttpServer(HttpSettings settings, IdentityHandler identity, PeerHttp peers, Executor executor) {
+    private HttpServer(HttpSettings settings, IdentityHandler identity, PeerHttp peers, Executor executor)
+            throws IOException {
         this.settings = settings;
         this.identity = identity;
         this.early = Routes.early(identity);
@@ -54,31 +51,11 @@ public final class HttpServer implements AutoCloseable {
         this.peers = peers;
         this.guard = new Guard(settings.tokens());
         this.handler = new StoppableHandler(this::route);
-        Undertow.Builder builder = Undertow.builder()
-                .setIoThreads(2)
-                .setWorkerThreads(WORKERS)
-                .setServerOption(UndertowOptions.DECODE_URL, false)
-                // Target encodes them: people type keys as they are.
-                .setServerOption(UndertowOptions.ALLOW_UNESCAPED_CHARACTERS_IN_URL, true)
-                // Bodies have the limit of BodyReader.
-                .setServerOption(UndertowOptions.MAX_ENTITY_SIZE, -1L)
-                .setServerOption(UndertowOptions.MAX_HEADERS, 64)
-                .setServerOption(UndertowOptions.MAX_HEADER_SIZE, 64 << 10)
-                .setServerOption(UndertowOptions.REQUEST_PARSE_TIMEOUT, 10_000)
-                .setServerOption(UndertowOptions.NO_REQUEST_TIMEOUT, 120_000)
-                .setServerOption(UndertowOptions.ALWAYS_SET_KEEP_ALIVE, false)
-                .setHandler(new HttpContinueReadHandler(handler));
-        int port = settings.address().getPort();
-        String host = settings.address().getHostString();
         Tls tls = settings.tls();
         this.metrics = new Metrics(tls == null ? null : tls.expiry());
-        if (tls == null) {
-            builder.addHttpListener(port, host);
-        } else {
-            builder.setSocketOption(Options.SSL_ENABLED_PROTOCOLS, Sequence.of("TLSv1.3", "TLSv1.2"))
-                    .addHttpsListener(port, host, tls.server());
-        }
-        this.undertow = builder.build();
+        // Last: requests arrive from here on.
+        this.listener = Listener.start(
+                settings.address(), tls == null ? null : tls.server(), new HttpContinueReadHandler(handler));
     }
 
     /**
@@ -88,19 +65,11 @@ public final class HttpServer implements AutoCloseable {
      */
     public static HttpServer listen(HttpSettings settings, IdentityHandler identity, PeerHttp peers, Executor executor)
             throws IOException {
-        HttpServer server = new HttpServer(settings, identity, peers, executor);
         try {
-            server.undertow.start();
-        } catch (RuntimeException e) {
-            if (e.getCause() instanceof BindException) {
-                throw new IOException(
-                        "cannot listen on " + settings.address() + ": "
-                                + e.getCause().getMessage(),
-                        e);
-            }
-            throw e;
+            return new HttpServer(settings, identity, peers, executor);
+        } catch (BindException e) {
+            throw new IOException("cannot listen on " + settings.address() + ": " + e.getMessage(), e);
         }
-        return server;
     }
 
     /** From now on requests are answered. */
@@ -118,7 +87,7 @@ public final class HttpServer implements AutoCloseable {
 
     /** Where it listens, with the real port where 0 was asked for. */
     public InetSocketAddress address() {
-        return (InetSocketAddress) undertow.getListenerInfo().get(0).getAddress();
+        return listener.address();
     }
 
     /** A HEAD is done like the GET whose body it leaves out (RFC 9110, section 9.3.2). */
@@ -231,6 +200,6 @@ public final class HttpServer implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        undertow.stop();
+        listener.close();
     }
 }

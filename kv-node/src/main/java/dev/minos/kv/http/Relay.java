@@ -23,6 +23,9 @@ sealed interface Relay {
      */
     void send(HttpServerExchange exchange, int status, Runnable admitted);
 
+    /** Frees the connection to the leader when the body is not sent. */
+    default void discard() {}
+
     static HttpResponse.BodySubscriber<Relay> subscriber(HttpResponse.ResponseInfo response) {
         long length = response.statusCode() == 304
                 ? 0
@@ -60,17 +63,36 @@ sealed interface Relay {
                                 if (timeout == null) {
                                     start(exchange, status, share);
                                 } else {
-                                    body.subscribe(new Copy(exchange, null, Share.NONE));
+                                    discard();
                                     Responses.dropped(exchange, status);
                                 }
                             },
                             exchange.getIoThread());
         }
 
+        @Override
+        public void discard() {
+            body.subscribe(new Flow.Subscriber<>() {
+                @Override
+                public void onSubscribe(Flow.Subscription subscription) {
+                    subscription.cancel();
+                }
+
+                @Override
+                public void onNext(List<ByteBuffer> buffers) {}
+
+                @Override
+                public void onError(Throwable failure) {}
+
+                @Override
+                public void onComplete() {}
+            });
+        }
+
         private void start(HttpServerExchange exchange, int status, Share share) {
             Responses.closeWith(exchange, share);
             if (!exchange.isResponseChannelAvailable()) {
-                body.subscribe(new Copy(exchange, null, share));
+                discard();
                 return;
             }
             exchange.setStatusCode(status);
@@ -85,14 +107,13 @@ sealed interface Relay {
     /** Copies one batch of buffers at a time. The HTTP client's signals continue on the I/O thread, in their order. */
     final class Copy implements Flow.Subscriber<List<ByteBuffer>> {
         private final HttpServerExchange exchange;
-        private final @Nullable Transfer transfer;
+        private final Transfer transfer;
         private final Share share;
         private Flow.@Nullable Subscription subscription;
         private boolean writing;
         private boolean complete;
 
-        /** @param transfer null to discard the body */
-        private Copy(HttpServerExchange exchange, @Nullable Transfer transfer, Share share) {
+        private Copy(HttpServerExchange exchange, Transfer transfer, Share share) {
             this.exchange = exchange;
             this.transfer = transfer;
             this.share = share;
@@ -101,7 +122,7 @@ sealed interface Relay {
         @Override
         public void onSubscribe(Flow.Subscription begun) {
             exchange.getIoThread().execute(() -> {
-                if (transfer == null || exchange.isComplete()) {
+                if (exchange.isComplete()) {
                     begun.cancel();
                     return;
                 }
@@ -125,7 +146,7 @@ sealed interface Relay {
                 parts.add(Body.of(bytes));
             }
             exchange.getIoThread().execute(() -> {
-                if (transfer != null && !exchange.isComplete()) {
+                if (!exchange.isComplete()) {
                     writing = true;
                     transfer.write(Body.concat(parts), share, this::written);
                 }
@@ -145,7 +166,7 @@ sealed interface Relay {
         public void onComplete() {
             exchange.getIoThread().execute(() -> {
                 complete = true;
-                if (transfer != null && !writing) {
+                if (!writing) {
                     exchange.endExchange();
                 }
             });
@@ -154,9 +175,7 @@ sealed interface Relay {
         /** The status has been sent, so only a closed connection can tell the client that the body is incomplete. */
         @Override
         public void onError(Throwable failure) {
-            if (transfer != null) {
-                Transfer.disconnecting(exchange).run();
-            }
+            Transfer.disconnecting(exchange).run();
         }
     }
 }

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Entry;
 import dev.minos.kv.store.Page;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 final class MergedPageTest {
@@ -47,6 +49,27 @@ final class MergedPageTest {
         assertEquals("a b…", merged(10, 22, page(1, "b e"), page(3, "a c d")));
         assertEquals("a…", merged(10, 1, page(1, "b e"), page(3, "a c d")));
         assertEquals("a b", merged(2, 22, page(1, "b"), page(3, "a")));
+    }
+
+    @Test
+    void mergingGroupByGroupGivesTheSamePage() {
+        Random random = new Random(1);
+        for (int round = 0; round < 5000; round++) {
+            String[] keys = {"", "", "", ""};
+            for (char key = 'a'; key < 'a' + round % 12; key++) {
+                keys[random.nextInt(keys.length)] += " " + key;
+            }
+            int limit = 1 + random.nextInt(12);
+            int maxBytes = random.nextInt(140);
+            List<Page> pages = new ArrayList<>();
+            MergedPage stepwise = MergedPage.of(List.of(), limit, maxBytes);
+            for (String own : keys) {
+                Page page = page(pages.size(), own + (!own.isEmpty() && random.nextInt(4) == 0 ? "…" : ""));
+                pages.add(page);
+                stepwise = stepwise.and(page, limit, maxBytes);
+            }
+            assertEquals(MergedPage.of(pages, limit, maxBytes), stepwise);
+        }
     }
 
     @Test

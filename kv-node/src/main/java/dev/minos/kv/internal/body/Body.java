@@ -60,7 +60,7 @@ public final class Body {
         if (parts.size() == 1 && parts.get(0).encoding() == Encoding.RAW) {
             return parts.get(0).bytes();
         }
-        ByteBuffer all = ByteBuffer.allocate(Math.toIntExact(length() + Encoding.LONGEST_ESCAPE));
+        ByteBuffer all = ByteBuffer.allocate(Math.toIntExact(length() + Encoding.LEAST_ROOM));
         reader().fill(all);
         byte[] bytes = new byte[all.flip().remaining()];
         all.get(bytes);
@@ -80,7 +80,7 @@ public final class Body {
             return part == parts.size();
         }
 
-        /** Encodes the next bytes into a heap buffer with room for at least one escape. */
+        /** Encodes the next bytes into a buffer with at least {@link Encoding#LEAST_ROOM}. */
         void fill(ByteBuffer out) {
             while (!isAtEnd()) {
                 Part current = parts.get(part);

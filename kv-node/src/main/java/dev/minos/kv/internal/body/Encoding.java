@@ -26,24 +26,22 @@ public enum Encoding {
         public long length(byte[] bytes) {
             long length = 0;
             for (byte b : bytes) {
-                length += ESCAPES[b & 0xff].length;
+                length += (byte) ESCAPES[b & 0xff];
             }
             return length;
         }
 
         @Override
         int encode(byte[] bytes, int from, ByteBuffer out) {
-            byte[] target = out.array();
-            int start = out.arrayOffset();
-            int written = start + out.position();
-            int last = start + out.limit() - LONGEST_ESCAPE;
+            int written = out.position();
+            int last = out.limit() - LEAST_ROOM;
             int next = from;
             while (next < bytes.length && written <= last) {
-                for (byte b : ESCAPES[bytes[next++] & 0xff]) {
-                    target[written++] = b;
-                }
+                long escape = ESCAPES[bytes[next++] & 0xff];
+                out.putLong(written, escape);
+                written += (byte) escape;
             }
-            out.position(written - start);
+            out.position(written);
             return next;
         }
     },
@@ -65,7 +63,11 @@ public enum Encoding {
 
     static final int LONGEST_ESCAPE = 6;
 
-    private static final byte[][] ESCAPES = escapes();
+    /** With this much room, every encoding makes progress. */
+    static final int LEAST_ROOM = Long.BYTES;
+
+    /** For each byte: its encoding in the high bytes, so that one write copies it, and the length in the lowest. */
+    private static final long[] ESCAPES = escapes();
 
     /** The length of the encoded form. */
     public abstract long length(byte[] bytes);
@@ -73,17 +75,18 @@ public enum Encoding {
     /**
      * Encodes as much as fits.
      *
-     * @param out a heap buffer
+     * @param out a big-endian buffer
      * @return the index of the first byte that was not encoded
      */
     abstract int encode(byte[] bytes, int from, ByteBuffer out);
 
-    private static byte[][] escapes() {
-        byte[][] escapes = new byte[256][];
+    private static long[] escapes() {
+        long[] escapes = new long[256];
         for (int b = 0; b < escapes.length; b++) {
-            escapes[b] = b < 0x80
+            byte[] escape = b < 0x80
                     ? JsonStringEncoder.getInstance().quoteAsUTF8(String.valueOf((char) b))
                     : new byte[] {(byte) b};
+            escapes[b] = ByteBuffer.allocate(Long.BYTES).put(escape).getLong(0) | escape.length;
         }
         return escapes;
     }
