@@ -52,8 +52,10 @@ final class LossCheck {
         Set<String> suspects = new TreeSet<>(lost.keySet());
         long deadline = System.nanoTime() + patience.toNanos();
         while (!suspects.isEmpty() && !shift.state().interrupted()) {
+            // Only the round that proves the loss is recorded; the others would inflate the count of stale reads.
             boolean isLast = System.nanoTime() - deadline >= 0;
-            Map<String, Set<@Nullable Object>> values = readAgain(suspects);
+            Map<String, Set<@Nullable Object>> values =
+                    readAgain(suspects, isLast ? this::recorded : (client, node, request) -> client.execute(request));
             lost = losses(values);
             if (isLast) {
                 break;
@@ -87,7 +89,7 @@ final class LossCheck {
     }
 
     /** The values of those keys that every node returned in at least one mode. */
-    private Map<String, Set<@Nullable Object>> readAgain(Set<String> keys) {
+    private Map<String, Set<@Nullable Object>> readAgain(Set<String> keys, Reader reader) {
         Map<String, Set<@Nullable Object>> values = new TreeMap<>();
         keys.forEach(key -> values.put(key, new LinkedHashSet<>()));
         for (String node : shift.system().members()) {
@@ -95,7 +97,10 @@ final class LossCheck {
             try (SystemClient client = shift.system().client(node, TIMEOUT)) {
                 for (String mode : modes()) {
                     for (Map.Entry<String, Set<@Nullable Object>> key : values.entrySet()) {
-                        Reply reply = read(client, node, new Request.Read(key.getKey(), mode));
+                        if (shift.state().interrupted()) {
+                            break;
+                        }
+                        Reply reply = reader.read(client, node, new Request.Read(key.getKey(), mode));
                         if (reply.outcome() != Outcome.OK) {
                             break; // Every further failure may take a whole timeout.
                         }
@@ -118,10 +123,11 @@ final class LossCheck {
         return modes;
     }
 
-    private Reply read(SystemClient client, String node, Request.Read request) {
-        if (shift.state().interrupted()) {
-            return Reply.fail("stopped", null);
-        }
+    private interface Reader {
+        Reply read(SystemClient client, String node, Request.Read request);
+    }
+
+    private Reply recorded(SystemClient client, String node, Request.Read request) {
         return shift.workload().readModes().contains(request.mode())
                 ? log.record(ClientLog.Entry.of(request, node), () -> client.execute(request))
                 : client.execute(request);

@@ -112,6 +112,37 @@ final class HostsRunIT {
     }
 
     @Test
+    void aSystemFileIsProbedOnHosts() throws Exception {
+        Path system = Files.writeString(directory.resolve("far-system.yaml"), """
+                name: far
+                description: Minos' nodes, described.
+                command: ['%s', %s, --id, '{id}', --http, '{http}', --raft, '{raft}', --data, '{data}', --peers, '{peers}']
+                peers: {each: '{id}={raft}/{http}'}
+                status: {get: /status, where: {/ready: 'true'}, leader: /leader}
+                requests:
+                  read:
+                    consistent:
+                      get: '/key/{key}?level=consistent'
+                      answers: [{status: 200, means: ok, value: '/{key}'}, {status: 404, means: absent}]
+                  write: {put: '/key/{key}', body: '{value}', answers: [{status: 2xx, means: ok}]}
+                """.formatted(
+                        String.join("', '", JvmUnderTest.java("-Xmx96m")), NodeMain.class.getName()));
+        try (CommandProcess probe = CommandProcess.start(
+                directory,
+                "probe",
+                "--system",
+                system.toString(),
+                "--hosts",
+                hosts.resolve("hosts.yaml").toString(),
+                "--out",
+                directory.resolve("runs").toString())) {
+            assertEquals(0, probe.exitCode(), probe::output);
+            assertTrue(probe.output().contains("consistent read at n3"), probe::output);
+        }
+        await(this::nothingIsLeft);
+    }
+
+    @Test
     void nothingOfAKilledTestbedIsLeftOnItsHosts() throws Exception {
         try (CommandProcess run = start("60s")) {
             await(() -> !run.process().isAlive() || hasFault());

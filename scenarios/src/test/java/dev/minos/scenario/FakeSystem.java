@@ -11,18 +11,32 @@ import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Three nodes in front of one {@link FakeStore}, or the third in front of another one. */
 final class FakeSystem implements SystemUnderTest {
-    private final FakeStore store;
-    private final FakeStore third;
+    private final @Nullable FakeStore store;
+    private final Function<Request, Reply> first;
+    private final Function<Request, Reply> third;
 
     FakeSystem(FakeStore store) {
         this(store, store);
     }
 
     FakeSystem(FakeStore store, FakeStore third) {
+        this(store, store::ask, third::ask);
+    }
+
+    /** Nodes whose replies are scripted; nothing can be watched. */
+    FakeSystem(Function<Request, Reply> first, Function<Request, Reply> third) {
+        this(null, first, third);
+    }
+
+    private FakeSystem(@Nullable FakeStore store, Function<Request, Reply> first, Function<Request, Reply> third) {
         this.store = store;
+        this.first = first;
         this.third = third;
     }
 
@@ -69,7 +83,7 @@ final class FakeSystem implements SystemUnderTest {
         return new SystemClient() {
             @Override
             public Reply execute(Request request) {
-                return (node.equals("n3") ? third : store).ask(request);
+                return (node.equals("n3") ? third : first).apply(request);
             }
 
             @Override
@@ -80,7 +94,7 @@ final class FakeSystem implements SystemUnderTest {
     /** A connection that is over after all that is known now was told. */
     @Override
     public EventStream watch(String node, String prefix, String cursor, Duration patience) throws IOException {
-        List<EventStream.Told> told = store.eventsBehind(cursor);
+        List<EventStream.Told> told = Objects.requireNonNull(store).eventsBehind(cursor);
         return new EventStream() {
             private int next;
 

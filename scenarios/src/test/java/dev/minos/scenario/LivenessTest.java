@@ -36,6 +36,32 @@ final class LivenessTest {
     }
 
     @Test
+    void aLoneSuccessIsNoRecoveryInTheHistoryOrInTheTally() {
+        long tick = Duration.ofMillis(100).toNanos();
+        HistoryBuilder builder = History.builder();
+        RunningTally tally = new RunningTally(NODES, Set.of("write"), Set.of(), Duration.ofSeconds(15));
+        tally.fault(entry(FaultLog.Phase.INSTALLED, 100));
+        tally.fault(entry(FaultLog.Phase.HEALED, 200));
+        for (int i = 1; i < 60; i++) {
+            boolean isServed = i == 1 || i >= 20;
+            builder.at(i * tick - 1).invoke(0, "write", "k", "v" + i);
+            if (isServed) {
+                builder.at(i * tick).ok(0, null);
+            } else {
+                builder.at(i * tick).fail(0, "no leader");
+            }
+            tally.completed("write", isServed ? OK : FAIL, i * tick - 1, i * tick);
+        }
+        Map<String, Long> expected = Map.of("write", 20 * tick - 200);
+        assertEquals(
+                expected,
+                new Liveness(builder.build(), KINDS, Set.of(), 60 * tick)
+                        .of(KILL)
+                        .afterNanos());
+        assertEquals(expected, tally.traffic().windows().get(0).recovery().afterNanos());
+    }
+
+    @Test
     void aStallCountsOnlyWhileAMajorityIsThere() {
         List<FaultTimeline.Span> faults = List.of(KILL);
         assertTrue(liveness().stalls(NODES, faults, 0, Duration.ofNanos(240)).isEmpty());

@@ -40,6 +40,18 @@ final class VerdictsTest {
     }
 
     @Test
+    void lostWritesLeadTheSentenceAndFailARunThatIsNotThereToShowThem() {
+        LostWrites lost = new LostWrites(List.of(new LostWrites.Key("k1", List.of(4, 9), "It is gone.")));
+        String headline = "2 acknowledged writes lost on 1 key. It is gone.";
+        Verdicts.Said fine = new Verdicts.Said(Conclusion.EXPECTED, "As expected.");
+        assertEquals(fine, fine.with(LostWrites.NONE, scenario(Expectation.ANY)));
+        assertEquals(new Verdicts.Said(Conclusion.VIOLATED, headline), fine.with(lost, scenario(Expectation.ANY)));
+        assertEquals(
+                new Verdicts.Said(Conclusion.EXPECTED, headline + " As expected."),
+                fine.with(lost, scenario(Expectation.VIOLATION)));
+    }
+
+    @Test
     void aWindowWithoutTrafficMakesTheRunUnknown() {
         assertEquals(Conclusion.UNKNOWN, of(Expectation.LINEARIZABLE, ModeResult.Word.LINEARIZABLE, window(0)));
     }

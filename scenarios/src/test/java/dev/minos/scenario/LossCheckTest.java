@@ -1,0 +1,58 @@
+package dev.minos.scenario;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.minos.history.Recorder;
+import dev.minos.system.Reply;
+import dev.minos.system.Request;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** "old" and then "new" are acknowledged, and the first final read returns "old", as n1 and n2 always do. */
+final class LossCheckTest {
+    @TempDir
+    private Path directory = Path.of("");
+
+    @Test
+    void aWriteThatNoNodeHasIsLost() throws Exception {
+        assertEquals(
+                "1 acknowledged write lost on 1 key. The write of \"new\" to k0 was acknowledged by n1, but in the final"
+                        + " reads every node has the older value \"old\".",
+                whenTheThirdNodeSays(Reply.ok("old", -1, "n3")).sentence());
+    }
+
+    @Test
+    void aWriteThatOneNodeHasIsNotLost() throws Exception {
+        assertEquals(LostWrites.NONE, whenTheThirdNodeSays(Reply.ok("new", -1, "n3")));
+    }
+
+    @Test
+    void aNodeThatDoesNotRespondMayHaveTheWrite() throws Exception {
+        assertEquals(LostWrites.NONE, whenTheThirdNodeSays(Reply.fail("timeout", null)));
+    }
+
+    private LostWrites whenTheThirdNodeSays(Reply third) throws IOException, InterruptedException {
+        Reply old = Reply.ok("old", -1, "n1");
+        OperationKind read = new OperationKind(OperationKind.Verb.READ, "stale");
+        Workload workload = new Workload(1, Duration.ofSeconds(1), List.of(new ClientGroup(1, 0, Map.of(read, 1))));
+        AtomicLong clock = new AtomicLong();
+        try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), clock::incrementAndGet)) {
+            FakeSystem system = new FakeSystem(request -> old, request -> third);
+            Shift shift = new Shift(workload, system, recorder, new RunState(), Set.of(), Duration.ZERO);
+            ClientLog log = shift.log(0);
+            for (String value : List.of("old", "new")) {
+                log.record(ClientLog.Entry.of(new Request.Write("k0", value), "n1"), () -> Reply.ok(null, -1, "n1"));
+            }
+            long finalFrom = clock.incrementAndGet();
+            log.record(ClientLog.Entry.of(new Request.Read("k0", "stale"), "n1"), () -> old);
+            return new LossCheck(shift).run(finalFrom, Duration.ZERO);
+        }
+    }
+}
