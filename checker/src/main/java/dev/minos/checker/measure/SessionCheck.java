@@ -74,10 +74,8 @@ final class SessionCheck {
     }
 
     private void observe(Session session, int op, int value) {
-        long proved = versions.latestProof(value, h.completed[op]);
-        boolean impossible = proved == Versions.NONE && value != h.initial;
-        if (!impossible) {
-            if (compare(session, op, proved)) {
+        if (possible(op, value)) {
+            if (compare(session, op, versions.latestProof(value, h.completed[op]))) {
                 blame(session, op, value);
             }
             if (value != h.initial) {
@@ -85,6 +83,11 @@ final class SessionCheck {
                 remember(session, op, value);
             }
         }
+    }
+
+    /** An observation of a value whose write had not begun is counted elsewhere, and proves nothing about a session. */
+    private boolean possible(int op, int value) {
+        return value == h.initial || versions.firstBegun(value) < h.completed[op];
     }
 
     /** Whether the session had seen a later one; {@code age} is where the version that {@code op} saw stands. */
@@ -144,7 +147,7 @@ final class SessionCheck {
         if (firstSight == null) {
             firstSight = new HashMap<>();
             for (int op = 0; op < h.size; op++) {
-                if (key.saw(op) != Key.NONE) {
+                if (key.saw(op) != Key.NONE && possible(op, key.saw(op))) {
                     firstSight.putIfAbsent((long) key.process(op) << 32 | key.saw(op), op);
                 }
             }

@@ -8,6 +8,7 @@ import dev.minos.checker.measure.Sessions.Guarantee;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import java.util.Random;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.statistics.Statistics;
@@ -29,6 +30,12 @@ class DefinitionProperties {
                     measured.sessions().of(guarantee).operations(),
                     () -> guarantee + " of " + Oracle.operations(history));
         }
+    }
+
+    /** A process reads 2 before it writes 2; {@link SessionCheckTest} has the history reduced to six operations. */
+    @Example
+    void aReadFromTheFutureIsNoDependencyOfAWrite() {
+        sessionsAreWhatTheirDefinitionsSay(1504979);
     }
 
     @Property(tries = 6_000)
