@@ -51,7 +51,7 @@ final class KeyMeasurement {
         }
         relax(verdict);
         versions = versions();
-        sequential = SequentialCheck.decide(key, budget);
+        sequential = SequentialCheck.decide(key, PeakMemory.forOneSearch(budget));
         SessionCheck.count(key, sessions, answer == Answer.NO);
         losses = LossCheck.find(key, partition, part);
     }

@@ -84,7 +84,7 @@ final class ModeMeasurement {
 
     private static Finding decide(KeyHistory h, Budget budget) {
         try {
-            return KeyDecision.decide(h, budget);
+            return KeyDecision.decide(h, PeakMemory.forOneSearch(budget));
         } catch (Budget.Exceeded spent) {
             return Finding.unknown(spent.limit());
         }

@@ -94,7 +94,7 @@ final class Relaxer {
         try {
             budget.look();
             KeyHistory relaxed = relaxed(by);
-            Finding found = KeyDecision.decide(relaxed, budget);
+            Finding found = KeyDecision.decide(relaxed, PeakMemory.forOneSearch(budget));
             return new Trial(found.answer(), relaxed.sources(found.blame()), found.reason());
         } catch (Budget.Exceeded spent) {
             return new Trial(Finding.Answer.UNKNOWN, new int[0], spent.limit());

@@ -22,6 +22,8 @@ import java.util.Set;
 final class SequentialSearch {
     private static final int MOST_CONFIGURATIONS = 100_000;
     private static final long MOST_CELLS = 20_000_000;
+    /** A configuration without its cells: itself, its array's header, and its entry in the memo. */
+    private static final long CONFIGURATION_BYTES = 96;
 
     private final KeyHistory h;
     /** Per process its operations in order. */
@@ -29,6 +31,7 @@ final class SequentialSearch {
 
     private final Set<Configuration> seen = new HashSet<>();
     private final Budget budget;
+    private final PeakMemory memory;
 
     /** How many operations of each process are done, and the state they leave. */
     private record Configuration(int[] done, int state) {
@@ -53,6 +56,7 @@ final class SequentialSearch {
         this.sequences = byProcess.values().stream()
                 .map(ops -> ops.stream().mapToInt(op -> op).toArray())
                 .toArray(int[][]::new);
+        this.memory = new PeakMemory(budget, CONFIGURATION_BYTES + (long) Integer.BYTES * sequences.length);
     }
 
     static Sequential decide(Key key, Budget budget) {
@@ -81,10 +85,14 @@ final class SequentialSearch {
                 return Sequential.Answer.YES;
             }
             if (seen.add(at)) {
-                if (seen.size() + next.size() > most) {
+                // Counted before they are made: with n processes one expansion takes up to n * n cells.
+                long[] heads = heads(at);
+                long held = (long) seen.size() + next.size() + heads.length;
+                if (held > most) {
                     return Sequential.Answer.UNKNOWN;
                 }
-                expand(at, next);
+                memory.hold(held);
+                expand(at, heads, next);
             }
         }
         return Sequential.Answer.NO;
@@ -101,8 +109,8 @@ final class SequentialSearch {
         return true;
     }
 
-    /** Pushes what can follow, the one whose operation was invoked first on top. */
-    private void expand(Configuration at, Deque<Configuration> next) {
+    /** The writes that can come next, each packed with its process, in the order of invocation. */
+    private long[] heads(Configuration at) {
         long[] heads = new long[sequences.length];
         int count = 0;
         for (int p = 0; p < sequences.length; p++) {
@@ -114,7 +122,13 @@ final class SequentialSearch {
             }
         }
         Arrays.sort(heads, 0, count);
-        for (int i = count - 1; i >= 0; i--) {
+        return Arrays.copyOf(heads, count);
+    }
+
+    /** Pushes what can follow, the one whose operation was invoked first on top. */
+    private void expand(Configuration at, long[] heads, Deque<Configuration> next) {
+        for (int i = heads.length - 1; i >= 0; i--) {
+            budget.step();
             int[] done = at.done.clone();
             done[(int) heads[i]]++;
             next.push(observed(done, h.effect[(int) (heads[i] >>> 32)]));

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whether some order of one key's operations explains every observation when each may return any of the {@code k} latest
  * versions: all ways in which the operations so far may have happened, event by event (Lowe 2017). Exact; gives up when
- * its budget is spent or more than 64 operations are under way. One thread.
+ * its time, steps or memory are spent or more than 64 operations are under way. One thread.
  *
  * <p>An observation takes effect as soon as its value is among the latest. Values that nobody will ask for any more are
  * all the same. A crashed write whose value nobody saw did not happen: it would only push others out.
@@ -30,10 +30,13 @@ final class VersionSearch {
     private static final int SLOTS = 64;
     /** A value that nobody will ask for. */
     private static final int DEAD = -2;
+    /** A state without its versions: itself, its entries in sets and lists, and its copy in {@link #essential}. */
+    private static final long STATE_BYTES = 320;
 
     private final KeyHistory h;
     private final int k;
     private final Budget budget;
+    private final PeakMemory memory;
     private final int[] slot;
     private final int[] open = new int[SLOTS];
     /** Per value how many observations of it have not completed. */
@@ -69,6 +72,7 @@ final class VersionSearch {
         this.h = history;
         this.k = k;
         this.budget = budget;
+        this.memory = new PeakMemory(budget, STATE_BYTES + 2L * Integer.BYTES * k);
         this.slot = new int[h.size];
         this.demands = new int[h.values];
         for (int op = 0; op < h.size; op++) {
@@ -143,6 +147,7 @@ final class VersionSearch {
             State state = left.pop();
             for (long rest = mutators & taken & ~state.done; rest != 0; rest &= rest - 1) {
                 budget.step();
+                memory.hold(states.size() + met.size() + found.size() + 1L);
                 State next = after(state, Long.numberOfTrailingZeros(rest));
                 if ((next.done & bit) != 0) {
                     found.add(next);

@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.statistics.Statistics;
 import org.jspecify.annotations.Nullable;
 
 /** Every measure against its definition, tried out in the dumbest way on small histories of one key. */
@@ -138,10 +139,20 @@ class ConsistencyProperties {
         assertTrue(bounds.atLeast() <= bounds.atMost());
         if (bounds.exact() && !bounds.impossible() && bounds.atLeast() > 1) {
             Key key = key(history);
-            Budget budget = Budget.unlimited();
-            assertEquals(Answer.YES, VersionSearch.decide(key.h, bounds.atMost(), budget));
-            assertEquals(Answer.NO, VersionSearch.decide(key.h, bounds.atLeast() - 1, budget));
+            assertSearchFinds(Answer.YES, key, bounds.atMost());
+            assertSearchFinds(Answer.NO, key, bounds.atLeast() - 1);
             assertEquals(LatestVersions.bound(key) >= bounds.atMost(), true, () -> "an order does better than search");
+        }
+    }
+
+    /** The search is exponential, so a rare history is beyond it. Steps bound it, so that no clock decides. */
+    private static void assertSearchFinds(Answer expected, Key key, int versions) {
+        Answer found = VersionSearch.decide(key.h, versions, Budget.unlimited().withSteps(500_000));
+        Statistics.label("search")
+                .collect(found == Answer.UNKNOWN ? "gave up" : "decided")
+                .coverage(searches -> searches.check("decided").percentage(share -> share > 90));
+        if (found != Answer.UNKNOWN) {
+            assertEquals(expected, found, () -> versions + " versions for " + Oracle.operations(key.history));
         }
     }
 
