@@ -1,6 +1,6 @@
 package dev.minos.kv.raft;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.minos.kv.FreePorts;
 import java.io.IOException;
@@ -15,12 +15,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -39,6 +41,8 @@ final class PlainRatis implements AutoCloseable {
     static final String FIRST = "a";
     static final RaftGroupId GROUP = RaftGroupId.randomId();
     static final Duration PATIENCE = Duration.ofSeconds(60);
+    /** Several times the first election timeout: a member that is a follower after this has lost its election. */
+    private static final Duration FIRST_ELECTION = Duration.ofSeconds(5);
 
     private final Path directory;
     private final RaftProperties settings;
@@ -60,8 +64,26 @@ final class PlainRatis implements AutoCloseable {
             }
         }
         // When its voters are there: once refused, it would wait for a whole election timeout.
-        launch(FIRST, peers);
+        await(FIRST + " wins an election", () -> wins(peers));
         return leader(FIRST);
+    }
+
+    /** Only the first election after a start comes quickly, so a member whose vote requests failed is started again. */
+    private boolean wins(List<RaftPeer> peers) throws Exception {
+        launch(FIRST, peers);
+        RaftServer server = Objects.requireNonNull(servers.get(FIRST));
+        DivisionInfo first = server.getDivision(GROUP).getInfo();
+        long deadline = System.nanoTime() + FIRST_ELECTION.toNanos();
+        await(FIRST + " ends its election", () -> first.isLeader() || (first.isFollower() && passed(deadline)));
+        if (first.isLeader()) {
+            return true;
+        }
+        server.close();
+        return false;
+    }
+
+    private static boolean passed(long deadline) {
+        return System.nanoTime() - deadline > 0;
     }
 
     /** Starts a server that waits to be added. */
@@ -73,7 +95,8 @@ final class PlainRatis implements AutoCloseable {
     /** Waits until it is one. */
     RaftServer.Division leader(String id) throws Exception {
         RaftServer.Division member = Objects.requireNonNull(servers.get(id)).getDivision(GROUP);
-        await(id + " leads", () -> member.getInfo().isLeaderReady());
+        await(id + " is the leader", () -> member.getInfo().isLeader());
+        await(id + " has committed its first entry", () -> member.getInfo().isLeaderReady());
         return member;
     }
 
@@ -85,7 +108,7 @@ final class PlainRatis implements AutoCloseable {
     static void await(String what, Callable<Boolean> condition) throws Exception {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.call()) {
-            assertTrue(System.nanoTime() < deadline, "waited in vain until " + what);
+            assertFalse(passed(deadline), "timed out waiting until " + what);
             LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
         }
     }
@@ -118,11 +141,16 @@ final class PlainRatis implements AutoCloseable {
 
     private RaftProperties keys(String id) {
         RaftProperties keys = new RaftProperties(settings);
+        keys.set(RaftConfigKeys.Rpc.TYPE_KEY, PollingGrpc.class.getName());
         GrpcConfigKeys.Server.setHost(keys, "127.0.0.1");
         GrpcConfigKeys.Server.setPort(keys, port(id));
         RaftServerConfigKeys.setStorageDir(keys, List.of(directory.resolve(id).toFile()));
         RaftServerConfigKeys.Rpc.setTimeoutMin(keys, TimeDuration.valueOf(5, TimeUnit.MINUTES));
         RaftServerConfigKeys.Rpc.setTimeoutMax(keys, TimeDuration.valueOf(6, TimeUnit.MINUTES));
+        // A vote or a new member that is late on a busy machine would get no second chance for minutes.
+        TimeDuration patience = TimeDuration.valueOf(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        RaftServerConfigKeys.Rpc.setRequestTimeout(keys, patience);
+        RaftServerConfigKeys.setStagingTimeout(keys, patience);
         if (id.equals(FIRST)) {
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(keys, TimeDuration.valueOf(300, TimeUnit.MILLISECONDS));
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(keys, TimeDuration.ONE_SECOND);
