@@ -49,6 +49,8 @@
 
     <!-- Classes of integration tests at a time: they mostly wait, for elections and for processes to start. -->
     <it.forks>2</it.forks>
+    <!-- Compiled into the tests of every module: it gives all jqwik properties their seeds and numbers of trials. -->
+    <test.support>${maven.multiModuleProjectDirectory}/test-support</test.support>
     <junit.version>5.14.4</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <archunit.version>1.5.0</archunit.version>
@@ -126,6 +128,10 @@
         <targetPath>META-INF</targetPath>
       </resource>
     </resources>
+    <testResources>
+      <testResource><directory>src/test/resources</directory></testResource>
+      <testResource><directory>${test.support}/resources</directory></testResource>
+    </testResources>
     <pluginManagement>
       <plugins>
         <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
@@ -140,6 +146,17 @@
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-testCompile</id>
+              <configuration>
+                <compileSourceRoots>
+                  <root>${project.build.testSourceDirectory}</root>
+                  <root>${test.support}/java</root>
+                </compileSourceRoots>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId><version>3.5.1</version>
@@ -166,6 +183,7 @@
           <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version>
           <configuration>
             <java>
+              <includes><include>src/*/java/**/*.java</include><include>test-support/java/**/*.java</include></includes>
               <palantirJavaFormat><version>${palantir.version}</version></palantirJavaFormat>
               <removeUnusedImports/>
             </java>
