@@ -39,7 +39,6 @@
     <logback.version>1.6.6</logback.version>
     <jna.version>5.19.1</jna.version>
     <sshd.version>2.20.0</sshd.version>
-    <eddsa.version>0.3.0</eddsa.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <prometheus.version>1.10.0</prometheus.version>
     <fastcsv.version>4.1.0</fastcsv.version>
@@ -89,7 +88,6 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId><version>${jna.version}</version></dependency>
-      <dependency><groupId>net.i2p.crypto</groupId><artifactId>eddsa</artifactId><version>${eddsa.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId><version>${prometheus.version}</version></dependency>

@@ -18,7 +18,7 @@
     <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-core</artifactId></dependency>
     <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-sftp</artifactId></dependency>
     <!-- The keys that most hosts have, ed25519; MINA SSHD finds it by itself. -->
-    <dependency><groupId>net.i2p.crypto</groupId><artifactId>eddsa</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
   </dependencies>
 </project>
