@@ -35,6 +35,7 @@ final class Shaper {
 
     private @Nullable String rateObstacle;
     private @Nullable String netemObstacle;
+    private @Nullable String duplicateObstacle;
 
     private Shaper(SshConnection ssh, List<InetAddress> peers) {
         this.ssh = ssh;
@@ -56,13 +57,43 @@ final class Shaper {
         if (!shaper.knows("netem delay 1ms")) {
             shaper.netemObstacle = node + "the kernel has no netem queues: modprobe sch_netem, as root";
         }
+        // The list has this host, too; with a single peer there is never a second netem.
+        if (shaper.rateObstacle == null && shaper.netemObstacle == null && peers.size() > 2) {
+            SshConnection.Output mixed = shaper.inNamespace(twoDuplicatingNetems());
+            if (mixed.code() != 0) {
+                shaper.duplicateObstacle = node + "the kernel refuses a duplicating netem beside other netems on one"
+                        + " device, and each link needs its own (tc: " + lastLine(mixed.text())
+                        + "): run without --hosts, or boot a kernel without this restriction";
+            }
+        }
         return shaper;
     }
 
+    /**
+     * Kernels with {@code check_netem_in_tree} (net/sched/sch_netem.c) refuse this tree. Stable series gained and lost that
+     * check at different times, so the kernel's version does not tell.
+     */
+    private static String twoDuplicatingNetems() {
+        StringBuilder script = new StringBuilder("tc qdisc add dev lo root handle " + HANDLE + " htb default 0");
+        for (int leaf = 1; leaf <= 2; leaf++) {
+            script.append(" && tc class add dev lo parent " + HANDLE + " classid " + HANDLE + leaf + " htb rate "
+                    + UNLIMITED);
+            script.append(" && tc qdisc add dev lo parent " + HANDLE + leaf + " netem duplicate 10%");
+        }
+        return script.toString();
+    }
+
+    /** The error; warnings of the commands before it come first. */
+    private static String lastLine(String output) {
+        return output.substring(output.lastIndexOf('\n') + 1);
+    }
+
     private boolean knows(String queue) throws IOException {
-        return ssh.execute("unshare --net sh -c 'ip link set lo up && tc qdisc add dev lo root " + queue + "'")
-                        .code()
-                == 0;
+        return inNamespace("tc qdisc add dev lo root " + queue).code() == 0;
+    }
+
+    private SshConnection.Output inNamespace(String script) throws IOException {
+        return ssh.execute("unshare --net sh -c " + SshConnection.quote("ip link set lo up && " + script));
     }
 
     /** Why it cannot do that, and what would help; null when it can, or need not. */
@@ -71,6 +102,9 @@ final class Shaper {
         Shaping shaping = Shaping.of(List.of(trouble));
         if (shaping.isNone()) {
             return null;
+        }
+        if (duplicateObstacle != null && shaping.chances().containsKey(Trouble.Mishap.DUPLICATE)) {
+            return duplicateObstacle;
         }
         return shaping.needsNetem() && rateObstacle == null ? netemObstacle : rateObstacle;
     }
