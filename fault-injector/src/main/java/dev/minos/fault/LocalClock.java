@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.clock.ClockReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Clocks of processes of this machine. */
-record LocalClock(String library, String file) implements FakeClock.Machine {
+record LocalClock(String library, String file, ClockReader reader) implements FakeClock.Machine {
     private static final String LIBRARY = "libfaketimeMT.so.1";
 
     static final Path SHARED_MEMORY = Path.of("/dev/shm");
@@ -18,13 +19,28 @@ record LocalClock(String library, String file) implements FakeClock.Machine {
     static LocalClock at(Path file) throws IOException {
         Path library = find();
         if (library == null) {
-            throw new IOException(String.valueOf(obstacle()));
+            throw new IOException("libfaketime is missing: apt-get install libfaketime");
         }
-        return new LocalClock(library.toString(), file.toAbsolutePath().toString());
+        ClockReader reader = ClockReader.find(LocalClock::output, library.toString());
+        if (reader == null) {
+            throw new IOException(ClockReader.NONE_WORKS);
+        }
+        return new LocalClock(library.toString(), file.toAbsolutePath().toString(), reader);
     }
 
     static @Nullable String obstacle() {
-        return find() == null ? "libfaketime is missing: apt-get install libfaketime" : null;
+        try {
+            LocalClock unused = at(Path.of("unused"));
+            return null;
+        } catch (IOException missing) {
+            return missing.getMessage();
+        }
+    }
+
+    private static String output(List<String> command) throws IOException {
+        List<String> whateverItsExitCode = new ArrayList<>(List.of("/bin/sh", "-c", "\"$@\"; :", "sh"));
+        whateverItsExitCode.addAll(command);
+        return Tools.run(whateverItsExitCode);
     }
 
     private static @Nullable Path find() {
@@ -48,12 +64,15 @@ record LocalClock(String library, String file) implements FakeClock.Machine {
 
     @Override
     public FakeClock.Reading read(Map<String, String> environment) throws IOException {
-        List<String> command = new ArrayList<>(List.of("env"));
-        environment.forEach((name, value) -> command.add(name + "=" + value));
-        command.addAll(List.of("date", "+%s%3N"));
+        List<String> command = reader.command(environment);
         long before = System.currentTimeMillis();
-        long seen = Long.parseLong(Tools.run(command));
-        return new FakeClock.Reading(before, seen, System.currentTimeMillis());
+        String output = Tools.run(command);
+        long after = System.currentTimeMillis();
+        List<Long> seen = ClockReader.millis(output);
+        if (seen.size() != 1) {
+            throw new IOException("the faked clock cannot be read: " + output);
+        }
+        return new FakeClock.Reading(before, seen.get(0), after);
     }
 
     @Override

@@ -17,11 +17,11 @@ final class Onlooker {
     private static final String TRY = """
             export LC_ALL=C
             try() { said=$("$@" 2>&1); echo "$?" $said; }
+            """;
+    private static final String WRITE_AND_READ = """
             try dd if=/dev/zero of="$0" bs=4096 count=1 conv=notrunc,nocreat status=none
-            try dd if="$0" of=/dev/null bs=4096 count=1 status=none
-            begin=$(date +%s%N)
-            try sync "$0"
-            echo $(($(date +%s%N) - begin))""";
+            try dd if="$0" of=/dev/null bs=4096 count=1 status=none""";
+    private static final String FSYNC = "try sync \"$0\"";
     private static final String SUMS = "cd \"$0\" && find . -type f -exec md5sum -z {} +";
     private static final int EIO = 5;
     private static final int ENOSPC = 28;
@@ -30,16 +30,21 @@ final class Onlooker {
 
     /** What a write, a read and an fsync of the file meet. */
     static Disk.Look look(Path file) throws IOException {
-        String said = Tools.run(List.of("/bin/sh", "-c", TRY, file.toString()));
+        List<String> writeAndRead = tried(WRITE_AND_READ, file);
+        long begin = System.nanoTime();
+        List<String> fsync = tried(FSYNC, file);
+        Duration took = Duration.ofNanos(System.nanoTime() - begin);
+        return new Disk.Look(errno(writeAndRead.get(0)), errno(writeAndRead.get(1)), errno(fsync.get(0)), took);
+    }
+
+    /** A line for each of the commands: its exit code and its message. */
+    private static List<String> tried(String commands, Path file) throws IOException {
+        String said = Tools.run(List.of("/bin/sh", "-c", TRY + commands, file.toString()));
         List<String> lines = said.lines().toList();
-        if (lines.size() != 4) {
+        if (lines.size() != commands.lines().count()) {
             throw new IOException(file + " cannot be tried: " + said);
         }
-        return new Disk.Look(
-                errno(lines.get(0)),
-                errno(lines.get(1)),
-                errno(lines.get(2)),
-                Duration.ofNanos(Long.parseLong(lines.get(3))));
+        return lines;
     }
 
     private static int errno(String line) throws IOException {

@@ -1,7 +1,9 @@
 package dev.minos.fault.ssh;
 
 import dev.minos.fault.FakeClock;
+import dev.minos.fault.internal.clock.ClockReader;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -18,12 +20,14 @@ public final class HostClock implements FakeClock.Machine {
 
     private final SshConnection ssh;
     private final String library;
+    private final ClockReader reader;
     private final String file;
     private final SshConnection.Listener setter;
 
-    private HostClock(SshConnection ssh, String library, String file) throws IOException {
+    private HostClock(SshConnection ssh, String library, ClockReader reader, String file) throws IOException {
         this.ssh = ssh;
         this.library = library;
+        this.reader = reader;
         this.file = file;
         // On a busy host several settings may have come meanwhile: only the last one counts.
         String quoted = SshConnection.quote(file);
@@ -36,20 +40,39 @@ public final class HostClock implements FakeClock.Machine {
 
     /** A clock that is right, set through the file on the host; its directory must exist. */
     public static FakeClock at(SshConnection ssh, String file) throws IOException {
-        String obstacle = obstacle(ssh);
-        if (obstacle != null) {
-            throw new IOException(obstacle);
+        return FakeClock.on(open(ssh, file));
+    }
+
+    static HostClock open(SshConnection ssh, String file) throws IOException {
+        String library = ssh.execute(LIBRARIES).text();
+        ClockReader reader = reader(ssh, library);
+        if (reader == null) {
+            throw new IOException(missing(ssh, library));
         }
-        HostClock clock = new HostClock(ssh, ssh.execute(LIBRARIES).text(), file);
+        HostClock clock = new HostClock(ssh, library, reader, file);
         String ignored = ssh.run("echo +0 >" + SshConnection.quote(file));
-        return FakeClock.on(clock);
+        return clock;
     }
 
     /** Why clocks cannot be faked there, and what would help; null when they can. */
     public static @Nullable String obstacle(SshConnection ssh) throws IOException {
-        return ssh.execute(LIBRARIES).text().isEmpty()
-                ? "host " + ssh.host().node() + ": libfaketime is missing: apt-get install libfaketime"
-                : null;
+        String library = ssh.execute(LIBRARIES).text();
+        return reader(ssh, library) == null ? missing(ssh, library) : null;
+    }
+
+    private static @Nullable ClockReader reader(SshConnection ssh, String library) throws IOException {
+        return library.isEmpty()
+                ? null
+                : ClockReader.find(command -> ssh.execute(line(command)).text(), library);
+    }
+
+    private static String missing(SshConnection ssh, String library) {
+        return "host " + ssh.host().node() + ": "
+                + (library.isEmpty() ? "libfaketime is missing: apt-get install libfaketime" : ClockReader.NONE_WORKS);
+    }
+
+    private static String line(List<String> command) {
+        return command.stream().map(SshConnection::quote).collect(Collectors.joining(" "));
     }
 
     /** Removes what libfaketime leaves in shared memory for a process that has just been killed. */
@@ -80,15 +103,13 @@ public final class HostClock implements FakeClock.Machine {
 
     @Override
     public FakeClock.Reading read(Map<String, String> environment) throws IOException {
-        String faked = environment.entrySet().stream()
-                .map(entry -> SshConnection.quote(entry.getKey() + "=" + entry.getValue()))
-                .collect(Collectors.joining(" ", "env ", " date +%s%3N"));
-        String[] times = ssh.run("date +%s%3N; " + faked + "; date +%s%3N").split("\\s+", -1);
-        try {
-            return new FakeClock.Reading(Long.parseLong(times[0]), Long.parseLong(times[1]), Long.parseLong(times[2]));
-        } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-            throw new IOException("host " + ssh.host().node() + " tells no time: " + String.join(" ", times), e);
+        String real = line(reader.command(Map.of()));
+        String output = ssh.run(real + "; " + line(reader.command(environment)) + "; " + real);
+        List<Long> times = ClockReader.millis(output);
+        if (times.size() != 3) {
+            throw new IOException("host " + ssh.host().node() + ": the faked clock cannot be read: " + output);
         }
+        return new FakeClock.Reading(times.get(0), times.get(1), times.get(2));
     }
 
     @Override

@@ -180,14 +180,15 @@ final class HostProbes {
                 + "inode=$(readlink /proc/$$/fd/3); inode=${inode//[^0-9]/}; "
                 + "line=$(grep -h \" $inode \" /proc/net/tcp /proc/net/tcp6 | head -n 1); set -- $line; "
                 // What has arrived and was not read makes a reset of the end.
-                + "read -r -t 1 <&3; begin=$(date +%s%3N); exec 3>&-; "
+                + "read -r -t 1 <&3; TIMEFORMAT=%3R; time { exec 3>&-; "
                 + "for ((i = 0; i < " + patience.toMillis() / 20 + "; i++)); do "
-                + "grep -qE \" $2 $3 0[4B] \" /proc/net/tcp /proc/net/tcp6 || break; sleep 0.02; done; "
-                + "echo $(($(date +%s%3N) - begin))";
-        String millis = network.host(link.from())
+                + "grep -qE \" $2 $3 0[4B] \" /proc/net/tcp /proc/net/tcp6 || break; sleep 0.02; done; }";
+        String seconds = network.host(link.from())
                 .execute("bash -c " + SshConnection.quote(script))
                 .text();
-        return millis.matches("\\d{1,9}") ? Duration.ofMillis(Long.parseLong(millis)) : Duration.ZERO;
+        return seconds.matches("\\d{1,6}[.,]\\d{3}")
+                ? Duration.ofMillis(Long.parseLong(seconds.replaceAll("\\D", "")))
+                : Duration.ZERO;
     }
 
     /** How many bytes the peer's packets had that were let through. */

@@ -1,10 +1,12 @@
 package dev.minos.fault.ssh;
 
 import dev.minos.fault.Tools;
+import dev.minos.fault.Trees;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Hosts for tests: a network namespace each, joined by a bridge, with a real sshd inside. Needs root. */
 final class Hosts implements AutoCloseable {
     static final int PORT = 2222;
+    private static final String SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     private final Path directory;
     private final long mark = ProcessHandle.current().pid() % 10_000;
@@ -74,7 +77,7 @@ final class Hosts implements AutoCloseable {
                         "AuthorizedKeysFile " + directory.resolve("key.pub"),
                         "StrictModes no",
                         // Start-up files of whoever runs this test may be slow, or do anything.
-                        "SetEnv HOME=" + directory,
+                        "SetEnv HOME=" + directory + " PATH=" + directory.resolve("bin") + ":" + SYSTEM_PATH,
                         "UsePAM no",
                         "PasswordAuthentication no",
                         "KbdInteractiveAuthentication no",
@@ -115,6 +118,17 @@ final class Hosts implements AutoCloseable {
         for (int i = 0; i < 200 && !reaches(number, number); i++) {
             LockSupport.parkNanos(50_000_000);
         }
+    }
+
+    /** Puts a shell script before the program of this name on every host; it finds the real one with {@code real}. */
+    void fake(String program, String script) throws IOException {
+        Path file = Files.createDirectories(directory.resolve("bin")).resolve(program);
+        Files.writeString(file, "#!/bin/sh\nreal() { PATH=" + SYSTEM_PATH + " " + program + " \"$@\"; }\n" + script);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    void removeFakes() throws IOException {
+        Trees.remove(directory.resolve("bin"));
     }
 
     String address(int number) {

@@ -50,7 +50,7 @@ class RemoteHostsIT {
             while :; do
               if [ -e busy ]; then continue; fi
               if [ -e hungry ]; then head -c 300000000 /dev/zero | tail -c 200000000 >/dev/null && touch fed; rm hungry; fi
-              date +%s%3N >now.next; mv now.next now; sleep 0.05
+              date +%s >now.next; mv now.next now; sleep 0.05
             done""";
 
     /** Nodes that do nothing else. */
@@ -332,7 +332,7 @@ class RemoteHostsIT {
 
     private static long ahead(Path now) {
         try {
-            return Long.parseLong(Files.readString(now).strip()) - System.currentTimeMillis();
+            return Long.parseLong(Files.readString(now).strip()) * 1_000 - System.currentTimeMillis();
         } catch (IOException | NumberFormatException notYet) {
             return Long.MIN_VALUE / 2;
         }
@@ -388,7 +388,8 @@ class RemoteHostsIT {
             try (Injection shaped = injector.inject(Fault.parse(line))) {
                 FaultLog.Entry entry = shaped.entry();
                 if (shaped.outcome() == FaultLog.Phase.SKIPPED) {
-                    assertTrue(String.valueOf(entry.reason()).contains("modprobe"), entry.toString());
+                    String expected = line.startsWith("duplicate") ? "modprobe|duplicating netem" : "modprobe";
+                    assertTrue(String.valueOf(entry.reason()).matches(".*(" + expected + ").*"), entry.toString());
                 } else {
                     assertTrue(shaped.isInstalled(), entry.toString());
                     assertTrue(hosts.inside(1, "tc qdisc show").contains("htb 6d69:"));

@@ -1,0 +1,5 @@
+/** Reads a faked wall clock, on this machine or on a host. Not API. */
+@NullMarked
+package dev.minos.fault.internal.clock;
+
+import org.jspecify.annotations.NullMarked;
