@@ -1,6 +1,9 @@
 package dev.minos.checker;
 
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
+import java.util.Collection;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A string per key that can be read, written and appended to, empty at first. */
@@ -13,6 +16,19 @@ final class AppendModel implements Model<String> {
     @Override
     public String initial() {
         return "";
+    }
+
+    @Override
+    public String state(Object value) {
+        if (value instanceof Collection<?> || value instanceof Map<?, ?>) {
+            throw new IllegalArgumentException("a kv-append begins as a text, not as " + Phrases.value(value));
+        }
+        return text(value);
+    }
+
+    @Override
+    public String describe(String state) {
+        return Phrases.value(state);
     }
 
     @Override

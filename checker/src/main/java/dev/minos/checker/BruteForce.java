@@ -13,6 +13,8 @@ final class BruteForce {
     /** The most operations it accepts: their set must fit a word. */
     static final int LIMIT = 40;
 
+    private static final long BYTES_PER_PAIR = 32;
+
     private final KeyHistory history;
     private final long all;
     private final long mustHappen;
@@ -114,7 +116,10 @@ final class BruteForce {
         long optional = done & ~mustHappen;
         int number = seen.add(pair);
         if (number >= 0) {
-            used = number < used.length ? used : Arrays.copyOf(used, 2 * number);
+            if (number == used.length) {
+                budget.reserve(BYTES_PER_PAIR * number);
+                used = Arrays.copyOf(used, 2 * number);
+            }
             used[number] = new long[] {optional};
             return true;
         }

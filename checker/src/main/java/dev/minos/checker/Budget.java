@@ -122,4 +122,14 @@ public final class Budget {
             throw new Exceeded(Limit.MEMORY.reason());
         }
     }
+
+    /**
+     * Before arrays of so many bytes are replaced by copies of twice the size: both exist while they are copied.
+     *
+     * @throws Exceeded when there is no room for both, or time is over
+     */
+    void reserveDoubling(long bytes) {
+        reserve(2 * bytes);
+        bytesUsed -= bytes;
+    }
 }

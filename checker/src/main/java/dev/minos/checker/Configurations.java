@@ -38,7 +38,7 @@ final class Configurations {
             if (words.length > Integer.MAX_VALUE / 2) {
                 throw new Budget.Exceeded("the table of the search is as large as an array can be");
             }
-            budget.reserve(8L * words.length + 4L * slotOf.length);
+            budget.reserveDoubling(8L * words.length + 4L * slotOf.length);
             words = Arrays.copyOf(words, 2 * words.length);
             slotOf = Arrays.copyOf(slotOf, 2 * slotOf.length);
         }
@@ -96,7 +96,7 @@ final class Configurations {
     }
 
     private void rehash() {
-        budget.reserve(4L * slots.length);
+        budget.reserveDoubling(4L * slots.length);
         slots = new int[2 * slots.length];
         int mask = slots.length - 1;
         for (int number = 0; number < size; number++) {

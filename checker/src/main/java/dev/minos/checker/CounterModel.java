@@ -1,5 +1,6 @@
 package dev.minos.checker;
 
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,14 @@ final class CounterModel implements Model<Long> {
     @Override
     public Long initial() {
         return 0L;
+    }
+
+    @Override
+    public Long state(Object value) {
+        if (value instanceof Long number) {
+            return number;
+        }
+        throw new IllegalArgumentException("a counter begins as a whole number, not as " + Phrases.value(value));
     }
 
     @Override
@@ -49,7 +58,7 @@ final class CounterModel implements Model<Long> {
             return number;
         }
         throw new IllegalArgumentException(
-                "the counter counts whole numbers, not " + value + " (index " + operation.index() + ")");
+                "the counter counts whole numbers, not " + Phrases.value(value) + " (index " + operation.index() + ")");
     }
 
     @Override

@@ -26,17 +26,15 @@ final class Explanation {
     private final ViolatedPart part;
     private final OrderExplanation order;
 
-    /** {@code minimal} is a part of {@code whole}: its operations have the same sources. */
-    Explanation(History history, KeyHistory whole, KeyHistory minimal, String reason) {
-        this(history, whole, minimal, reason, false);
-    }
-
-    /** {@code unfinished}: time ended before {@code minimal} was. */
-    Explanation(History history, KeyHistory whole, KeyHistory minimal, String reason, boolean unfinished) {
-        this.history = history;
-        this.whole = whole;
+    /**
+     * {@code minimal} is a part of {@code held.whole()}: its operations have the same sources. {@code unfinished}: time
+     * ended before it was minimal.
+     */
+    Explanation(HeldValue held, KeyHistory minimal, String reason, boolean unfinished) {
+        this.history = held.history();
+        this.whole = held.whole();
         this.h = minimal;
-        this.part = new ViolatedPart(history, minimal, unfinished);
+        this.part = new ViolatedPart(held, minimal, unfinished);
         this.order = new OrderExplanation(part, reason);
     }
 
@@ -97,12 +95,13 @@ final class Explanation {
             part.roles.put(part.operations.get(op).index(), "saw a value whose only write failed");
             part.roles.put(failed.index(), "was answered as failed");
             String said = part.what(op) + " although " + part.who(failed) + ", the only one that was to set "
-                    + part.value(h.guarded[op]) + ", was answered as failed";
+                    + part.value(h.guarded[op]) + ", was answered as failed" + part.held(op);
             part.operations.add(failed);
             return part.build(Kind.VALUE_FROM_NOWHERE, said, op, null);
         }
         part.roles.put(part.operations.get(op).index(), "saw a value that nobody wrote");
-        String sentence = part.what(op) + " although nobody had ever written " + part.value(h.guarded[op]);
+        String sentence =
+                part.what(op) + " although nobody had ever written " + part.value(h.guarded[op]) + part.held(op);
         return part.build(Kind.VALUE_FROM_NOWHERE, sentence, op, null);
     }
 
@@ -128,8 +127,9 @@ final class Explanation {
             part.operations.add(writer);
         }
         String when = ViolatedPart.gap(reader.completedNanos(), writer.invokedNanos(), "after the answer");
-        return part.build(
-                Kind.READ_FROM_THE_FUTURE, part.what(op) + " although the first write of it began " + when, op, null);
+        String sentence =
+                part.what(op) + " although the first write of " + part.value(h.guarded[op]) + " began " + when;
+        return part.build(Kind.READ_FROM_THE_FUTURE, sentence + part.held(op), op, null);
     }
 
     private @Nullable Counterexample future() {

@@ -5,9 +5,11 @@ import java.util.Arrays;
 /** A set of configurations, each with the trail that led to it first. */
 final class Frontier {
     private final Configurations configurations;
+    private final Budget budget;
     private int[] trails = new int[32];
 
     Frontier(int width, Budget budget) {
+        this.budget = budget;
         this.configurations = new Configurations(width, budget);
     }
 
@@ -20,6 +22,7 @@ final class Frontier {
         int number = configurations.add(record);
         if (number >= 0) {
             if (number == trails.length) {
+                budget.reserveDoubling((long) Integer.BYTES * number);
                 trails = Arrays.copyOf(trails, 2 * number);
             }
             trails[number] = trail;

@@ -37,6 +37,9 @@ final class GuidedSearch {
 
     private int furthest = -1;
 
+    /** For how many candidates on the stack memory is reserved. */
+    private long candidatesReserved = 64;
+
     private GuidedSearch(KeyHistory history, int[] guide, Budget budget) {
         this.problem = new SearchProblem(history);
         this.h = problem.h;
@@ -169,7 +172,7 @@ final class GuidedSearch {
 
     private void push(int candidate) {
         if (depth == configuration.length) {
-            budget.reserve(20L * depth);
+            budget.reserveDoubling(20L * depth);
             configuration = Arrays.copyOf(configuration, 2 * depth);
             taken = Arrays.copyOf(taken, 2 * depth);
             moments = Arrays.copyOf(moments, 2 * depth);
@@ -190,6 +193,11 @@ final class GuidedSearch {
         candidates.push((int) record[0], record, (int) record[1], moment(), completing);
         if (window.met(record, completing)) {
             candidates.pass(firstCandidate[depth - 1], completing);
+        }
+        // Ahead of the stack, which doubles when it is full.
+        while (2L * candidates.size() > candidatesReserved) {
+            budget.reserveDoubling(Integer.BYTES * candidatesReserved);
+            candidatesReserved *= 2;
         }
     }
 

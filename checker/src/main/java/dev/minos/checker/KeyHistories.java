@@ -6,12 +6,18 @@ import static dev.minos.checker.KeyHistory.DIFFERS;
 import static dev.minos.checker.KeyHistory.EQUALS;
 import static dev.minos.checker.KeyHistory.KEEP;
 
+import dev.minos.checker.internal.model.InitialValues;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.Partition;
+import dev.minos.history.Values;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the keys of a recorded history of a register model into normal form (docs/deciding.md, "Normal form").
@@ -27,8 +33,11 @@ public final class KeyHistories {
     private final Partition partition;
     private final FailedCas failedCas;
     private final byte[] kinds;
-    /** The history's number of the value that keys hold before anybody touches them; -1 for one that it does not have. */
-    private final int initial;
+    private final InitialValues initialValues;
+    private final boolean nilReadsSayNothing;
+
+    /** The history's numbers of the initial values that occur in it. */
+    private final Map<Object, Integer> initialNumbers;
 
     /** The key's number of a value plus one, 0 for one that it has not met. */
     private final int[] local;
@@ -42,13 +51,35 @@ public final class KeyHistories {
         this.partition = partition;
         this.failedCas = failedCas;
         this.local = new int[history.values().size()];
-        this.initial =
-                model instanceof RegisterModel register ? history.values().find(register.initialValue()) : 0;
+        this.initialValues = ConfiguredModel.of(model).values();
+        this.nilReadsSayNothing = ConfiguredModel.of(model).nilRead() == NilRead.ANY;
+        this.initialNumbers = numbers(initialValues.all(), history.values());
         this.kinds = new byte[history.functions().size()];
         for (int i = 0; i < kinds.length; i++) {
             kinds[i] = kind(history.functions().get(i));
         }
         rejectUnknown(model);
+    }
+
+    private static Map<Object, Integer> numbers(Set<Object> wanted, Values values) {
+        Map<Object, Integer> numbers = new HashMap<>();
+        if (wanted.size() == 1) { // Comparing bytes is cheaper than decoding every value.
+            wanted.forEach(value -> numbers.put(value, values.find(value)));
+            return numbers;
+        }
+        for (int id = 1; id < values.size() && numbers.size() < wanted.size(); id++) {
+            Object value = values.get(id);
+            if (value != null && wanted.contains(value)) {
+                numbers.put(value, id);
+            }
+        }
+        return numbers;
+    }
+
+    /** What the part's key holds before its first operation. */
+    @Nullable
+    Object initialValue(int part) {
+        return initialValues.of(PartCheck.key(history, partition, part));
     }
 
     private static byte kind(String f) {
@@ -94,7 +125,9 @@ public final class KeyHistories {
                 source[size++] = op;
             }
         }
-        return translate(Arrays.copyOf(source, size));
+        Object initial = initialValue(part);
+        return translate(
+                Arrays.copyOf(source, size), initial == null ? Values.NULL : initialNumbers.getOrDefault(initial, -1));
     }
 
     /**
@@ -117,7 +150,8 @@ public final class KeyHistories {
 
     private boolean says(int op) {
         return switch (kinds[history.function(op)]) {
-            case READ -> history.outcome(op) == Outcome.OK;
+            case READ ->
+                history.outcome(op) == Outcome.OK && !(nilReadsSayNothing && history.result(op) == Values.NULL);
             case CAS -> history.outcome(op) == Outcome.INFO ? !idle(op) : history.outcome(op) == Outcome.OK || saw(op);
             default -> history.outcome(op) != Outcome.FAIL;
         };
@@ -137,7 +171,8 @@ public final class KeyHistories {
         };
     }
 
-    private KeyHistory translate(int[] source) {
+    /** {@code initial} is the history's number of the initial value, -1 if it has no such value. */
+    private KeyHistory translate(int[] source, int initial) {
         int n = source.length;
         byte[] guard = new byte[n];
         int[] guarded = new int[n];

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param engine what decided it: {@code zones}, {@code versions}, {@code search}, …
  * @param nanos how long that took, everything together
  * @param explainNanos how much of it went into the counterexample: making it minimal and judging it again
- * @param reason why it is unknown or what is impossible; empty when linearizable
+ * @param reason why it is unknown or what is impossible; empty when linearizable, except for a remark of an
+ *     {@linkplain Models#invariant invariant}
  * @param witness when linearizable, a linearization: operation numbers in the history, in order; those that did not
  *     happen are left out
  * @param counterexample when violated

@@ -24,7 +24,7 @@ final class KnossosCheck {
         this.options = options;
     }
 
-    /** Knossos' verdicts; they come without witness, and violated keys without explanation. */
+    /** Knossos' verdicts, with the witnesses and counterexamples of our own engines. */
     static List<KeyResult> check(History history, CheckOptions options, long start) {
         KnossosCheck check = new KnossosCheck(history, options);
         Knossos knossos = Knossos.find(options.memoryBytes());
@@ -103,7 +103,9 @@ final class KnossosCheck {
             return result(ours.key(), Decision.UNKNOWN, ours.operations(), ENGINE, reason, null);
         }
         if (answer == Answer.YES) {
-            return result(ours.key(), Decision.LINEARIZABLE, ours.operations(), ENGINE, "", null);
+            // Knossos reports no order; ours is there if our engines decided the key.
+            return new KeyResult(
+                    ours.key(), Decision.LINEARIZABLE, ours.operations(), ENGINE, 0, 0, "", ours.witness(), null);
         }
         return ours.decision() == Decision.VIOLATED
                 ? result(ours.key(), Decision.VIOLATED, ours.operations(), ENGINE, ours.reason(), ours.counterexample())

@@ -30,14 +30,30 @@ public final class Linearizability {
      */
     public static Verdict check(History history, CheckOptions options) {
         long start = System.nanoTime();
-        if (!(options.model() instanceof RegisterModel) && !SEARCHES.contains(options.engine())) {
+        if (!Models.register(options.model()) && !SEARCHES.contains(options.engine())) {
             throw new IllegalArgumentException("the engine " + options.engine().label()
                     + " decides registers only, not " + options.model().name() + "; use search or auto");
         }
-        List<KeyResult> keys = options.model() instanceof RegisterModel
-                ? registers(history, options, start)
-                : ModelCheck.check(options.model(), history, options, start);
-        return Verdicts.of(keys, System.nanoTime() - start);
+        List<KeyResult> keys;
+        if (ConfiguredModel.of(options.model()).base() instanceof InvariantModel<?> model) {
+            keys = InvariantCheck.check(model.invariant(), history, options, start);
+        } else if (Models.register(options.model())) {
+            keys = registers(history, options, start);
+        } else {
+            keys = ModelCheck.check(options.model(), history, options, start);
+        }
+        return Verdicts.of(
+                keys, System.nanoTime() - start, Models.invariant(options.model()) ? "valid" : "linearizable");
+    }
+
+    /**
+     * True if no response depends on the state of the object, for instance because every read failed. Such a history is
+     * linearizable whatever the store did.
+     *
+     * @throws IllegalArgumentException if an operation is malformed for the model
+     */
+    public static boolean isVacuous(History history, CheckOptions options) {
+        return Vacuity.isVacuous(history, options);
     }
 
     private static List<KeyResult> registers(History history, CheckOptions options, long start) {

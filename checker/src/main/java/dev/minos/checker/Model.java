@@ -1,5 +1,6 @@
 package dev.minos.checker;
 
+import dev.minos.checker.internal.model.StateSize;
 import dev.minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,21 @@ public interface Model<S> {
 
     /** The state before the first operation. */
     S initial();
+
+    /** The state of one key before its first operation; the key is null for operations without one. */
+    default S initialOf(@Nullable Object key) {
+        return initial();
+    }
+
+    /**
+     * The state that a value of a history stands for. With it the model takes {@code --initial} and {@link
+     * Models#beginningWith}.
+     *
+     * @throws IllegalArgumentException if the value is no state of this model
+     */
+    default S state(Object value) {
+        throw new IllegalArgumentException("the model " + name() + " takes no initial value");
+    }
 
     /**
      * The state after {@code operation} took effect in {@code state}, or null if it cannot have taken effect there with
@@ -59,5 +75,13 @@ public interface Model<S> {
     /** A state in words that fit after "begins as", for a counterexample whose past was replaced by it. */
     default String describe(S state) {
         return String.valueOf(state);
+    }
+
+    /**
+     * About how many bytes of heap a state takes, for the memory limit of the search. The default measures texts,
+     * collections and maps, and takes anything else for small.
+     */
+    default long bytes(S state) {
+        return StateSize.bytes(state);
     }
 }

@@ -3,16 +3,17 @@ package dev.minos.checker;
 import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.KeyDecider.Effort;
 import dev.minos.checker.KeyResult.Decision;
+import dev.minos.checker.internal.model.Drains;
 import dev.minos.history.Event;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Partition;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +43,7 @@ final class ModelCheck<S> implements PartCheck.Decider {
         return PartCheck.run(history, partition, options, start, () -> new ModelCheck<>(history, partition, model));
     }
 
-    /** Before the work begins: an operation that the model does not have, or not with such arguments. */
-    private static <S> void refuseUnknown(Model<S> model, History history) {
+    static void refuseUnnumberedClients(History history) {
         Set<String> called = new HashSet<>();
         for (int op = 0; op < history.size(); op++) {
             called.add(history.f(op));
@@ -55,6 +55,11 @@ final class ModelCheck<S> implements PartCheck.Decider {
                         + "\" (index " + event.index() + "); clients have numbers");
             }
         }
+    }
+
+    /** Before the work begins: an operation that the model does not have, or not with such arguments. */
+    private static <S> void refuseUnknown(Model<S> model, History history) {
+        refuseUnnumberedClients(history);
         boolean[] tried = new boolean[history.functions().size()];
         for (int op = 0; op < history.size(); op++) {
             Operation operation = history.operation(op);
@@ -75,11 +80,18 @@ final class ModelCheck<S> implements PartCheck.Decider {
     @Override
     public KeyResult decide(int part, Budget budget, Effort effort) {
         Stopwatch clock = new Stopwatch(System::nanoTime);
-        ModelHistory whole = ModelHistory.of(model, operations(part));
-        Budget spend = effort == Effort.ALL ? budget : budget.withSteps(STEPS + 20L * whole.size());
-        Finding finding = ModelSearch.decide(model, whole, spend);
+        Model<S> ofKey = new ResumedModel<>(model, model.initialOf(PartCheck.key(history, partition, part)));
+        List<Operation> recorded = operations(part);
+        ModelHistory whole = ModelHistory.of(
+                model,
+                ofKey.initial() instanceof QueueModel.State queue
+                        ? Drains.split(recorded, queue.elements().size())
+                        : recorded);
+        // A budget of its own, so that the memory of the search is free again for the counterexample.
+        Budget spend = budget.withSteps(effort == Effort.ALL ? Long.MAX_VALUE : STEPS + 20L * whole.size());
+        Finding finding = ModelSearch.decide(ofKey, whole, spend);
         if (finding.is(Answer.YES)) {
-            boolean holds = new ModelProof<>(model, whole, budget).holds(finding.order());
+            boolean holds = new ModelProof<>(ofKey, whole, budget).holds(finding.order());
             return holds
                     ? result(part, Decision.LINEARIZABLE, whole, finding, clock, null)
                     : result(
@@ -91,7 +103,7 @@ final class ModelCheck<S> implements PartCheck.Decider {
                             clock,
                             null);
         }
-        return violated(part, whole, finding, budget, clock);
+        return violated(part, ofKey, whole, finding, budget, clock);
     }
 
     private List<Operation> operations(int part) {
@@ -102,15 +114,29 @@ final class ModelCheck<S> implements PartCheck.Decider {
         return operations;
     }
 
-    private KeyResult violated(int part, ModelHistory whole, Finding finding, Budget budget, Stopwatch clock) {
+    private KeyResult violated(
+            int part, Model<S> ofKey, ModelHistory whole, Finding finding, Budget budget, Stopwatch clock) {
         clock.decided();
-        ModelCounterexample<S> smallest = ModelCounterexample.of(model, whole, finding.blame(), budget.tenth());
+        ModelCounterexample<S> smallest = ModelCounterexample.of(ofKey, whole, finding.blame(), budget.tenth());
         if (smallest.contradicted(budget.withSteps(STEPS))) {
             Finding bug = Finding.unknown("the checker is wrong: the search calls a part of it violated that is"
                     + " linearizable; please report this history");
             return result(part, Decision.UNKNOWN, whole, bug, clock, null);
         }
-        return result(part, Decision.VIOLATED, whole, finding, clock, smallest.explained(whole));
+        return result(
+                part,
+                Decision.VIOLATED,
+                whole,
+                finding,
+                clock,
+                smallest.explained(operations(part), namesInitial(part)));
+    }
+
+    /** True if an explanation should name the initial state: the key was given one, or it consists of registers. */
+    private boolean namesInitial(int part) {
+        ConfiguredModel<S> configured = ConfiguredModel.of(model);
+        return configured.base() instanceof MultiRegisterModel
+                || configured.values().of(PartCheck.key(history, partition, part)) != null;
     }
 
     private KeyResult result(
@@ -133,15 +159,21 @@ final class ModelCheck<S> implements PartCheck.Decider {
                 counterexample);
     }
 
-    /** The order as operation numbers of the history. */
+    /** The order as operation numbers of the history. A drain appears once for each uninterrupted run of its steps. */
     private List<Integer> witness(int part, ModelHistory whole, int[] order) {
         Map<Integer, Integer> byInvocation = new HashMap<>();
         for (int j = 0; j < partition.operations(part); j++) {
             int op = partition.operation(part, j);
             byInvocation.put(history.invoked(op), op);
         }
-        return Arrays.stream(order)
-                .mapToObj(op -> byInvocation.get(whole.operations.get(op).invoked()))
-                .toList();
+        List<Integer> witness = new ArrayList<>();
+        for (int op : order) {
+            Integer recorded = Objects.requireNonNull(
+                    byInvocation.get(whole.operations.get(op).invoked()));
+            if (witness.isEmpty() || !witness.get(witness.size() - 1).equals(recorded)) {
+                witness.add(recorded);
+            }
+        }
+        return witness;
     }
 }

@@ -1,11 +1,13 @@
 package dev.minos.checker;
 
 import dev.minos.checker.Finding.Answer;
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -20,9 +22,6 @@ final class ModelCounterexample<S> {
     private static final long STEPS_TO_TRY = 20_000;
 
     private static final long STEPS_PER_OPERATION = 20;
-
-    /** Of a longer state only the beginning is shown in the sentence. */
-    private static final int LONGEST = 100;
 
     /** Going through the past is worth so many times what trying one part is. */
     private static final int PAST = 10;
@@ -166,24 +165,31 @@ final class ModelCounterexample<S> {
         }
     }
 
-    /** In the words of the operations as they were recorded. */
     Counterexample explained(ModelHistory whole) {
+        return explained(whole.operations, false);
+    }
+
+    /** In the words of the operations as they were recorded; {@code namesInitial}: say what the initial state is. */
+    Counterexample explained(List<Operation> whole, boolean namesInitial) {
         ModelHistory part = minimal.history();
         Map<Integer, Operation> recorded = new HashMap<>();
-        whole.operations.forEach(operation -> recorded.put(operation.index(), operation));
+        whole.forEach(operation -> recorded.put(operation.invoked(), operation));
         List<Operation> operations = new ArrayList<>();
         Map<Integer, String> roles = new TreeMap<>();
         List<Operation> certain = new ArrayList<>();
         Operation culprit = null;
         int latest = -1;
         for (int op : ModelMinimizer.telling(part)) {
-            Operation operation = recorded.getOrDefault(part.operations.get(op).index(), part.operations.get(op));
-            operations.add(operation);
-            roles.put(
-                    operation.index(),
-                    part.required(op) ? "must be explained" : "does not help, whenever it took effect");
-            if (part.required(op)) {
+            Operation operation =
+                    Objects.requireNonNull(recorded.get(part.operations.get(op).invoked()));
+            // The steps of a drain are one operation to the reader.
+            if (operations.isEmpty() || last(operations).invoked() != operation.invoked()) {
+                operations.add(operation);
+                roles.put(operation.index(), "does not help, whenever it took effect");
+            }
+            if (part.required(op) && (certain.isEmpty() || last(certain).invoked() != operation.invoked())) {
                 certain.add(operation);
+                roles.put(operation.index(), "must be explained");
             }
             if (part.required(op) && part.completed[op] > latest) {
                 latest = part.completed[op];
@@ -197,25 +203,38 @@ final class ModelCounterexample<S> {
                 operations,
                 roles,
                 Counterexample.Kind.OTHER,
-                sentence(culprit, certain, operations.size()),
+                sentence(culprit, certain, operations.size(), namesInitial),
                 culprit,
                 null,
                 start,
                 -1);
     }
 
-    private String sentence(Operation culprit, List<Operation> certain, int size) {
-        String begins = start == null
-                ? ""
-                : " that begins as " + shortened(start) + " (where all that took effect before must have left it)";
+    private static Operation last(List<Operation> operations) {
+        return operations.get(operations.size() - 1);
+    }
+
+    private String sentence(Operation culprit, List<Operation> certain, int size, boolean namesInitial) {
+        String state = " that begins as " + Phrases.shortened(model.describe(model.initial()));
+        String begins = start != null
+                ? state + " (where all that took effect before must have left it)"
+                : namesInitial ? state : "";
         String these = size == 1 ? "Nothing" : "No order of these " + size + " operations";
         return these + " on a " + model.name() + begins + " explains " + named(culprit) + beside(culprit, certain)
                 + (minimal.complete() ? "" : Explanation.UNFINISHED);
     }
 
     private static String named(Operation operation) {
-        return "the " + operation.f() + (operation.key() == null ? "" : " of " + operation.key()) + " by process "
-                + operation.process() + (operation.result() == null ? "" : ", which returned " + operation.result());
+        Object result = operation.result();
+        boolean isRead = operation.f().equals(Operation.READ) || operation.f().equals("dequeue");
+        // Jepsen's responses repeat the argument.
+        boolean returns = result == null ? isRead : !result.equals(operation.argument());
+        // The response to a txn is its argument with the values read.
+        Object argument = returns && operation.f().equals("txn") ? null : operation.argument();
+        return "the " + operation.f() + (argument == null ? "" : " " + Phrases.shortened(Phrases.value(argument)))
+                + (operation.key() == null ? "" : (argument == null ? " of key " : " on key ") + operation.key())
+                + " by process " + operation.process()
+                + (returns ? ", which returned " + Phrases.shortened(Phrases.value(result)) : "");
     }
 
     /** The other answers that force it, if a person would read them. */
@@ -225,9 +244,5 @@ final class ModelCounterexample<S> {
                 .map(ModelCounterexample::named)
                 .toList();
         return others.isEmpty() || others.size() > NAMED ? "" : ", given " + String.join(" and ", others);
-    }
-
-    private static String shortened(String state) {
-        return state.length() <= LONGEST ? state : state.substring(0, LONGEST) + "…";
     }
 }

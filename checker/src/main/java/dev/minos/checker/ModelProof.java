@@ -14,6 +14,7 @@ final class ModelProof<S> {
     private final Model<S> model;
     private final ModelHistory h;
     private final Budget budget;
+    private final StateMemory<S> memory;
     private final Set<Configuration<S>> seen = new HashSet<>();
     private final boolean[] fitted;
 
@@ -23,6 +24,7 @@ final class ModelProof<S> {
         this.model = model;
         this.h = history;
         this.budget = budget;
+        this.memory = new StateMemory<>(model, budget.withSteps(Long.MAX_VALUE));
         this.fitted = new boolean[history.size()];
     }
 
@@ -73,6 +75,7 @@ final class ModelProof<S> {
         if (complete || !seen.add(new Configuration<>(done, state))) {
             return complete;
         }
+        memory.keep(state);
         for (int op = 0; op < h.size(); op++) {
             S next = (done >>> op & 1) == 0 && first(op, done) ? model.step(state, h.operations.get(op)) : null;
             fitted[op] |= next != null;

@@ -204,7 +204,7 @@ final class ModelSearch<S> {
 
     private void push(int candidate) {
         if (depth == configuration.length) {
-            budget.reserve(12L * depth);
+            budget.reserveDoubling(12L * depth);
             configuration = Arrays.copyOf(configuration, 2 * depth);
             taken = Arrays.copyOf(taken, 2 * depth);
             next = Arrays.copyOf(next, 2 * depth);

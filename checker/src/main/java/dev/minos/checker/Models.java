@@ -1,7 +1,11 @@
 package dev.minos.checker;
 
+import dev.minos.checker.internal.invariant.CounterBounds;
+import dev.minos.checker.internal.invariant.FinalSet;
 import dev.minos.history.Operation;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The models that come with Minos. */
@@ -20,7 +24,15 @@ public final class Models {
             new QueueModel(),
             new MultiRegisterModel());
 
+    private static final List<Model<?>> INVARIANTS = List.of(
+            new InvariantModel<>("counter-bounds", new CounterModel(), new CounterBounds()),
+            new InvariantModel<>("set-final", new SetModel(), new FinalSet()));
+
     private Models() {}
+
+    static boolean isBuiltIn(Model<?> model) {
+        return ALL.contains(model) || INVARIANTS.contains(model);
+    }
 
     /** What a model says of an operation that it does not have. */
     static IllegalArgumentException unknown(Model<?> model, Operation operation, String known) {
@@ -36,9 +48,9 @@ public final class Models {
         return Boolean.FALSE.equals(operation.result()) && !Boolean.FALSE.equals(operation.argument());
     }
 
-    /** What a register holds before anybody has touched it; null for nothing, and for other models. */
+    /** The initial value that {@link #beginningWith} gave the model; null if it has none. */
     public static @Nullable Object beginning(Model<?> model) {
-        return model instanceof RegisterModel register ? register.initialValue() : null;
+        return ConfiguredModel.of(model).values().common();
     }
 
     /**
@@ -56,22 +68,52 @@ public final class Models {
 
     /** True for a register or several, one a key, that the fast engines decide; others go to the search by steps. */
     public static boolean register(Model<?> model) {
-        return model instanceof RegisterModel;
+        return ConfiguredModel.of(model).base() instanceof RegisterModel;
     }
 
     /**
-     * The same registers, which hold a value before anybody has touched them.
-     *
-     * @throws IllegalArgumentException if the model is of something else, or a history cannot hold the value
+     * True for {@code counter-bounds} and {@code set-final}. They check an invariant that is weaker than
+     * linearizability: for them {@link Verdict.Linearizable} means that it holds, and comes without a witness.
      */
-    public static Model<?> beginningWith(@Nullable Object value, Model<?> model) {
-        if (!register(model)) {
-            throw new IllegalArgumentException("only registers begin with a value, and the model is " + model.name());
-        }
-        return new RegisterModel(model.name(), value);
+    public static boolean invariant(Model<?> model) {
+        return ConfiguredModel.of(model).base() instanceof InvariantModel;
     }
 
-    /** All of them, the default first. Unmodifiable. */
+    /**
+     * The same model with an initial value for every key: a register's value, a counter's number, the elements of a set
+     * or a queue, a text to append to, whether a mutex is held. For {@code multi-register} it is the value of every
+     * register. Null is the model's own initial state.
+     *
+     * @throws IllegalArgumentException if the value is no state of the model, or a history cannot hold it
+     */
+    public static Model<?> beginningWith(@Nullable Object value, Model<?> model) {
+        ConfiguredModel<?> configured = ConfiguredModel.of(model);
+        return configured.with(configured.values().withCommon(value), configured.nilRead());
+    }
+
+    /**
+     * The same model with initial values for some keys, or for some registers of a {@code multi-register}; the others
+     * begin as before. A key may be given by its text: "3" also names the key 3, and "a" the keyword :a.
+     *
+     * @throws IllegalArgumentException if a value is no state of the model, or a history cannot hold it
+     */
+    public static Model<?> beginningByKey(Map<?, ?> values, Model<?> model) {
+        ConfiguredModel<?> configured = ConfiguredModel.of(model);
+        return configured.with(configured.values().withKeys(values), configured.nilRead());
+    }
+
+    /** The same model with another meaning of a read that returned nil. */
+    public static Model<?> withNilRead(NilRead nilRead, Model<?> model) {
+        ConfiguredModel<?> configured = ConfiguredModel.of(model);
+        return configured.with(configured.values(), nilRead);
+    }
+
+    /** The same model with one object for each key, even if it is a single object by itself ({@code multi-register}). */
+    public static Model<?> independent(Model<?> model) {
+        return ConfiguredModel.of(model).independent();
+    }
+
+    /** The models of linearizability, the default first. {@link #named} also knows the invariants. Unmodifiable. */
     public static List<Model<?>> all() {
         return ALL;
     }
@@ -82,10 +124,11 @@ public final class Models {
      * @throws IllegalArgumentException if there is none, naming those that exist
      */
     public static Model<?> named(String name) {
-        return ALL.stream()
+        List<Model<?>> known = Stream.concat(ALL.stream(), INVARIANTS.stream()).toList();
+        return known.stream()
                 .filter(model -> model.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("there is no model \"" + name + "\"; the models are "
-                        + String.join(", ", ALL.stream().map(Model::name).toList())));
+                        + String.join(", ", known.stream().map(Model::name).toList())));
     }
 }

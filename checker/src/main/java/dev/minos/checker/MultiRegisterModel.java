@@ -1,27 +1,44 @@
 package dev.minos.checker;
 
+import dev.minos.checker.internal.model.InitialValues;
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Several registers that one operation reads and writes together: {@code txn} of a list of {@code [f register value]},
  * f being {@code read} or {@code write} ({@code :r} and {@code :w} as Jepsen writes them); the result is the same list with
- * what was read, and may be missing where nothing was.
+ * what was read, and may be missing where nothing was. A state has the registers that differ from their initial value.
  */
-final class MultiRegisterModel implements Model<Map<Object, Object>> {
+final class MultiRegisterModel implements Model<Map<Object, @Nullable Object>> {
+    private final InitialValues initial;
+    private final NilRead nilRead;
+
+    MultiRegisterModel() {
+        this(InitialValues.NONE, NilRead.ABSENT);
+    }
+
+    MultiRegisterModel(InitialValues initial, NilRead nilRead) {
+        this.initial = initial;
+        this.nilRead = nilRead;
+    }
+
     @Override
     public String name() {
         return "multi-register";
     }
 
     @Override
-    public Map<Object, Object> initial() {
+    public Map<Object, @Nullable Object> initial() {
         return Map.of();
     }
 
@@ -31,26 +48,54 @@ final class MultiRegisterModel implements Model<Map<Object, Object>> {
     }
 
     @Override
-    public @Nullable Map<Object, Object> step(Map<Object, Object> state, Operation operation) {
+    public @Nullable Map<Object, @Nullable Object> step(Map<Object, @Nullable Object> state, Operation operation) {
         if (!operation.f().equals("txn")) {
             throw Models.unknown(this, operation, "txn");
         }
         List<Step> asked = steps(operation.argument(), operation);
         boolean isAnswered = operation.outcome() == Outcome.OK;
         List<Step> answered = isAnswered ? answered(asked, operation) : asked;
-        Map<Object, Object> registers = new HashMap<>(state);
+        Map<Object, @Nullable Object> registers = new HashMap<>(state);
         for (Step step : answered) {
             if (step.reads()) {
-                if (isAnswered && !Objects.equals(registers.get(step.register()), step.value())) {
+                Object held = registers.getOrDefault(step.register(), initial.of(step.register()));
+                if (isAnswered && tells(step) && !Objects.equals(held, step.value())) {
                     return null;
                 }
-            } else if (step.value() == null) {
+            } else if (Objects.equals(step.value(), initial.of(step.register()))) {
                 registers.remove(step.register());
             } else {
                 registers.put(step.register(), step.value());
             }
         }
         return registers;
+    }
+
+    private boolean tells(Step step) {
+        return step.reads() && (step.value() != null || nilRead == NilRead.ABSENT);
+    }
+
+    /** True if the operation succeeded and says what some register held. */
+    boolean readsAnything(Operation operation) {
+        return operation.outcome() == Outcome.OK
+                && answered(steps(operation.argument(), operation), operation).stream()
+                        .anyMatch(this::tells);
+    }
+
+    @Override
+    public String describe(Map<Object, @Nullable Object> state) {
+        Map<Object, @Nullable Object> named = new TreeMap<>(Comparator.comparing(Object::toString));
+        named.putAll(initial.byKey());
+        state.forEach((register, value) -> {
+            named.remove(register.toString().replaceFirst("^:", ""));
+            named.put(register, value);
+        });
+        StringJoiner text = new StringJoiner(", ", "{", "}");
+        named.forEach((register, value) -> text.add(register + "=" + Phrases.value(value)));
+        if (initial.common() != null) {
+            text.add((named.isEmpty() ? "every register " : "every other register ") + Phrases.value(initial.common()));
+        }
+        return named.isEmpty() && initial.common() == null ? "empty" : text.toString();
     }
 
     private record Step(

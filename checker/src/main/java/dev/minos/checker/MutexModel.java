@@ -1,5 +1,6 @@
 package dev.minos.checker;
 
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,17 @@ final class MutexModel implements Model<Boolean> {
     @Override
     public Boolean initial() {
         return false;
+    }
+
+    @Override
+    public Boolean state(Object value) {
+        return switch (value.toString()) {
+            case "true", "held", "locked" -> true;
+            case "false", "free", "unlocked" -> false;
+            default ->
+                throw new IllegalArgumentException(
+                        "a mutex begins as held (true) or free (false), not as " + Phrases.value(value));
+        };
     }
 
     @Override

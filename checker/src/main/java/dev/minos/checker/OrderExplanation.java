@@ -236,9 +236,17 @@ final class OrderExplanation {
         Kind kind = distinct > 1 ? Kind.ORDER_CONFLICT : Kind.OTHER;
         return part.build(
                 kind,
-                part.what(culprit) + writers(culprit) + forcedBy(culprit) + "; no order of these " + h.size
-                        + " operations explains what all of them returned"
-                        + (reason.equals(Finding.NO_ORDER) ? "" : ": " + reason),
+                part.what(culprit)
+                        + writers(culprit)
+                        + forcedBy(culprit)
+                        + part.held(culprit)
+                        + (h.size == 1
+                                ? ""
+                                : "; no order of these " + h.size + " operations explains what all of them returned")
+                        + (reason.equals(Finding.NO_ORDER)
+                                        || (h.size == 1 && !part.held(culprit).isEmpty())
+                                ? ""
+                                : ": " + reason),
                 culprit,
                 null);
     }

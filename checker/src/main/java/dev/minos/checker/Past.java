@@ -40,10 +40,14 @@ final class Past<S> {
     private final Deque<ModelStart<S>> starts = new ArrayDeque<>();
     private Collection<Way<S>> possible;
 
+    /** For the states that are kept while one completion is explored. */
+    private StateMemory<S> memory;
+
     private Past(Model<S> model, ModelHistory history, Budget budget) {
         this.model = model;
         this.h = history;
         this.budget = budget;
+        this.memory = new StateMemory<>(model, budget.withSteps(Long.MAX_VALUE));
         this.alike = new Alike(model, history);
         this.slot = new int[history.size()];
         this.possible = List.of(new Way<>(0, 0, model.initial()));
@@ -110,6 +114,8 @@ final class Past<S> {
 
     /** {@code op} has taken effect by now. */
     private void complete(int op) {
+        memory = new StateMemory<>(model, budget.withSteps(Long.MAX_VALUE));
+        starts.forEach(start -> memory.keep(start.state()));
         Set<Way<S>> after = new HashSet<>();
         Set<Way<S>> seen = new HashSet<>();
         for (Way<S> way : possible) {
@@ -121,6 +127,7 @@ final class Past<S> {
 
     private void explore(Way<S> way, int target, Set<Way<S>> seen, Set<Way<S>> after) {
         budget.step();
+        memory.keep(way.state());
         if (has(way, target)) {
             after.add(new Way<>(way.done() & ~(1L << slot[target]), way.used(), way.state()));
             return;

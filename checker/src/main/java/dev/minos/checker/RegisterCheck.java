@@ -60,7 +60,7 @@ final class RegisterCheck implements PartCheck.Decider {
                 normalForm,
                 new Decided(finding, "zones"),
                 clock,
-                new Explanation(history, alone, alone, finding.reason()).counterexample());
+                new Explanation(new HeldValue(history, alone, null), alone, finding.reason(), false).counterexample());
     }
 
     private KeyResult violated(int part, KeyHistory normalForm, KeyDecider decider, Decided decided, Stopwatch clock) {
@@ -74,7 +74,10 @@ final class RegisterCheck implements PartCheck.Decider {
             return result(part, Decision.UNKNOWN, normalForm, new Decided(bug, decided.engine()), clock, null);
         }
         Counterexample counterexample = new Explanation(
-                        history, normalForm, minimal, decided.finding().reason(), smallest.isUnfinished())
+                        new HeldValue(history, normalForm, normalForms.initialValue(part)),
+                        minimal,
+                        decided.finding().reason(),
+                        smallest.isUnfinished())
                 .counterexample();
         return result(part, Decision.VIOLATED, normalForm, noted(decided, recheck), clock, counterexample);
     }

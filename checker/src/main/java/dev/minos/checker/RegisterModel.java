@@ -2,7 +2,6 @@ package dev.minos.checker;
 
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
-import dev.minos.history.Values;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -17,20 +16,9 @@ final class RegisterModel implements Model<RegisterModel.Content> {
     private static final Content ABSENT = new Content(null);
 
     private final String name;
-    private final Content initial;
 
     RegisterModel(String name) {
-        this(name, null);
-    }
-
-    RegisterModel(String name, @Nullable Object initial) {
         this.name = name;
-        this.initial = new Content(Values.canonical(initial));
-    }
-
-    @Nullable
-    Object initialValue() {
-        return initial.value();
     }
 
     @Override
@@ -40,7 +28,12 @@ final class RegisterModel implements Model<RegisterModel.Content> {
 
     @Override
     public Content initial() {
-        return initial;
+        return ABSENT;
+    }
+
+    @Override
+    public Content state(Object value) {
+        return new Content(value);
     }
 
     @Override

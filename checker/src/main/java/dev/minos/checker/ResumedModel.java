@@ -39,4 +39,9 @@ record ResumedModel<S>(Model<S> model, S initial) implements Model<S> {
     public String describe(S state) {
         return model.describe(state);
     }
+
+    @Override
+    public long bytes(S state) {
+        return model.bytes(state);
+    }
 }

@@ -1,28 +1,33 @@
 package dev.minos.checker;
 
+import dev.minos.checker.internal.invariant.FinalSet;
+import dev.minos.checker.internal.model.GrowingSet;
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import java.util.Collection;
-import java.util.HashSet;
-import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A set that only grows: {@code add} an element, {@code read} all of them. An add may return whether the element was new, as
  * Java's does.
  */
-final class SetModel implements Model<Set<Object>> {
-    /** Stands for the element {@code null}, which a set of the library cannot hold in a copy. */
-    private static final Object NOTHING = new Object();
-
+final class SetModel implements Model<GrowingSet> {
     @Override
     public String name() {
         return "set";
     }
 
     @Override
-    public Set<Object> initial() {
-        return Set.of();
+    public GrowingSet initial() {
+        return GrowingSet.EMPTY;
+    }
+
+    @Override
+    public GrowingSet state(Object value) {
+        if (!(value instanceof Collection<?>)) {
+            throw new IllegalArgumentException("a set begins as a list of elements, not as " + Phrases.value(value));
+        }
+        return GrowingSet.of(FinalSet.elements(value));
     }
 
     @Override
@@ -31,46 +36,35 @@ final class SetModel implements Model<Set<Object>> {
     }
 
     @Override
-    public @Nullable Set<Object> step(Set<Object> state, Operation operation) {
+    public @Nullable GrowingSet step(GrowingSet state, Operation operation) {
         return switch (operation.f()) {
             case "add" -> added(state, operation);
-            case Operation.READ -> state.equals(elements(operation.result())) ? state : null;
+            case Operation.READ -> isReadAs(state, operation.result()) ? state : null;
             default -> throw Models.unknown(this, operation, "add and read");
         };
     }
 
-    private static @Nullable Set<Object> added(Set<Object> state, Operation operation) {
-        Object element = element(operation.argument());
-        boolean isNew = !state.contains(element);
+    private static @Nullable GrowingSet added(GrowingSet state, Operation operation) {
+        boolean isNew = !state.contains(operation.argument());
         boolean told = operation.result() instanceof Boolean && !(operation.argument() instanceof Boolean);
         if (told && !Boolean.valueOf(isNew).equals(operation.result())) {
             return null;
         }
-        return isNew ? with(state, element) : state;
+        return isNew ? state.withNew(operation.argument()) : state;
     }
 
-    private static Set<Object> with(Set<Object> state, Object element) {
-        Set<Object> more = new HashSet<>(state);
-        more.add(element);
-        return more;
-    }
-
-    private static Object element(@Nullable Object value) {
-        return Objects.requireNonNullElse(value, NOTHING);
-    }
-
-    private static Set<Object> elements(@Nullable Object read) {
-        Set<Object> elements = new HashSet<>();
-        if (read instanceof Collection<?> collection) {
-            collection.forEach(value -> elements.add(element(value)));
-        } else if (read != null) {
-            elements.add(read);
-        }
-        return elements;
+    private static boolean isReadAs(GrowingSet state, @Nullable Object read) {
+        boolean tooShort = read instanceof Collection<?> elements && elements.size() < state.size();
+        return !tooShort && state.elements().equals(FinalSet.elements(read));
     }
 
     @Override
     public boolean observes(Operation operation) {
         return operation.f().equals(Operation.READ);
+    }
+
+    @Override
+    public String describe(GrowingSet state) {
+        return Phrases.value(state.elements());
     }
 }

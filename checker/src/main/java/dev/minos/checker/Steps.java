@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 /** A model's states as small numbers, and its steps from state to state, each computed once. */
 final class Steps<S> {
     static final int IMPOSSIBLE = -1;
-    private static final int BYTES_PER_STATE = 200;
     private static final int BYTES_PER_STEP = 64;
 
     private final Model<S> model;
     private final ModelHistory history;
     private final Budget budget;
+    private final StateMemory<S> memory;
     private final Map<S, Integer> numbers = new HashMap<>();
     private final List<S> states = new ArrayList<>();
     private final Map<Long, Integer> steps = new HashMap<>();
@@ -24,6 +24,7 @@ final class Steps<S> {
         this.model = model;
         this.history = history;
         this.budget = budget;
+        this.memory = new StateMemory<>(model, budget);
         this.observes = new boolean[history.size()];
         for (int op = 0; op < observes.length; op++) {
             observes[op] = model.observes(history.operations.get(op));
@@ -69,7 +70,7 @@ final class Steps<S> {
         if (known != null) {
             return known;
         }
-        budget.reserve(BYTES_PER_STATE);
+        memory.keep(state);
         int number = states.size();
         numbers.put(state, number);
         states.add(state);

@@ -18,7 +18,7 @@ final class Trail {
 
     int add(int tail, int op, int at) {
         if (size == operation.length) {
-            budget.reserve(12L * size);
+            budget.reserveDoubling(12L * size);
             operation = Arrays.copyOf(operation, 2 * size);
             before = Arrays.copyOf(before, 2 * size);
             moment = Arrays.copyOf(moment, 2 * size);

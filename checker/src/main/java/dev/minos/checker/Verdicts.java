@@ -8,6 +8,11 @@ final class Verdicts {
     private Verdicts() {}
 
     static Verdict of(List<KeyResult> keys, long nanos) {
+        return of(keys, nanos, "linearizable");
+    }
+
+    /** {@code good} is the word for a key without a violation. */
+    static Verdict of(List<KeyResult> keys, long nanos, String good) {
         if (keys.stream().anyMatch(key -> key.decision() == Decision.VIOLATED)) {
             return new Verdict.Violated(keys, nanos);
         }
@@ -15,10 +20,10 @@ final class Verdicts {
                 keys.stream().filter(key -> key.decision() == Decision.UNKNOWN).toList();
         return unknown.isEmpty()
                 ? new Verdict.Linearizable(keys, nanos)
-                : new Verdict.Unknown(reason(keys, unknown), keys, nanos);
+                : new Verdict.Unknown(reason(keys, unknown, good), keys, nanos);
     }
 
-    private static String reason(List<KeyResult> keys, List<KeyResult> unknown) {
+    private static String reason(List<KeyResult> keys, List<KeyResult> unknown, String good) {
         long operations = keys.stream().mapToLong(KeyResult::operations).sum();
         long undecided = unknown.stream().mapToLong(KeyResult::operations).sum();
         KeyResult first = unknown.get(0);
@@ -28,11 +33,12 @@ final class Verdicts {
         String which = keys.size() == 1
                 ? String.format("%s (%s)", first.reason(), undecided(operations))
                 : String.format(
-                        "%d of %d keys (%d of %d operations) are decided and linearizable; key %s is not, because %s",
+                        "%d of %d keys (%d of %d operations) are decided and %s; key %s is not, because %s",
                         keys.size() - unknown.size(),
                         keys.size(),
                         operations - undecided,
                         operations,
+                        good,
                         first.key(),
                         first.reason());
         String help = Limit.help(first.reason());

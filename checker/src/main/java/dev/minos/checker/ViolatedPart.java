@@ -6,7 +6,7 @@ import static dev.minos.checker.KeyHistory.EQUALS;
 import static dev.minos.checker.KeyHistory.KEEP;
 
 import dev.minos.checker.Counterexample.Kind;
-import dev.minos.history.History;
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import java.util.ArrayList;
@@ -29,9 +29,11 @@ final class ViolatedPart {
 
     private final int[] setters;
     private final boolean unfinished;
+    private final HeldValue held;
 
     /** {@code unfinished}: time ended before {@code minimal} was. */
-    ViolatedPart(History history, KeyHistory minimal, boolean unfinished) {
+    ViolatedPart(HeldValue held, KeyHistory minimal, boolean unfinished) {
+        this.held = held;
         this.h = minimal;
         this.unfinished = unfinished;
         this.setter = new int[h.values];
@@ -44,7 +46,7 @@ final class ViolatedPart {
             }
         }
         for (int op = 0; op < h.size; op++) {
-            operations.add(history.operation(root(op)));
+            operations.add(held.history().operation(root(op)));
         }
         for (int op = 0; op < h.size; op++) {
             roles.put(operations.get(op).index(), defaultRole(op));
@@ -92,7 +94,7 @@ final class ViolatedPart {
     }
 
     static String quoted(@Nullable Object value) {
-        return value == null ? "nothing" : value instanceof String ? "\"" + value + "\"" : value.toString();
+        return Phrases.value(value);
     }
 
     boolean observes(int op) {
@@ -117,14 +119,15 @@ final class ViolatedPart {
                 operations,
                 roles,
                 kind,
-                capitalized(sentence) + (unfinished ? Explanation.UNFINISHED : ""),
+                Phrases.capitalized(sentence) + (unfinished ? Explanation.UNFINISHED : ""),
                 blamed,
                 proof,
                 gap);
     }
 
-    private static String capitalized(String sentence) {
-        return sentence.substring(0, 1).toUpperCase(Locale.ROOT) + sentence.substring(1);
+    /** What the register held instead of what {@code op} saw, as a clause; empty if the writes do not show that. */
+    String held(int op) {
+        return observes(op) ? held.during(root(op)) : "";
     }
 
     String who(int op) {
@@ -132,10 +135,7 @@ final class ViolatedPart {
     }
 
     static String who(Operation o) {
-        String mode = o.mode() == null ? "" : o.mode() + " ";
-        String key = o.key() == null ? "" : " of " + o.key();
-        return "the " + mode + (o.f().equals(Operation.CAS) ? "compare-and-set" : o.f()) + key + " by process "
-                + o.process();
+        return Phrases.operation(o);
     }
 
     String what(int op) {
@@ -143,7 +143,11 @@ final class ViolatedPart {
         if (o.outcome() == Outcome.FAIL) {
             return who(op) + " was refused" + (o.actualKnown() ? " because it found " + quoted(o.actual()) : "");
         }
-        return who(op) + (o.f().equals(Operation.READ) ? " returned " + quoted(o.result()) : " succeeded");
+        return switch (o.f()) {
+            case Operation.READ -> who(op) + " returned " + quoted(o.result());
+            case Operation.WRITE -> who(op) + " stored " + quoted(o.argument());
+            default -> who(op) + " succeeded";
+        };
     }
 
     /** "1.8 s before it began", or only "before it began" when the times are not known. */

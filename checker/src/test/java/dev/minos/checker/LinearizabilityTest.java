@@ -42,7 +42,7 @@ final class LinearizabilityTest {
         Counterexample found = counterexample();
         assertEquals(Counterexample.Kind.STALE_READ, found.kind());
         assertEquals(
-                "The default read of k7 by process 2 returned \"v41\" although \"v42\" had been written"
+                "The default read of key k7 by process 2 returned \"v41\" although \"v42\" had been written"
                         + " 1.8 s before it began",
                 found.sentence());
         assertEquals(List.of(0, 2, 4), found.indexes());
@@ -105,8 +105,9 @@ final class LinearizabilityTest {
         Counterexample found = counterexample();
         assertEquals(Counterexample.Kind.VALUE_FROM_NOWHERE, found.kind());
         assertEquals(
-                "The compare-and-set of x by process 2 was refused because it found \"z\" although nobody had ever written"
-                        + " \"z\"",
+                "The compare-and-set of key x by process 2 (expected \"a\", new \"b\") was refused because it found"
+                        + " \"z\" although nobody had ever written"
+                        + " \"z\"; the register held nothing",
                 found.sentence());
     }
 
@@ -143,8 +144,8 @@ final class LinearizabilityTest {
         Counterexample found = counterexample();
         assertEquals(Counterexample.Kind.VALUE_FROM_NOWHERE, found.kind());
         assertEquals(
-                "The read of x by process 2 returned \"a\" although the write of x by process 1,"
-                        + " the only one that was to set \"a\", was answered as failed",
+                "The read of key x by process 2 returned \"a\" although the write of key x by process 1,"
+                        + " the only one that was to set \"a\", was answered as failed; the register held nothing",
                 found.sentence());
         assertEquals("was answered as failed", found.roles().get(0));
     }
@@ -167,7 +168,7 @@ final class LinearizabilityTest {
         Counterexample found = counterexample();
         assertEquals(Counterexample.Kind.STALE_READ, found.kind());
         assertEquals(
-                "The read of x by process 2 returned \"a\" although \"b\" had been written before it began,"
+                "The read of key x by process 2 returned \"a\" although \"b\" had been written before it began,"
                         + " and \"a\", written once only, had been seen by process 2 before that began",
                 found.sentence());
         assertEquals(List.of(0, 1, 3, 5), found.indexes());
@@ -189,8 +190,8 @@ final class LinearizabilityTest {
         Counterexample found = counterexample();
         assertEquals(Counterexample.Kind.ORDER_CONFLICT, found.kind());
         assertEquals(
-                "The read of x by process 4 returned \"a\" although \"b\" had been seen by process 4 before it began,"
-                        + " and the read of x by process 3 returned \"b\" although \"a\" had been seen by process 3"
+                "The read of key x by process 4 returned \"a\" although \"b\" had been seen by process 4 before it began,"
+                        + " and the read of key x by process 3 returned \"b\" although \"a\" had been seen by process 3"
                         + " before that began; each value was written once only, so neither can have come first",
                 found.sentence());
     }

@@ -60,8 +60,9 @@ final class KeyWindow {
                 take(steps.remove(), frontier);
             }
         } catch (Frontier.Overflow overflow) {
-            unknown = overflow.what();
-            forget();
+            giveUp(overflow.what());
+        } catch (StackOverflowError deep) {
+            giveUp("a chain of indeterminate compare-and-sets on one key is too long for the stack");
         }
     }
 
@@ -81,6 +82,14 @@ final class KeyWindow {
             }
             case OPTIONAL -> possible.crash(call);
             default -> {}
+        }
+    }
+
+    /** Drops what is remembered; the key is unknown from now on, unless it is violated already. */
+    void giveUp(String reason) {
+        if (frontier != null) {
+            unknown = reason;
+            forget();
         }
     }
 

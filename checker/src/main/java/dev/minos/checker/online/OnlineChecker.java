@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * bounded by what happens while one operation lasts, and not by the length of the run. Crashed operations may take
  * effect at any later time, so each is remembered, in some 200 bytes, until it certainly has. The answer is that of the
  * offline check, or unknown for a key whose operations may have happened in too many ways, or on which too much happens
- * while one operation stays open; it is never a guess. It names the operation that is impossible; for the few operations that force it, check the recorded history.
+ * while one operation stays open, or when all keys together would take more than an eighth of the heap; it is never a
+ * guess. It names the operation that is impossible; for the few operations that force it, check the recorded history.
  */
 public final class OnlineChecker {
     /** In how many ways one key's operations may have happened before it is unknown, unless said otherwise. */
@@ -35,11 +36,24 @@ public final class OnlineChecker {
     /** How many events of a key may wait for the outcome of one operation before the key is unknown. */
     static final int MOST_EVENTS = 1 << 20;
 
+    /** The heap that one remembered event, operation or configuration takes, and a key that has none of them. */
+    private static final int BYTES_PER_ITEM = 256;
+
+    private static final int BYTES_PER_KEY = 2048;
+
+    /** The share of the heap for one checker: a run has one for each read mode, beside its history. */
+    private static final int SHARE_OF_HEAP = 8;
+
+    private static final String NO_MEMORY = "the memory for deciding while the run goes on was used up";
+
     private record Open(
             Call call, KeyWindow window, @Nullable Object key) {}
 
     private final int mostConfigurations;
     private final int mostEvents;
+    private final long mostBytes;
+    private long bytes;
+    private boolean isFull;
     private final Map<@Nullable Object, KeyWindow> windows = new HashMap<>();
     private final Map<Integer, Open> open = new HashMap<>();
     private long events;
@@ -58,11 +72,16 @@ public final class OnlineChecker {
     }
 
     OnlineChecker(int mostConfigurations, int mostEvents) {
+        this(mostConfigurations, mostEvents, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP);
+    }
+
+    OnlineChecker(int mostConfigurations, int mostEvents, long mostBytes) {
         if (mostConfigurations < 1) {
             throw new IllegalArgumentException("a key has at least one configuration, not " + mostConfigurations);
         }
         this.mostConfigurations = mostConfigurations;
         this.mostEvents = mostEvents;
+        this.mostBytes = mostBytes;
     }
 
     /**
@@ -73,14 +92,41 @@ public final class OnlineChecker {
      */
     public void invoke(int process, String f, @Nullable Object key, @Nullable Object argument) {
         Call call = call(process, f, argument);
-        KeyWindow window =
-                windows.computeIfAbsent(Values.canonical(key), k -> new KeyWindow(mostConfigurations, mostEvents));
+        KeyWindow window = window(Values.canonical(key));
         if (open.putIfAbsent(process, new Open(call, window, key)) != null) {
             throw new IllegalArgumentException("process " + process + " has an operation open already");
         }
         events++;
         operations++;
+        int before = window.size();
         window.invoke(call);
+        account(window, before);
+    }
+
+    private KeyWindow window(@Nullable Object key) {
+        KeyWindow window = windows.get(key);
+        if (window != null) {
+            return window;
+        }
+        window = new KeyWindow(mostConfigurations, mostEvents);
+        // Once a key has been turned away, no later one is known to be new.
+        isFull |= bytes + BYTES_PER_KEY > mostBytes;
+        if (isFull) {
+            window.giveUp(NO_MEMORY);
+        } else {
+            windows.put(key, window);
+            bytes += BYTES_PER_KEY + (long) BYTES_PER_ITEM * window.size();
+        }
+        return window;
+    }
+
+    /** Gives up a key whose growth takes all keys together past the limit. */
+    private void account(KeyWindow window, int before) {
+        int growth = window.size() - before;
+        if (growth > 0 && bytes + (long) BYTES_PER_ITEM * growth > mostBytes) {
+            window.giveUp(NO_MEMORY);
+        }
+        bytes += (long) BYTES_PER_ITEM * (window.size() - before);
     }
 
     private Call call(int process, String f, @Nullable Object argument) {
@@ -153,7 +199,9 @@ public final class OnlineChecker {
     }
 
     private void decide(Open done) {
+        int before = done.window.size();
         done.window.complete(done.call);
+        account(done.window, before);
         Call impossible = done.window.impossible();
         if (violation == null && impossible != null) {
             violation = new OnlineVerdict.Violation(done.key, impossible.index, sentence(done.key, impossible));

@@ -1,0 +1,112 @@
+package dev.minos.checker.internal.model;
+
+import dev.minos.checker.internal.text.Phrases;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A queue's {@code drain} is a client's loop that dequeues until the queue is empty. It is not atomic: two concurrent
+ * drains of a correct queue may return [1 3] and [2 4]. So a drain that overlaps another consumer is split into its
+ * dequeues. Any other drain is left whole, because it can take effect at once at the moment it finds the queue empty.
+ */
+public final class Drains {
+    public static final String DRAIN = "drain";
+    private static final String DEQUEUE = "dequeue";
+
+    /** The argument of one step of a split drain, which {@code drain} identifies and which returned {@code result}. */
+    public record Step(int drain, int number, Collection<?> result) {}
+
+    private Drains() {}
+
+    /** @throws IllegalArgumentException if the drain returned something other than a collection or nil */
+    public static Collection<?> elements(Operation drain) {
+        if (drain.result() instanceof Collection<?> elements) {
+            return elements;
+        }
+        if (drain.result() == null) {
+            return List.of();
+        }
+        throw new IllegalArgumentException("a drain returns the list of the elements that it dequeued, not "
+                + Phrases.value(drain.result()) + " (index " + drain.index() + ")");
+    }
+
+    /**
+     * The operations of one queue, in the order of invocation, with drains split where they must be. The parts of a
+     * drain keep its index and its interval.
+     */
+    public static List<Operation> split(List<Operation> operations, int initialSize) {
+        List<Operation> consumers = operations.stream().filter(Drains::consumes).toList();
+        List<Operation> split = new ArrayList<>();
+        long unaccounted =
+                initialSize + operations.stream().mapToLong(Drains::growth).sum();
+        int next = 0;
+        int busyUntil = -1;
+        for (Operation operation : operations) {
+            if (!consumes(operation)) {
+                split.add(operation);
+                continue;
+            }
+            next++;
+            boolean overlaps = busyUntil > operation.invoked()
+                    || (next < consumers.size() && consumers.get(next).invoked() < operation.completed());
+            busyUntil = Math.max(busyUntil, operation.completed());
+            if (operation.f().equals(DRAIN) && operation.outcome() == Outcome.INFO) {
+                // Any number of dequeues at any later time. Those of the first such drain cover all later ones.
+                for (; unaccounted > 0; unaccounted--) {
+                    split.add(part(operation, DEQUEUE, null));
+                }
+            } else if (operation.f().equals(DRAIN) && overlaps) {
+                Collection<?> result = elements(operation);
+                for (int number = 0; number <= result.size(); number++) {
+                    split.add(part(operation, DRAIN, new Step(operation.invoked(), number, result)));
+                }
+            } else {
+                split.add(operation);
+            }
+        }
+        return split;
+    }
+
+    private static boolean consumes(Operation operation) {
+        return operation.outcome() != Outcome.FAIL
+                && (operation.f().equals(DRAIN) || operation.f().equals(DEQUEUE));
+    }
+
+    /** The most that the operation adds to the length of the queue. */
+    private static long growth(Operation operation) {
+        if (!consumes(operation)) {
+            return operation.outcome() == Outcome.FAIL ? 0 : 1;
+        }
+        if (operation.f().equals(DRAIN)) {
+            return -elements(operation).size();
+        }
+        return operation.result() == null ? 0 : -1;
+    }
+
+    private static Operation part(Operation drain, String f, @Nullable Object argument) {
+        return new Operation(
+                drain.index(),
+                drain.process(),
+                f,
+                drain.key(),
+                argument,
+                null,
+                null,
+                drain.outcome(),
+                drain.mode(),
+                drain.node(),
+                -1,
+                drain.error(),
+                false,
+                false,
+                null,
+                drain.invoked(),
+                drain.completed(),
+                drain.invokedNanos(),
+                drain.completedNanos());
+    }
+}
