@@ -91,11 +91,12 @@ final class CheckBench {
         List<History> histories = new ArrayList<>();
         CheckOptions options = judge.options();
         for (Path file : files) {
-            options = options(file);
+            History history = Histories.read(file, judge.reading());
+            options = judge.fitting(file, history);
             if (!Models.register(options.model())) {
                 return null;
             }
-            histories.add(Histories.read(file, judge.reading()));
+            histories.add(history);
         }
         Duration limit = patience.multipliedBy((long) files.size() * repetitions);
         return KnossosTimes.medians(histories, options, repetitions, limit);
@@ -143,11 +144,12 @@ final class CheckBench {
     }
 
     private void warmUp(Path file) throws IOException {
-        Linearizability.check(Histories.read(file, judge.reading()), options(file));
+        History history = Histories.read(file, judge.reading());
+        Linearizability.check(history, judge.fitting(file, history));
     }
 
     private Row measure(Path file) throws IOException {
-        CheckOptions options = options(file);
+        CheckOptions options = judge.fitting(file, Histories.read(file, judge.reading()));
         double[] read = new double[repetitions];
         double[] decide = new double[repetitions];
         double[] explain = new double[repetitions];
@@ -169,10 +171,6 @@ final class CheckBench {
         row.explainMillis = median(explain);
         row.peer = peer == null ? "" : peer.measure(file, repetitions, patience);
         return row;
-    }
-
-    private CheckOptions options(Path file) throws IOException {
-        return judge.fitting(judge.format(file));
     }
 
     private static String name(Path file) {

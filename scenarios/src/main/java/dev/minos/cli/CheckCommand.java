@@ -1,12 +1,13 @@
 package dev.minos.cli;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.Engine;
 import dev.minos.checker.FailedCas;
 import dev.minos.checker.Models;
+import dev.minos.checker.NilRead;
 import dev.minos.cli.HistoryJudge.Depth;
+import dev.minos.cli.internal.check.InitialOption;
+import dev.minos.cli.internal.check.ModelChoice;
 import dev.minos.history.Format;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.ReadOptions;
@@ -45,26 +46,47 @@ public final class CheckCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "PATH",
             arity = "1..*",
-            description = "A history, or a directory with histories (a run, a suite, Jepsen's store).")
+            description = "A history, or a directory with histories (a run, a suite, Jepsen's store). Formats:"
+                    + " docs/reference/history-format.md.")
     private List<Path> paths = List.of();
 
     @Option(
             names = "--model",
             paramLabel = "M",
             description =
-                    "What the operations should do: kv, register, cas-register, kv-append, mutex, counter, set, queue"
-                            + " or multi-register (kv; for Porcupine's logs kv-append).")
+                    "Model: kv, register, cas-register, kv-append, mutex, counter, set, queue or multi-register; or the"
+                            + " weaker counter-bounds or set-final (Jepsen's checker/counter and checker/set)."
+                            + " Default: kv; for Porcupine's logs kv-append.")
     private @Nullable String model;
 
     @Option(
             names = "--initial",
             paramLabel = "VALUE",
             description =
-                    "What registers hold before anybody writes, as JSON (nothing): 0 is a number, '\"0\"' a text.")
+                    "Initial value of every key as JSON (0, '\"text\"', '[1,2]' for a set or queue), or values by key"
+                            + " ('{\"x\":0,\"y\":1}'). Default: absent, zero or empty.")
     private @Nullable String initial;
+
+    @Option(
+            names = "--nil-read",
+            paramLabel = "absent|any",
+            defaultValue = "absent",
+            description = "Meaning of a read that returned nil: the key was absent, or any value, as in Knossos."
+                    + " Default: ${DEFAULT-VALUE}.")
+    private String nilRead = "absent";
+
+    @Option(
+            names = "--fail-on-vacuous",
+            description = "Exit 2 (unknown) if nothing was observed, for instance because every read failed.")
+    private boolean failOnVacuous;
 
     @Option(names = "--independent", description = "Values are Jepsen's [key value].")
     private boolean independent;
+
+    @Option(
+            names = "--single-key",
+            description = "Ignore :key and key fields: all operations are on one object, as in Knossos.")
+    private boolean singleKey;
 
     @Option(names = "--mode", paramLabel = "M", description = "Judge the reads of this mode only (all, side by side).")
     private @Nullable String mode;
@@ -80,7 +102,8 @@ public final class CheckCommand implements Callable<Integer> {
             names = "--format",
             paramLabel = "F",
             defaultValue = "auto",
-            description = "auto, jsonl, jepsen-edn, jepsen-log, jepsen-txt or porcupine-kv (${DEFAULT-VALUE}).")
+            description =
+                    "auto, jsonl, json, csv, jepsen-edn, jepsen-log, jepsen-txt or porcupine-kv (${DEFAULT-VALUE}).")
     private String format = "auto";
 
     @Option(
@@ -183,9 +206,12 @@ public final class CheckCommand implements Callable<Integer> {
 
     private void printWitness(JudgedHistory judged) {
         for (JudgedMode mode : judged.modes()) {
+            if (mode.good().equals(JudgedMode.VALID)) {
+                out().println("  no order: this model checks an invariant");
+            }
             for (WitnessOrder order : WitnessOrder.of(mode)) {
-                String which =
-                        (mode.mode() == null ? "" : mode.mode() + " ") + (order.key() == null ? "" : order.key());
+                String which = (mode.mode() == null ? "" : mode.mode() + " ")
+                        + (order.key() == null ? "" : "key " + order.key());
                 out().println("  order of " + (which.isEmpty() ? "the operations" : which.trim()) + ":");
                 order.lines().forEach(line -> out().println("    " + line));
             }
@@ -213,7 +239,10 @@ public final class CheckCommand implements Callable<Integer> {
         try {
             ReadOptions reading = ReadOptions.detect();
             reading = format.equals("auto") ? reading : reading.as(Format.of(format));
-            reading = independent ? reading.independent() : reading;
+            if (independent && singleKey) {
+                throw new IllegalArgumentException("--independent and --single-key exclude each other.");
+            }
+            reading = independent ? reading.independent() : singleKey ? reading.singleKey() : reading;
             if (model != null) {
                 Models.named(model);
             }
@@ -222,24 +251,23 @@ public final class CheckCommand implements Callable<Integer> {
                     .withFailedCas(failedCas())
                     .withTimeout(timeout());
             return new HistoryJudge(
-                    reading, model, beginning(), options, mode, measure ? Depth.MEASURES : Depth.VERDICT);
+                    reading,
+                    new ModelChoice(model, initial == null ? null : InitialOption.parse(initial), nilRead()),
+                    options,
+                    mode,
+                    measure ? Depth.MEASURES : Depth.VERDICT,
+                    failOnVacuous);
         } catch (IllegalArgumentException e) {
             throw usage(String.valueOf(e.getMessage()));
         }
     }
 
-    /** What is no JSON is taken as text. */
-    private HistoryJudge.@Nullable Beginning beginning() {
-        if (initial == null) {
-            return null;
-        }
-        Object value;
-        try {
-            value = new ObjectMapper().readValue(initial, Object.class);
-        } catch (JsonProcessingException e) {
-            value = initial;
-        }
-        return value == null ? null : new HistoryJudge.Beginning(value);
+    private NilRead nilRead() {
+        return switch (nilRead) {
+            case "absent" -> NilRead.ABSENT;
+            case "any" -> NilRead.ANY;
+            default -> throw new IllegalArgumentException("--nil-read is '" + nilRead + "', expected absent or any.");
+        };
     }
 
     private List<Path> files() throws IOException {

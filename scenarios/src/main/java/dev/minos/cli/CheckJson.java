@@ -61,6 +61,14 @@ final class CheckJson {
                 .collect(Collectors.joining(", "));
         json.put("engine", engines);
         found(json, telling);
+        json.put("vacuous", modes.stream().anyMatch(JudgedMode::vacuous));
+        texts(
+                json,
+                "warnings",
+                modes.stream()
+                        .flatMap(mode -> mode.warnings().stream())
+                        .distinct()
+                        .toList());
         List<JudgedMode> named =
                 modes.stream().filter(mode -> mode.mode() != null).toList();
         if (!named.isEmpty()) {
@@ -72,11 +80,14 @@ final class CheckJson {
         if (judged.expectationsKnown()) {
             json.put("expected", judged.exitCode() == ExitCode.AS_EXPECTED);
         }
-        if (!judged.notes().isEmpty()) {
-            ArrayNode notes = json.putArray("notes");
-            judged.notes().forEach(notes::add);
-        }
+        texts(json, "notes", judged.notes());
         return json;
+    }
+
+    private static void texts(ObjectNode json, String field, List<String> texts) {
+        if (!texts.isEmpty()) {
+            texts.forEach(json.putArray(field)::add);
+        }
     }
 
     /** A file that could not be read: {@code valid} is unknown, the reason names the line. */
@@ -100,6 +111,7 @@ final class CheckJson {
             one.put("millis", mode.millis());
             one.put("engine", mode.verdict().engines());
             found(one, mode);
+            one.put("vacuous", mode.vacuous());
             if (mode.expectation() != null) {
                 one.put("expectation", mode.expectation().word());
                 one.put("met", mode.exitCode() == ExitCode.AS_EXPECTED);
@@ -125,6 +137,7 @@ final class CheckJson {
 
     private static void found(ObjectNode json, JudgedMode mode) {
         json.put("reason", mode.reason());
+        texts(json, "hints", mode.remarks().hints());
         ArrayNode operations = json.putArray("operations");
         List<Counterexample> counterexamples = mode.counterexamples();
         if (!counterexamples.isEmpty()) {

@@ -65,6 +65,8 @@ final class CheckText {
         if (!found.isEmpty()) {
             explain(found);
         }
+        mode.remarks().hints().forEach(hint -> out.println("    hint: " + hint));
+        mode.warnings().forEach(warning -> out.println("    warning: " + warning));
         ModeConsistency measures = mode.measures();
         if (measures != null) {
             new MeasuresText(out).print(measures);

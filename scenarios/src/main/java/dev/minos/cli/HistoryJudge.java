@@ -2,11 +2,13 @@ package dev.minos.cli;
 
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.Linearizability;
-import dev.minos.checker.Model;
 import dev.minos.checker.Models;
+import dev.minos.checker.NilRead;
 import dev.minos.checker.Verdict;
 import dev.minos.checker.measure.Consistency;
 import dev.minos.checker.measure.ModeConsistency;
+import dev.minos.cli.internal.check.Hints;
+import dev.minos.cli.internal.check.ModelChoice;
 import dev.minos.history.Format;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
@@ -28,29 +30,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads and judges the history of one file.
  *
- * @param model the name of the model; null for the one that fits the format
- * @param beginning what registers hold before anybody touches them; null for nothing
  * @param mode the one read mode to judge; null for all
  * @param depth whether weaker consistency is measured as well
+ * @param failOnVacuous whether a history in which nothing was observed is unknown in every format
  */
 record HistoryJudge(
         ReadOptions reading,
-        @Nullable String model,
-        @Nullable Beginning beginning,
+        ModelChoice models,
         CheckOptions options,
         @Nullable String mode,
-        Depth depth) {
-    /** The value of every register at first. */
-    record Beginning(Object value) {}
-
+        Depth depth,
+        boolean failOnVacuous) {
     /** How much is wanted. */
     enum Depth {
         VERDICT,
         MEASURES
     }
-
-    /** The model of Porcupine's logs, whose values grow by appending. */
-    private static final String APPENDING = "kv-append";
 
     private static final int READS_LOOKED_AT = 100;
 
@@ -73,19 +68,20 @@ record HistoryJudge(
     private JudgedHistory judge(Path content, Path file) throws IOException {
         Format format = format(content);
         History history = Histories.read(content, reading);
-        CheckOptions fitting = fitting(format);
+        ReadOptions.Keys keysIn = reading.forFile(file).keys();
+        ModelChoice.Chosen chosen = models.forHistory(history, format, keysIn);
         RunExpectations expectations = RunExpectations.beside(file);
         List<JudgedMode> judged = new ArrayList<>();
         WorkloadKind kind = expectations.kind();
-        WorkloadKind promising = model == null && kind != null && !kind.isOfRegisters() ? kind : null;
+        WorkloadKind promising = models.name() == null && kind != null && !kind.isOfRegisters() ? kind : null;
         if (promising != null) {
             judged.addAll(promises(history, promising, expectations));
         } else {
             for (String each : modes(history)) {
                 History reads = each == null ? history : history.withReadsOf(each);
-                JudgedMode one = judge(reads, each, fitting, expectations);
-                // Our own runs claim to have tested something; somebody else's file is what it is.
-                judged.add(format == Format.JSONL ? orNothing(one, reads) : one);
+                JudgedMode one = judge(reads, each, chosen, expectations);
+                // Our own format claims to have tested something; a foreign file is what it is.
+                judged.add(format == Format.JSONL || failOnVacuous ? one.unknownIfVacuous() : one);
             }
         }
         if (mode == null) {
@@ -94,17 +90,18 @@ record HistoryJudge(
         int keys = history.byKey().size();
         List<String> notes = new ArrayList<>(history.notes());
         notes.addAll(expectations.notes());
-        if (format != Format.JSONL && nothingHappened(history)) {
-            notes.add("no operation is known to have happened: any store could have answered so");
+        notes.addAll(chosen.notes());
+        if (Models.invariant(chosen.model())) {
+            notes.add(chosen.model().name() + " checks an invariant that is weaker than linearizability");
         }
-        if (depth == Depth.MEASURES && (promising != null || !Models.register(fitting.model()))) {
+        if (depth == Depth.MEASURES && (promising != null || !Models.register(chosen.model()))) {
             notes.add("--measure says nothing here: it knows registers, and this is '"
-                    + (promising == null ? fitting.model().name() : promising.word()) + "'");
+                    + (promising == null ? chosen.model().name() : promising.word()) + "'");
         }
-        if (reading.keys() == ReadOptions.Keys.INDEPENDENT && format == Format.JSONL) {
-            notes.add("--independent says nothing of this format, whose operations name their keys");
-        }
-        if (reading.keys() == ReadOptions.Keys.NONE && format != Format.JSONL && looksIndependent(history)) {
+        if (keysIn == ReadOptions.Keys.NONE
+                && format != Format.JSONL
+                && !chosen.model().name().startsWith("set")
+                && looksIndependent(history)) {
             notes.add("every value read is a pair; if these are Jepsen's [key value], judge with --independent");
         }
         return new JudgedHistory(file, format.label(), history.size(), keys, judged, notes);
@@ -121,15 +118,20 @@ record HistoryJudge(
             if (mode == null || mode.equals(each)) {
                 Verdict verdict = kind.judge(history, each, options);
                 judged.add(new JudgedMode(
-                        each,
-                        (int) verdict.operations(),
-                        verdict.keys().size(),
-                        verdict,
-                        expectations.of(each),
-                        kind.good(each).text(),
-                        null,
-                        // An order found of a part of it, or of something made of it, is none of these operations.
-                        null));
+                                each,
+                                (int) verdict.operations(),
+                                verdict.keys().size(),
+                                verdict,
+                                expectations.of(each),
+                                kind.good(each).text(),
+                                null,
+                                // An order found of a part of it, or of something made of it, is none of these
+                                // operations.
+                                null,
+                                new JudgedMode.Remarks(
+                                        verdict instanceof Verdict.Violated ? null : kind.vacuity(history, each),
+                                        List.of()))
+                        .unknownIfVacuous());
             }
         }
         return judged;
@@ -145,11 +147,6 @@ record HistoryJudge(
             }
         }
         return unseen;
-    }
-
-    private static boolean nothingHappened(History history) {
-        return IntStream.range(0, history.size())
-                .noneMatch(i -> history.outcome(i) == Outcome.OK || history.refused(i));
     }
 
     /** Whether the first reads all returned pairs, as those of Jepsen's independent workloads do. */
@@ -171,12 +168,11 @@ record HistoryJudge(
         return format == null ? Format.JSONL : format; // reading it will say what is wrong
     }
 
-    /** The options with the model that was asked for, or the one that fits the format. */
-    CheckOptions fitting(Format format) {
-        Model<?> named = model != null
-                ? Models.named(model)
-                : format == Format.PORCUPINE_KV ? Models.named(APPENDING) : Models.KV;
-        return options.withModel(beginning == null ? named : Models.beginningWith(beginning.value(), named));
+    /** The options with the model for this history. */
+    CheckOptions fitting(Path file, History history) throws IOException {
+        return options.withModel(
+                models.forHistory(history, format(file), reading.forFile(file).keys())
+                        .model());
     }
 
     /** The modes to judge: a single null when reads name none. */
@@ -197,7 +193,8 @@ record HistoryJudge(
     }
 
     private JudgedMode judge(
-            History history, @Nullable String named, CheckOptions fitting, RunExpectations expectations) {
+            History history, @Nullable String named, ModelChoice.Chosen chosen, RunExpectations expectations) {
+        CheckOptions fitting = options.withModel(chosen.model());
         Verdict verdict = history.size() == 0
                 ? new Verdict.Unknown("there is nothing to judge: the file holds no operation", List.of(), 0)
                 : Linearizability.check(history, fitting);
@@ -205,28 +202,46 @@ record HistoryJudge(
                 ? null
                 : Consistency.measure(named, history, fitting, verdict);
         int keys = history.byKey().size();
-        return new JudgedMode(named, history.size(), keys, verdict, expectations.of(named), measures, history);
+        // The options of a run of ours are known, and it records an unknown outcome as such.
+        List<String> hints = verdict instanceof Verdict.Violated violated && expectations.kind() == null
+                ? Hints.of(history, chosen, options, violated)
+                : List.of();
+        String vacuous = verdict instanceof Verdict.Violated ? null : gap(history, named, fitting);
+        WorkloadKind kind = expectations.kind();
+        if (vacuous == null
+                && verdict instanceof Verdict.Linearizable
+                && kind != null
+                && named != null
+                && models.name() == null) {
+            vacuous = kind.vacuity(history, named);
+        }
+        boolean invariant = Models.invariant(fitting.model());
+        return new JudgedMode(
+                named,
+                history.size(),
+                keys,
+                verdict,
+                expectations.of(named),
+                invariant ? JudgedMode.VALID : "linearizable",
+                measures,
+                invariant ? null : history,
+                new JudgedMode.Remarks(vacuous, hints));
     }
 
-    /** Unknown instead of linearizable where nothing was answered that could have been wrong. */
-    private static JudgedMode orNothing(JudgedMode judged, History history) {
-        Verdict verdict = judged.verdict();
-        String gap = verdict instanceof Verdict.Linearizable ? gap(history, judged.mode(), verdict) : null;
-        return gap == null ? judged : judged.withVerdict(new Verdict.Unknown(gap, verdict.keys(), verdict.nanos()));
-    }
-
-    /** Why nothing follows from a history in which nothing is wrong; null if something does. */
-    private static @Nullable String gap(History history, @Nullable String named, Verdict verdict) {
-        if (verdict.operations() == 0) {
-            return "there is nothing to judge: no operation is known to have happened";
+    /** Why the history would pass whatever the store did; null if something was observed. */
+    private static @Nullable String gap(History history, @Nullable String named, CheckOptions fitting) {
+        History observers =
+                named == null ? history : history.select(i -> history.f(i).equals(Operation.READ));
+        if (!Linearizability.isVacuous(observers, fitting)) {
+            return null;
         }
-        if (named == null) {
-            return history.hasWitness()
-                    ? null
-                    : "there is nothing to judge: nothing that reads or compares was answered";
+        if (IntStream.range(0, history.size()).noneMatch(i -> history.outcome(i) == Outcome.OK || history.refused(i))) {
+            return "no operation is known to have happened";
         }
-        boolean answered = IntStream.range(0, history.size())
-                .anyMatch(i -> history.outcome(i) == Outcome.OK && history.f(i).equals(Operation.READ));
-        return answered ? null : "there is nothing to judge: no read of this mode was answered";
+        if (!Linearizability.isVacuous(
+                observers, fitting.withModel(Models.withNilRead(NilRead.ABSENT, fitting.model())))) {
+            return "every read returned nil, which says nothing with --nil-read any";
+        }
+        return named == null ? "nothing that reads or compares was answered" : "no read of this mode was answered";
     }
 }

@@ -23,7 +23,10 @@ record JudgedHistory(Path file, String format, int operations, int keys, List<Ju
 
     /** The worst of the modes: violated, then unknown, then as expected. */
     int exitCode() {
-        return worst(modes.stream().map(JudgedMode::exitCode).toList());
+        int worst = worst(modes.stream().map(JudgedMode::exitCode).toList());
+        // Even a run that may end in any way must have tested something.
+        boolean testedNothing = modes.stream().allMatch(mode -> mode.vacuous() && mode.unknown());
+        return worst == ExitCode.AS_EXPECTED && testedNothing ? ExitCode.UNKNOWN : worst;
     }
 
     /** Of several exit codes the one that says most: violated, unreadable, the testbed failed, wrong usage, unknown. */

@@ -25,7 +25,24 @@ record JudgedMode(
         @Nullable Expected expectation,
         String good,
         @Nullable ModeConsistency measures,
-        @Nullable History history) {
+        @Nullable History history,
+        Remarks remarks) {
+
+    /** The word for an invariant that holds. */
+    static final String VALID = "valid";
+
+    private static final int KEYS_WARNED_OF = 5;
+
+    /**
+     * What a user should know beside the verdict.
+     *
+     * @param vacuous why nothing was observed; null if something was
+     * @param hints what would explain the first violation
+     */
+    record Remarks(@Nullable String vacuous, List<String> hints) {
+        static final Remarks NONE = new Remarks(null, List.of());
+    }
+
     /** What a run expects of a mode. */
     enum Expected {
         LINEARIZABLE("linearizable"),
@@ -56,8 +73,34 @@ record JudgedMode(
         }
     }
 
-    JudgedMode withVerdict(Verdict other) {
-        return new JudgedMode(mode, operations, keys, other, expectation, good, measures, history);
+    /** Unknown instead of linearizable if nothing was observed that could have been wrong. */
+    JudgedMode unknownIfVacuous() {
+        if (!vacuous() || !(verdict instanceof Verdict.Linearizable)) {
+            return this;
+        }
+        Verdict unknown =
+                new Verdict.Unknown("there is nothing to judge: " + remarks.vacuous(), verdict.keys(), verdict.nanos());
+        return new JudgedMode(mode, operations, keys, unknown, expectation, good, measures, history, remarks);
+    }
+
+    boolean vacuous() {
+        return remarks.vacuous() != null;
+    }
+
+    /** What deserves a warning although it is no violation. */
+    List<String> warnings() {
+        if (!(verdict instanceof Verdict.Linearizable)) {
+            return List.of();
+        }
+        if (vacuous()) {
+            return List.of("vacuous history: " + remarks.vacuous()
+                    + ", so any store would pass; --fail-on-vacuous makes this exit 2");
+        }
+        return verdict.keys().stream()
+                .filter(key -> good.equals(VALID) && !key.reason().isEmpty())
+                .limit(KEYS_WARNED_OF)
+                .map(key -> (key.key() == null ? "" : "key " + key.key() + ": ") + key.reason())
+                .toList();
     }
 
     /** Of a model of the checker. */
@@ -69,7 +112,7 @@ record JudgedMode(
             @Nullable Expected expectation,
             @Nullable ModeConsistency measures,
             @Nullable History history) {
-        this(mode, operations, keys, verdict, expectation, "linearizable", measures, history);
+        this(mode, operations, keys, verdict, expectation, "linearizable", measures, history, Remarks.NONE);
     }
 
     /** The verdict in a word. */

@@ -54,7 +54,7 @@ final class MeasuresText {
                             .map(String::valueOf)
                             .collect(Collectors.joining(
                                     ", ", " [", evidence.operations().size() > 8 ? ", ...]" : "]"));
-            String key = evidence.key() == null ? "" : evidence.key() + ": ";
+            String key = evidence.key() == null ? "" : "key " + evidence.key() + ": ";
             out.printf(Locale.ROOT, "    %-20s   %s%s%s%n", "", key, evidence.sentence(), operations);
         }
     }

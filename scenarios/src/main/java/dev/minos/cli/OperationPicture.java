@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.StringJoiner;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ final class OperationPicture {
     private static final int MOST_OPERATIONS = 16;
 
     private static final int LONGEST_VALUE = 24;
+    private static final int MOST_STEPS = 4;
 
     private final List<Integer> moments;
 
@@ -90,12 +92,33 @@ final class OperationPicture {
                 "read" + (operation.outcome() == Outcome.OK ? " -> " + value(operation.result()) : "");
             case Operation.CAS ->
                 "cas " + value(operation.expected()) + " to " + value(operation.argument()) + refusal(operation);
+            case "txn" -> "txn " + steps(operation.result() != null ? operation.result() : operation.argument());
             default -> {
                 String argument = operation.argument() == null ? "" : " " + value(operation.argument());
-                String result = operation.result() == null ? "" : " -> " + value(operation.result());
+                // Jepsen's responses repeat the argument.
+                String result = operation.result() == null || operation.result().equals(operation.argument())
+                        ? ""
+                        : " -> " + value(operation.result());
                 yield f + argument + result;
             }
         };
+    }
+
+    /** "r :x 1, w :y 2". */
+    private static String steps(@Nullable Object transaction) {
+        if (!(transaction instanceof List<?> steps)) {
+            return value(transaction);
+        }
+        StringJoiner text = new StringJoiner(", ", "", steps.size() > MOST_STEPS ? ", ..." : "");
+        for (Object one : steps.subList(0, Math.min(MOST_STEPS, steps.size()))) {
+            text.add(
+                    one instanceof List<?> step && step.size() == 3
+                            ? (step.get(0) + " " + step.get(1))
+                                            .replaceFirst("^:", "")
+                                            .replaceAll("\\p{Cntrl}", "?") + " " + value(step.get(2))
+                            : value(one));
+        }
+        return text.toString();
     }
 
     private static String refusal(Operation operation) {

@@ -61,8 +61,9 @@ record RunExpectations(
         }
         List<String> promises = new ArrayList<>();
         run.path("modes").forEach(mode -> promises.add(mode.asText()));
-        List<String> notes =
-                Stream.of(trouble, otherwise(said)).filter(Objects::nonNull).toList();
+        List<String> notes = Stream.of(trouble, otherwise(said) != null ? otherwise(said) : lostWrites(said))
+                .filter(Objects::nonNull)
+                .toList();
         return new RunExpectations(byMode, kind(run, file), promises, notes);
     }
 
@@ -76,6 +77,14 @@ record RunExpectations(
                 ? "the run itself was not as expected, and not for what was read: "
                         + said.path("sentence").asText()
                 : null;
+    }
+
+    private static @Nullable String lostWrites(JsonNode said) {
+        int count = said.path("lostWrites").path("count").asInt();
+        return count == 0
+                ? null
+                : "the run itself found " + count + (count == 1 ? " acknowledged write" : " acknowledged writes")
+                        + " lost";
     }
 
     /** Runs of older versions say nothing and were of registers. */

@@ -245,7 +245,7 @@ class CheckCommandTest {
         for (List<String> wrong : List.of(
                 List.of("--model", "oracle"),
                 List.of("--engine", "steam"),
-                List.of("--format", "csv"),
+                List.of("--format", "xml"),
                 List.of("--failed-cas", "maybe"),
                 List.of("--timeout", "soon"),
                 List.of("--timeout", "0s"),

@@ -1,0 +1,177 @@
+package dev.minos.cli.internal.check;
+
+import dev.minos.checker.CheckOptions;
+import dev.minos.checker.Counterexample;
+import dev.minos.checker.KeyResult;
+import dev.minos.checker.Model;
+import dev.minos.checker.Models;
+import dev.minos.checker.NilRead;
+import dev.minos.checker.Verdict;
+import dev.minos.history.History;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds mistakes in the options or in the recording that would explain a violation. Each hint is tried: the key of the
+ * counterexample is checked again under its assumption and must pass. A hint never changes a verdict.
+ */
+public final class Hints {
+    private static final Pattern TIMEOUT = Pattern.compile("time[d_ -]*out|deadline", Pattern.CASE_INSENSITIVE);
+
+    private final Trials trials;
+    private final Counterexample counterexample;
+    private final List<Operation> operations;
+    private final Model<?> plain;
+
+    private Hints(Trials trials, Counterexample counterexample, Model<?> plain) {
+        this.trials = trials;
+        this.counterexample = counterexample;
+        this.operations = trials.operations(trials.violated[0]);
+        this.plain = plain;
+    }
+
+    /** Sentences for the first counterexample of {@code verdict}, which was found with the model {@code chosen}. */
+    public static List<String> of(
+            History history, ModelChoice.Chosen chosen, CheckOptions options, Verdict.Violated verdict) {
+        try {
+            Trials trials = new Trials(history, chosen.format(), options.withModel(chosen.model()), verdict);
+            return new Hints(trials, verdict.counterexample(), chosen.plain()).find();
+        } catch (OutOfMemoryError full) {
+            return List.of(); // The verdict stands; a copy of its key need not fit into the heap.
+        }
+    }
+
+    private List<String> find() {
+        String failed = failedOperation();
+        if (failed != null) {
+            return List.of(failed);
+        }
+        List<String> hints = new ArrayList<>();
+        String types = numberTypes();
+        InitialHint initial = InitialHint.find(trials, plain);
+        Trials.Effect anyNil = readsNil() ? trials.effect(Models.withNilRead(NilRead.ANY, trials.model())) : null;
+        if (types != null) {
+            hints.add(types);
+        }
+        if (initial != null) {
+            hints.add("the initial value would explain this: with " + initial.option() + " "
+                    + initial.effect().words());
+        }
+        if (anyNil != null) {
+            hints.add("a read of nil means \"absent\" here, but Knossos accepts it in any state: with --nil-read any "
+                    + anyNil.words());
+        }
+        InitialHint both =
+                hints.isEmpty() && readsNil() ? InitialHint.find(trials, Models.withNilRead(NilRead.ANY, plain)) : null;
+        if (both != null) {
+            hints.add("the initial value and reads of nil would explain this together: with " + both.option()
+                    + " --nil-read any " + both.effect().words());
+        }
+        return hints;
+    }
+
+    private boolean readsNil() {
+        return operations.stream()
+                .filter(op -> op.outcome() == Outcome.OK)
+                .anyMatch(op -> op.f().equals(Operation.READ)
+                        ? op.result() == null
+                        : Transactions.areOf(plain)
+                                && Transactions.steps(op.result()).stream()
+                                        .anyMatch(step -> step.reads() && step.value() == null));
+    }
+
+    /** An operation that is recorded as failed and seems to have taken effect. */
+    private @Nullable String failedOperation() {
+        Operation failed = counterexample.operations().stream()
+                .filter(op -> mayHaveTakenEffect(op)
+                        && op.invoked() < counterexample.culprit().completed()
+                        && !op.equals(counterexample.culprit()))
+                .findFirst()
+                .orElse(null);
+        // The counterexample names a failed write if no other operation wrote the value that was read.
+        failed = failed != null ? failed : tookEffect(op -> mayHaveTakenEffect(op) && isTimeout(op));
+        // A cas that fails without an error has, as a rule, met another value.
+        failed = failed != null
+                ? failed
+                : tookEffect(op ->
+                        mayHaveTakenEffect(op) && (op.error() != null || !op.f().equals(Operation.CAS)));
+        return failed == null
+                ? null
+                : "the " + failed.f() + " at index " + failed.index() + " is recorded as :fail"
+                        + (failed.error() == null ? "" : " (" + failed.error() + ")")
+                        + ", which means that it did not happen, but its effect would explain this. Record a timeout,"
+                        + " or any other unknown outcome, as :info";
+    }
+
+    private static boolean mayHaveTakenEffect(Operation op) {
+        return op.outcome() == Outcome.FAIL && !op.refused() && !op.f().equals(Operation.READ);
+    }
+
+    private static boolean isTimeout(Operation op) {
+        return op.error() != null && TIMEOUT.matcher(op.error()).find();
+    }
+
+    /** One of the suspects that took effect, if the key passes when all their outcomes are unknown. */
+    private @Nullable Operation tookEffect(Predicate<Operation> suspect) {
+        if (operations.stream().noneMatch(suspect)) {
+            return null;
+        }
+        for (KeyResult key : trials.check(Rewrites.withIndeterminate(operations, suspect), trials.model())) {
+            if (key.decision() == KeyResult.Decision.LINEARIZABLE) {
+                // An invariant has no witness.
+                List<Operation> effective = Models.invariant(plain)
+                        ? operations
+                        : key.witness().operations().stream()
+                                .map(operations::get)
+                                .toList();
+                return effective.stream().filter(suspect).findFirst().orElse(null);
+            }
+        }
+        return null;
+    }
+
+    /** The same number in two types, such as 7, 7.0 and "7". */
+    private @Nullable String numberTypes() {
+        Object initial = Models.beginning(trials.model());
+        List<Object> values = new ArrayList<>();
+        scalars(initial, values);
+        for (Operation op : operations) {
+            for (Object value : new Object[] {op.argument(), op.expected(), op.result(), op.actual()}) {
+                scalars(value, values);
+            }
+        }
+        Map<@Nullable Object, Object> first = new HashMap<>();
+        for (Object value : values) {
+            Object other = first.putIfAbsent(Rewrites.oneNumberType(value), value);
+            if (other != null && !other.equals(value)) {
+                Model<?> model = Models.beginningWith(Rewrites.oneNumberType(initial), trials.model());
+                return trials.passes(Rewrites.withOneNumberType(operations), model)
+                        ? InitialOption.json(other) + " and " + InitialOption.json(value) + " are different values"
+                                + " because their types differ; with numbers of one type in the history"
+                                + (Objects.equals(other, initial) ? " and in --initial" : "")
+                                + ", this violation disappears"
+                        : null;
+            }
+        }
+        return null;
+    }
+
+    private static void scalars(@Nullable Object value, List<Object> to) {
+        if (value instanceof Collection<?> elements) {
+            elements.forEach(element -> scalars(element, to));
+        } else if (value instanceof Map<?, ?> entries) {
+            scalars(entries.values(), to);
+        } else if (value != null) {
+            to.add(value);
+        }
+    }
+}

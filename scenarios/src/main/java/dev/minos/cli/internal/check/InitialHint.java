@@ -1,0 +1,89 @@
+package dev.minos.cli.internal.check;
+
+import dev.minos.checker.Model;
+import dev.minos.checker.Models;
+import dev.minos.history.Operation;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value of {@code --initial} that a check has confirmed to explain a violation.
+ *
+ * @param option the words that name it after "with"
+ */
+record InitialHint(String option, Trials.Effect effect) {
+    /** A longer option is cut: a user who needs it knows the values from the test's setup. */
+    private static final int LONGEST = 200;
+
+    /** One value for all keys if that does as much as values by key; null if neither explains the violation. */
+    static @Nullable InitialHint find(Trials trials, Model<?> plain) {
+        List<Operation> shown = trials.operations(trials.violated[0]);
+        if (Transactions.areOf(plain)) {
+            Map<Object, @Nullable Object> registers = InitialGuesses.ofRegisters(shown);
+            Set<@Nullable Object> values = new HashSet<>(registers.values());
+            InitialHint common = values.size() > 1
+                    ? null
+                    : common(trials, plain, values.stream().findAny().orElse(null));
+            return common != null || registers.isEmpty() ? common : byKey(trials, plain, registers);
+        }
+        for (Object guess : InitialGuesses.of(plain, shown)) {
+            if (trials.passes(trials.shown, Models.beginningWith(guess, plain))) {
+                InitialHint common = common(trials, plain, guess);
+                if ((common != null && common.effect.others() == 0) || trials.key(trials.violated[0]) == null) {
+                    return common;
+                }
+                InitialHint byKey = byKey(trials, plain, confirmedGuesses(trials, plain));
+                boolean isBetter = byKey != null && (common == null || byKey.effect.others() < common.effect.others());
+                return isBetter ? byKey : common;
+            }
+        }
+        return null;
+    }
+
+    private static @Nullable InitialHint common(Trials trials, Model<?> plain, @Nullable Object value) {
+        return tried(trials, plain, InitialOption.json(value));
+    }
+
+    private static @Nullable InitialHint byKey(Trials trials, Model<?> plain, Map<Object, @Nullable Object> values) {
+        return tried(trials, plain, InitialOption.jsonByKey(values));
+    }
+
+    /** Tries the very text that the user would type: JSON cannot say every value of a history. */
+    private static @Nullable InitialHint tried(Trials trials, Model<?> plain, String json) {
+        Trials.Effect effect = trials.effect(InitialOption.parse(json), plain);
+        String option = InitialOption.option(json);
+        String shown = option.length() <= LONGEST ? option : option.substring(0, LONGEST) + "...'";
+        return effect == null ? null : new InitialHint(shown, effect);
+    }
+
+    /** For each key that needs an initial value, one with which it has no violation; all keys try a guess at once. */
+    private static Map<Object, @Nullable Object> confirmedGuesses(Trials trials, Model<?> plain) {
+        Set<@Nullable Object> fine = trials.passing(plain);
+        Map<Object, List<@Nullable Object>> open = new LinkedHashMap<>();
+        IntStream.range(0, trials.keys()).forEach(part -> {
+            Object key = trials.key(part);
+            if (key != null && !fine.contains(key)) {
+                open.put(key, InitialGuesses.of(plain, trials.operations(part)));
+            }
+        });
+        Map<Object, @Nullable Object> confirmed = new LinkedHashMap<>();
+        for (int round = 0; round < InitialGuesses.MOST && !open.isEmpty(); round++) {
+            Map<Object, @Nullable Object> guesses = new LinkedHashMap<>();
+            for (Map.Entry<Object, List<@Nullable Object>> key : open.entrySet()) {
+                if (round < key.getValue().size()) {
+                    guesses.put(key.getKey(), key.getValue().get(round));
+                }
+            }
+            Set<@Nullable Object> passing = trials.passing(Models.beginningByKey(guesses, plain));
+            guesses.keySet().retainAll(passing);
+            confirmed.putAll(guesses);
+            open.keySet().removeAll(guesses.keySet());
+        }
+        return confirmed;
+    }
+}

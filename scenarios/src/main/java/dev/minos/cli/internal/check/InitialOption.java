@@ -1,0 +1,187 @@
+package dev.minos.cli.internal.check;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.checker.Model;
+import dev.minos.checker.Models;
+import dev.minos.history.EdnText;
+import dev.minos.history.Format;
+import dev.minos.history.History;
+import dev.minos.history.Values;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The value of {@code --initial}: one value for every key, or a JSON object of values by key. What it means depends on the
+ * history, because a register may hold an object, and JSON has no keywords.
+ *
+ * @param isJson false if {@code value} is the option's text, taken as it is
+ */
+public record InitialOption(@Nullable Object value, boolean isJson) {
+    private static final ObjectMapper MAPPER =
+            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final Pattern COLLECTION = Pattern.compile("\\s*(#?\\{|\\[).*", Pattern.DOTALL);
+    private static final Pattern PLAIN = Pattern.compile("[\\w.:+-]+");
+    private static final int NAMES_SHOWN = 5;
+
+    /** A model with its initial values, and what the user should know about them. */
+    public record Applied(Model<?> model, List<String> notes) {}
+
+    public static InitialOption parse(String text) {
+        try {
+            return new InitialOption(MAPPER.readValue(text, Object.class), true);
+        } catch (JsonProcessingException e) {
+            return new InitialOption(text, false);
+        }
+    }
+
+    /** @throws IllegalArgumentException if the value is no state of the model */
+    public Applied apply(Model<?> model, History history, Format format) {
+        if (!isJson && history.values().find(value) < 0) {
+            if ("nil".equals(value)) {
+                return new Applied(model, List.of());
+            }
+            if (COLLECTION.matcher(String.valueOf(value)).matches()) {
+                throw new IllegalArgumentException("--initial " + value + " is not JSON; write values by key as"
+                        + " '{\"x\":0,\"y\":1}' and elements as '[1,2]'");
+            }
+        }
+        boolean hasKeywords = format.label().startsWith("jepsen");
+        try {
+            if (value instanceof Map<?, ?> byKey && isByKey(byKey, model, history, hasKeywords)) {
+                Map<Object, @Nullable Object> values = new LinkedHashMap<>();
+                byKey.forEach((name, one) -> values.put(name, forModel(one, model, history, hasKeywords)));
+                return new Applied(Models.beginningByKey(values, model), unused(byKey, model, history));
+            }
+            return new Applied(Models.beginningWith(forModel(value, model, history, hasKeywords), model), List.of());
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("--initial: " + e.getMessage(), e);
+        }
+    }
+
+    /** An object is one value only for registers that have no keys or that hold objects. */
+    private static boolean isByKey(Map<?, ?> object, Model<?> model, History history, boolean hasKeywords) {
+        Set<String> names = names(model, history);
+        if (!Models.register(model)) {
+            return !names.isEmpty() || Transactions.areOf(model);
+        }
+        Values values = history.values();
+        if (names.isEmpty() || values.find(inHistory(object, history, hasKeywords)) >= 0) {
+            return false;
+        }
+        return object.keySet().stream().anyMatch(names::contains)
+                || IntStream.range(0, values.size()).noneMatch(id -> values.get(id) instanceof Map);
+    }
+
+    private static List<String> unused(Map<?, ?> byKey, Model<?> model, History history) {
+        Set<String> names = names(model, history);
+        List<String> unused = byKey.keySet().stream()
+                .filter(name -> !names.contains(name))
+                .map(name -> "\"" + name + "\"")
+                .toList();
+        return unused.isEmpty()
+                ? List.of()
+                : List.of("--initial names keys that this history does not have: "
+                        + String.join(", ", unused.subList(0, Math.min(NAMES_SHOWN, unused.size())))
+                        + (unused.size() > NAMES_SHOWN ? ", ..." : ""));
+    }
+
+    /** Every name by which an object can refer to a key of the history, or to a register of its transactions. */
+    private static Set<String> names(Model<?> model, History history) {
+        Set<Object> keys = new HashSet<>();
+        if (Transactions.areOf(model)) {
+            for (int op = 0; op < history.size(); op++) {
+                Transactions.steps(history.values().get(history.argument(op)))
+                        .forEach(step -> keys.add(step.register()));
+            }
+        } else {
+            IntStream.range(1, history.keys().size())
+                    .mapToObj(history.keys()::get)
+                    .forEach(keys::add);
+        }
+        Set<String> names = new HashSet<>();
+        for (Object key : keys) {
+            names.add(String.valueOf(key));
+            names.add(name(key));
+        }
+        return names;
+    }
+
+    private static String name(Object key) {
+        String text = String.valueOf(key);
+        return key instanceof EdnText && text.startsWith(":") ? text.substring(1) : text;
+    }
+
+    private static @Nullable Object forModel(
+            @Nullable Object json, Model<?> model, History history, boolean hasKeywords) {
+        // A queue's elements stay a list: their order counts.
+        return hasKeywords && model.name().equals("queue") ? withKeywords(json) : inHistory(json, history, hasKeywords);
+    }
+
+    /** The value as the history would hold it: in Jepsen's files ":a" is a keyword, and a list may be a set. */
+    private static @Nullable Object inHistory(@Nullable Object json, History history, boolean hasKeywords) {
+        boolean isAmbiguous =
+                json instanceof String text ? text.startsWith(":") : json instanceof List || json instanceof Map;
+        if (!hasKeywords || !isAmbiguous || history.values().find(json) >= 0) {
+            return json;
+        }
+        Object edn = withKeywords(json);
+        boolean isSet = edn instanceof List<?> list
+                && history.values().find(list) < 0
+                && new HashSet<>(list).size() == list.size()
+                && history.values().find(new HashSet<>(list)) >= 0;
+        return isSet && edn instanceof List<?> list ? new HashSet<>(list) : edn;
+    }
+
+    private static @Nullable Object withKeywords(@Nullable Object json) {
+        if (json instanceof List<?> list) {
+            List<@Nullable Object> elements = new ArrayList<>();
+            list.forEach(element -> elements.add(withKeywords(element)));
+            return elements;
+        }
+        if (json instanceof Map<?, ?> map) {
+            Map<@Nullable Object, @Nullable Object> entries = new HashMap<>();
+            map.forEach((name, element) -> entries.put(withKeywords(name), withKeywords(element)));
+            return entries;
+        }
+        return json instanceof String text && text.startsWith(":") ? new EdnText(text) : json;
+    }
+
+    /** The option with this JSON, quoted for a shell. */
+    static String option(String json) {
+        return "--initial " + (PLAIN.matcher(json).matches() ? json : "'" + json.replace("'", "'\\''") + "'");
+    }
+
+    static String jsonByKey(Map<Object, @Nullable Object> values) {
+        Map<String, @Nullable Object> named = new LinkedHashMap<>();
+        values.forEach((key, value) -> named.put(name(key), value));
+        return json(named);
+    }
+
+    static String json(@Nullable Object value) {
+        if (value instanceof Collection<?> elements) {
+            StringJoiner text = new StringJoiner(",", "[", "]");
+            elements.forEach(element -> text.add(json(element)));
+            return text.toString();
+        }
+        if (value instanceof Map<?, ?> entries) {
+            StringJoiner text = new StringJoiner(",", "{", "}");
+            entries.forEach((name, element) -> text.add(json(String.valueOf(name)) + ":" + json(element)));
+            return text.toString();
+        }
+        return value instanceof String || value instanceof EdnText
+                ? MAPPER.getNodeFactory().textNode(value.toString()).toString()
+                : String.valueOf(value);
+    }
+}

@@ -1,0 +1,145 @@
+package dev.minos.cli.internal.check;
+
+import dev.minos.checker.CheckOptions;
+import dev.minos.checker.Engine;
+import dev.minos.checker.KeyResult;
+import dev.minos.checker.KeyResult.Decision;
+import dev.minos.checker.Linearizability;
+import dev.minos.checker.Model;
+import dev.minos.checker.Models;
+import dev.minos.checker.Verdict;
+import dev.minos.history.Format;
+import dev.minos.history.History;
+import dev.minos.history.Operation;
+import dev.minos.history.Partition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks a violated history again under other assumptions. All trials share one deadline, and a trial that is not decided
+ * confirms nothing. One thread.
+ */
+final class Trials {
+    private static final Duration LEAST = Duration.ofSeconds(5);
+
+    /** How many times the time of the check itself its hints may take. */
+    private static final int FACTOR = 3;
+
+    private final History history;
+    private final Format format;
+    private final Partition partition;
+    private final CheckOptions options;
+    private final List<KeyResult> keys;
+    private final long deadline;
+
+    /** The parts of the violated keys; the first is the one whose counterexample is shown. */
+    final int[] violated;
+
+    /** The operations of the key that is shown. */
+    final History shown;
+
+    Trials(History history, Format format, CheckOptions options, Verdict.Violated verdict) {
+        this.history = history;
+        this.format = format;
+        this.partition = history.byKey();
+        this.options = options.withEngine(Engine.AUTO);
+        this.keys = verdict.keys();
+        long nanos = Math.min(options.timeout().toNanos(), Math.max(LEAST.toNanos(), FACTOR * verdict.nanos()));
+        this.deadline = System.nanoTime() + nanos;
+        this.violated = IntStream.range(0, keys.size())
+                .filter(part -> keys.get(part).decision() == Decision.VIOLATED)
+                .toArray();
+        this.shown = history.select(op -> history.key(op) == partition.key(violated[0]));
+    }
+
+    int keys() {
+        return keys.size();
+    }
+
+    Model<?> model() {
+        return options.model();
+    }
+
+    @Nullable
+    Object key(int part) {
+        return keys.get(part).key();
+    }
+
+    List<Operation> operations(int part) {
+        return IntStream.range(0, partition.operations(part))
+                .mapToObj(j -> history.operation(partition.operation(part, j)))
+                .toList();
+    }
+
+    /** The result of each key, in the order of {@link History#byKey}; empty if the trial could not be made. */
+    List<KeyResult> check(History some, Model<?> model) {
+        long left = deadline - System.nanoTime();
+        try {
+            return left <= 0
+                    ? List.of()
+                    : Linearizability.check(some, options.withModel(model).withTimeout(Duration.ofNanos(left)))
+                            .keys();
+        } catch (IllegalArgumentException unfit) {
+            return List.of();
+        }
+    }
+
+    /** True if the history, which has one key, has no violation under this model. */
+    boolean passes(History oneKey, Model<?> model) {
+        return check(oneKey, model).stream().anyMatch(key -> key.decision() == Decision.LINEARIZABLE);
+    }
+
+    /** The keys that have no violation under this model. */
+    Set<@Nullable Object> passing(Model<?> model) {
+        Set<@Nullable Object> passing = new HashSet<>();
+        for (KeyResult key : check(history, model)) {
+            if (key.decision() == Decision.LINEARIZABLE) {
+                passing.add(key.key());
+            }
+        }
+        return passing;
+    }
+
+    /**
+     * What another model achieves; null unless it clears the key that is shown and every key that was fine stays so.
+     */
+    @Nullable
+    Effect effect(Model<?> model) {
+        if (!passes(shown, model)) {
+            return null;
+        }
+        if (keys.size() == 1) {
+            return new Effect(0, Models.invariant(model));
+        }
+        Set<@Nullable Object> passing = passing(model);
+        List<KeyResult> failing = new ArrayList<>(keys);
+        failing.removeIf(key -> passing.contains(key.key()));
+        boolean harms = failing.stream().anyMatch(key -> key.decision() == Decision.LINEARIZABLE);
+        return harms || failing.size() == keys.size() ? null : new Effect(failing.size(), Models.invariant(model));
+    }
+
+    @Nullable
+    Effect effect(InitialOption initial, Model<?> plain) {
+        try {
+            return effect(initial.apply(plain, history, format).model());
+        } catch (IllegalArgumentException unfit) {
+            return null;
+        }
+    }
+
+    /** @param others how many keys are still violated or undecided */
+    record Effect(int others, boolean ofInvariant) {
+        /** Words that fit after the name of an option. */
+        String words() {
+            String good = ofInvariant ? "valid" : "linearizable";
+            return others == 0
+                    ? "the history is " + good
+                    : "this key is " + good + ", but not " + others + (others == 1 ? " other key" : " other keys");
+        }
+    }
+}
