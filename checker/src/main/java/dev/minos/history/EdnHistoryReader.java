@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads histories that are EDN maps: Jepsen's {@code history.edn} and Porcupine's logs. One thread, one file. */
 final class EdnHistoryReader {
     private static final int NO_CLOSER = -2;
+    private static final EdnText VALID = new EdnText(":valid?");
+    private static final EdnText TYPE = new EdnText(":type");
 
     private final RecordReader text;
     private final EdnReader edn;
@@ -80,6 +82,9 @@ final class EdnHistoryReader {
         if (!(form instanceof Map<?, ?> map)) {
             throw new IllegalArgumentException(
                     "expected a map with :process, :type, :f and :value, found " + BadInput.brief(Edn.print(form)));
+        }
+        if (map.containsKey(VALID) && !map.containsKey(TYPE)) {
+            throw new BadInput(line, "this is Jepsen's results.edn, not a history; check the history.edn beside it");
         }
         JepsenEvents.Raw raw = new JepsenEvents.Raw(line);
         for (Map.Entry<?, ?> entry : map.entrySet()) {

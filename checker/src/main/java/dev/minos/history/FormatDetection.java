@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,7 @@ final class FormatDetection {
             COMMENTS + "(\\[" + COMMENTS + ")?\\{[\\s\\u00A0]*+(//|[\"'\\u201C]|\\w++:)|\\s*+\\[\\s*+(\\[|\\u00A0)");
 
     private static final Pattern EDN = Pattern.compile(
-            "(?:[\\s,]++|;[^\\n]*+)*+(?:[\\[(](?:[\\s,]++|;[^\\n]*+)*+)?(?:[{\\])]|#[\\w.:/-]++\\s*+\\{|#_|\\z)");
+            "(?:[\\s,]++|;[^\\n]*+)*+(?:[\\[(](?:[\\s,]++|;[^\\n]*+)*+)?(?:[{(\\])]|#[\\w.:/-]++\\s*+\\{|#_|\\z)");
     private static final Pattern PORCUPINE_F = Pattern.compile(":f :(get|put|append)\\b");
     private static final Pattern EDN_EVENT = Pattern.compile(":type[\\s,]++:(invoke|ok|fail|info)\\b");
     private static final int LONGEST_FIRST_MAP = 1 << 16;
@@ -57,7 +58,9 @@ final class FormatDetection {
         if (JSON_DOCUMENT.matcher(sample).lookingAt()) {
             return Format.JSON;
         }
-        if (EDN.matcher(sample).lookingAt()) {
+        Matcher edn = EDN.matcher(sample);
+        // With semicolons and an empty first column, every line of a table looks like a comment of EDN.
+        if (edn.lookingAt() && !(edn.end() == sample.length() && CsvTable.hasOperations(sample))) {
             return isPorcupineLog() ? Format.PORCUPINE_KV : Format.JEPSEN_EDN;
         }
         if (sample.startsWith("```") || sample.startsWith("JEPSEN")) {

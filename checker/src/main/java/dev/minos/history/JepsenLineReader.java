@@ -28,12 +28,17 @@ final class JepsenLineReader {
     /** Only in logs of this old layout does a cas that fails without an error mean that the value differed. */
     private static final Pattern OLD_LOGGER = Pattern.compile("\\bjepsen\\.util -\\s++\\z");
 
+    /** Not EDN, but plainly one value: {@code 3-41}, {@code 10.0.0.1}. */
+    private static final Pattern WORD = Pattern.compile("[\\w.:+-]++");
+
     private static final int LONGEST_PREFIX = 4096;
 
     private final LineSource lines;
     private final JepsenEvents events;
     private final Format format;
-    private boolean inError;
+    /** Whether the last operation ended in free text, which the next lines may continue. */
+    private boolean continues;
+
     private boolean sawLogger;
 
     /** The format is {@link Format#JEPSEN_TXT} or {@link Format#JEPSEN_LOG}. */
@@ -75,10 +80,9 @@ final class JepsenLineReader {
     private void addTextLine(String line) throws IOException {
         Matcher match = operation(line);
         if (match != null && line.substring(0, match.start()).isBlank()) {
-            JepsenEvents.Raw raw = event(line, match);
-            inError = raw.error != null;
-            events.add(raw);
-        } else if (!line.isBlank() && (!inError || PROCESS_COLUMN.matcher(line).lookingAt())) {
+            events.add(event(line, match));
+        } else if (!line.isBlank()
+                && (!continues || PROCESS_COLUMN.matcher(line).lookingAt())) {
             throw new IllegalArgumentException(
                     Lookalikes.orElse(line, "expected process, :type, :f and value, separated by tabs"));
         } else {
@@ -122,13 +126,15 @@ final class JepsenLineReader {
         try {
             raw.f = new EdnReader(match.group(3)).next();
             readValue(raw, value);
+            continues = raw.error != null || line.endsWith("\t");
         } catch (IllegalArgumentException e) {
             // The nemesis prints sentences, and old logs put the reason for a failure in place of the value.
             boolean checked = raw.process instanceof Long && match.group(2).matches(":invoke|:ok");
-            if (checked || Limits.isExceeded(e)) {
+            if (Limits.isExceeded(e) || (checked && !WORD.matcher(value).matches())) {
                 throw e;
             }
             raw.value = value;
+            continues = !checked || raw.error != null;
         }
         return raw;
     }

@@ -25,6 +25,9 @@ final class RowHistory {
     /** The value of these is what they returned; that of all others is their argument. */
     private static final Set<String> QUERIES = Set.of(Operation.READ, "dequeue", "drain");
 
+    private static final Set<String> ON_ONE_KEY =
+            Set.of(Operation.READ, Operation.WRITE, Operation.DELETE, Operation.CAS);
+
     /** Whether cells have types. */
     enum Cells {
         JSON,
@@ -38,6 +41,7 @@ final class RowHistory {
     private final Timeline timeline;
     private final ProcessNumbers processes;
     private final boolean rowPerLine;
+    private final boolean keyed;
     private final int[] laneOfRow;
     private final Deque<Integer> freeLanes = new ArrayDeque<>();
     private int lanes;
@@ -50,6 +54,7 @@ final class RowHistory {
         processes = new ProcessNumbers(rows);
         rowPerLine = IntStream.range(1, rows.size())
                 .allMatch(r -> rows.get(r - 1).line() < rows.get(r).line());
+        keyed = keys != ReadOptions.Keys.SINGLE && rows.stream().anyMatch(row -> cell(row, Column.KEY) != null);
         laneOfRow = new int[rows.size()];
     }
 
@@ -95,6 +100,9 @@ final class RowHistory {
         String f = f(row);
         Object key = key(row);
         Object value = value(row, f);
+        if (key == null && keyed && ON_ONE_KEY.contains(f)) {
+            throw row.bad(Column.KEY, "other rows have a key, so this one needs one too");
+        }
         int position = to.events();
         to.in(row.text(Column.MODE)).on(row.text(Column.NODE));
         if (!f.equals(Operation.CAS)) {

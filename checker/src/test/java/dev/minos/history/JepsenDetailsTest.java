@@ -26,10 +26,16 @@ class JepsenDetailsTest extends HistoryFileFixture {
 
                 3\t:invoke\t:read\tnil
                 3\t:ok\t:read\t"a b"\tsecond try (node n2
+                :nemesis\t:info\t:kill\t#error {
+                 :cause "no such process"}
+                4\t:invoke\t:write\t10.0.0.1
+                4\t:fail\t:write\t10.0.0.1\t
+                  refused
                 3\t:invoke\t:cas\t[1 2]
                 3\t:fail\t:cas\t[1 2]\t[:unavailable no leader]
                 """);
-        assertEquals(3, history.size());
+        assertEquals(4, history.size());
+        assertEquals("10.0.0.1", history.operation(2).argument());
         assertEquals("indeterminate: ERROR: restart [txn \"x", history.error(0));
         assertEquals("a b", history.operation(1).result());
         assertTrue(isLinearizable(history));

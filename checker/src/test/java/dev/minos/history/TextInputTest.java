@@ -126,8 +126,14 @@ class TextInputTest extends HistoryFileFixture {
     }
 
     @Test
+    void theCellsOfARowHaveALimit() {
+        assertRefused(text(Format.CSV, ";".repeat(20_000)), 3, "more cells than the limit");
+    }
+
+    @Test
     void filesThatAreNoHistoriesAreNamed() throws IOException {
         assertRefused("PK\u0003\u0004\0\0", 1, "save the sheet as CSV");
+        assertRefused("{:stats {},\n :valid? true}", 1, "results.edn");
         assertRefused("JEPSEN\0\0\0\1", 1, "test.jepsen");
         assertRefused("```json\n" + text(Format.JSONL, "1") + "```\n", 1, "code fence");
         assertRefused("[10:00:00] server started\n", 1, "none of the known formats");

@@ -147,7 +147,7 @@ public final class CsvTable {
         }
         return new BadInput(
                 line,
-                String.valueOf(cause.getMessage()).contains("number of fields")
+                String.valueOf(cause.getMessage()).contains("fields")
                         ? "a row has more cells than the limit of " + MOST_COLUMNS
                         : "text follows a closing quote; write a quote inside a quoted cell twice (\"\")");
     }

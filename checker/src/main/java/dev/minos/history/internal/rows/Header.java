@@ -51,8 +51,21 @@ public final class Header {
 
     /** The lower-case letters and digits of a name or keyword. */
     static String plain(String name) {
+        if (isPlain(name)) {
+            return name;
+        }
         String folded = Normalizer.normalize(name, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
         return NOT_A_LETTER.matcher(folded).replaceAll("");
+    }
+
+    private static boolean isPlain(String name) {
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            if ((c < 'a' || c > 'z') && (c < '0' || c > '9')) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static String stem(String plain) {

@@ -1,6 +1,7 @@
 package dev.minos.history.internal.rows;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,9 @@ enum Notation {
                 plain.append(c);
             }
         }
-        return new BigDecimal(plain.toString());
+        BigDecimal number = new BigDecimal(plain.toString());
+        // Parsed from 19 digits (nanoseconds since 1970), it keeps a BigInteger that more than doubles its size.
+        BigInteger digits = number.unscaledValue();
+        return digits.bitLength() < Long.SIZE ? BigDecimal.valueOf(digits.longValue(), number.scale()) : number;
     }
 }

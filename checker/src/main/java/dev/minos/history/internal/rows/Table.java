@@ -2,12 +2,20 @@ package dev.minos.history.internal.rows;
 
 import dev.minos.history.internal.text.BadInput;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** The rows of one file, in the file's order. One thread. */
 public final class Table {
+    /** All rows are in memory until they are sorted, so the cells that repeat share their strings. */
+    private static final List<Column> REPEATING = List.of(Column.PROCESS, Column.F, Column.KEY, Column.OUTCOME);
+
+    private static final int MOST_SHARED = 1 << 16;
+
+    private final Map<String, String> shared = new HashMap<>();
     private final List<Row> rows = new ArrayList<>();
     private final Set<Header> headers = new LinkedHashSet<>();
     private final List<String> notes = new ArrayList<>();
@@ -19,7 +27,14 @@ public final class Table {
         this.likelyDecimalMark = likelyDecimalMark;
     }
 
+    /** Takes the row over; its list of cells must be mutable. */
     public void add(Row row) {
+        for (Column column : REPEATING) {
+            if (row.get(column) instanceof String text) {
+                String same = shared.size() < MOST_SHARED ? shared.putIfAbsent(text, text) : shared.get(text);
+                row.cells().set(row.header().position(column), same == null ? text : same);
+            }
+        }
         rows.add(row);
         headers.add(row.header());
     }
