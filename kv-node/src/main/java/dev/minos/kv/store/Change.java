@@ -7,10 +7,31 @@ import org.jspecify.annotations.Nullable;
  *
  * @param expiresMillis when the key goes by itself, in milliseconds since 1970 by the clock of the leader that proposed
  *     the change; {@link #NEVER} when it stays
+ * @param lease the lease that the key is attached to, or {@link #NO_LEASE}
  */
 @SuppressWarnings("ArrayRecordComponent")
-public record Change(byte[] key, byte @Nullable [] value, long expiresMillis) {
+public record Change(byte[] key, byte @Nullable [] value, long expiresMillis, long lease) {
     public static final long NEVER = 0;
+    public static final long NO_LEASE = 0;
+
+    public Change {
+        if (lease != NO_LEASE && (lease < 0 || expiresMillis != NEVER)) {
+            throw new IllegalArgumentException("a key has a time to live or a lease with a positive id, not both");
+        }
+    }
+
+    public Change(byte[] key, byte @Nullable [] value, long expiresMillis) {
+        this(key, value, expiresMillis, NO_LEASE);
+    }
+
+    /** Records and log entries hold both in one number: a time, or a negated lease id. */
+    static Change withLifetime(byte[] key, byte @Nullable [] value, long lifetime) {
+        return new Change(key, value, Math.max(0, lifetime), Math.max(0, -lifetime));
+    }
+
+    long lifetime() {
+        return lease == NO_LEASE ? expiresMillis : -lease;
+    }
 
     public static Change put(byte[] key, byte[] value) {
         return new Change(key, value, NEVER);

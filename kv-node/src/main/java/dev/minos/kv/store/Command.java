@@ -1,10 +1,16 @@
 package dev.minos.kv.store;
 
+import dev.minos.kv.internal.txn.Transaction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What a log entry asks of the store. The bytes of a command are what the log holds: see {@link CommandCodec}. */
 public sealed interface Command {
+    /** Where it is not null, the command takes effect once however often it is sent. */
+    default @Nullable Session session() {
+        return null;
+    }
+
     /**
      * All changes or none, of different keys. The conditions concern the key of the first change; where one does not
      * hold nothing happens.
@@ -34,7 +40,43 @@ public sealed interface Command {
         }
     }
 
-    /** Removes keys whose time is over at this moment, {@link #AT_ONCE} of them at most. */
+    /**
+     * A transaction over several keys, all or nothing.
+     *
+     * @param maxValueBytes the proposer's limit for a value, so that all replicas refuse the same appends
+     */
+    record Txn(
+            Transaction transaction,
+            int maxValueBytes,
+            @Nullable Session session) implements Command {}
+
+    /** Removes every key that begins with a prefix. */
+    record DeletePrefix(byte[] prefix, @Nullable Session session) implements Command {}
+
+    /**
+     * Creates a lease. Its id is {@link LeaseState#id(long, int, int)} of the command's log index.
+     *
+     * @param nowMillis by the proposer's clock
+     * @param owner the name of the token that asked for it; empty where there are no tokens
+     */
+    record GrantLease(
+            long ttlMillis,
+            long nowMillis,
+            String owner,
+            int group,
+            int groups,
+            @Nullable Session session) implements Command {}
+
+    /** Lets a lease last for its time to live from now on, if it still exists. */
+    record KeepAlive(long lease, long nowMillis) implements Command {}
+
+    /** Removes a lease and the keys that are attached to it. */
+    record RevokeLease(long lease, @Nullable Session session) implements Command {}
+
+    /** Sets the most that keys, values and leases may take together from here on; 0 for no limit. */
+    record SetQuota(long bytes) implements Command {}
+
+    /** Removes keys and leases whose time is over at this moment, about {@link #AT_ONCE} keys of each kind at most. */
     record Expire(long nowMillis) implements Command {
         static final int AT_ONCE = 1000;
     }

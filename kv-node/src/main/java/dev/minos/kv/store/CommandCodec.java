@@ -1,5 +1,16 @@
 package dev.minos.kv.store;
 
+import static dev.minos.kv.store.Fields.readChange;
+import static dev.minos.kv.store.Fields.readCondition;
+import static dev.minos.kv.store.Fields.readSession;
+import static dev.minos.kv.store.Fields.readTransaction;
+import static dev.minos.kv.store.Fields.requiredBytes;
+import static dev.minos.kv.store.Fields.writeBytes;
+import static dev.minos.kv.store.Fields.writeChange;
+import static dev.minos.kv.store.Fields.writeCondition;
+import static dev.minos.kv.store.Fields.writeSession;
+import static dev.minos.kv.store.Fields.writeTransaction;
+
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -7,58 +18,121 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
-/** Commands as bytes. The first byte is the format's version, so that a newer node can still read an old log. */
+/**
+ * Commands as bytes. The first byte is the format's version, so that a newer node can still read an old log. A command is
+ * written in the oldest format that can express it: nodes of format 1 read everything that does not use a newer feature,
+ * and stop at what does.
+ */
 public final class CommandCodec {
-    private static final int FORMAT = 1;
+    private static final int FORMAT = 2;
     private static final int WRITE = 1;
     private static final int BARRIER = 2;
     private static final int EXPIRE = 3;
     private static final int TOGETHER = 4;
     private static final int SET_META = 5;
+    private static final int TXN = 6;
+    private static final int DELETE_PREFIX = 7;
+    private static final int GRANT_LEASE = 8;
+    private static final int KEEP_ALIVE = 9;
+    private static final int REVOKE_LEASE = 10;
+    private static final int SET_QUOTA = 11;
 
     private CommandCodec() {}
+
+    /** The oldest format that can express a command. */
+    public static int formatOf(Command command) {
+        if (command instanceof Command.Write write) {
+            for (Change change : write.changes()) {
+                if (change.lease() != Change.NO_LEASE) {
+                    return 2;
+                }
+            }
+            return 1;
+        }
+        if (command instanceof Command.Together together) {
+            return together.writes().stream()
+                    .mapToInt(CommandCodec::formatOf)
+                    .max()
+                    .orElse(1);
+        }
+        return command instanceof Command.Expire || command instanceof Command.Barrier ? 1 : 2;
+    }
 
     public static byte[] encode(Command command) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(128);
         try (DataOutputStream out = new DataOutputStream(bytes)) {
-            out.writeByte(FORMAT);
-            if (command instanceof Command.Write write) {
-                out.writeByte(WRITE);
-                encode(write, out);
-            } else if (command instanceof Command.Together together) {
-                out.writeByte(TOGETHER);
-                out.writeInt(together.writes().size());
-                for (Command.Write write : together.writes()) {
-                    encode(write, out);
-                }
-            } else if (command instanceof Command.Expire expire) {
-                out.writeByte(EXPIRE);
-                out.writeLong(expire.nowMillis());
-            } else if (command instanceof Command.SetMeta meta) {
-                out.writeByte(SET_META);
-                out.writeUTF(meta.name());
-                writeBytes(meta.value(), out);
-            } else {
-                out.writeByte(BARRIER);
-            }
+            out.writeByte(formatOf(command));
+            encode(command, out);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
         return bytes.toByteArray();
     }
 
+    private static void encode(Command command, DataOutputStream out) throws IOException {
+        if (command instanceof Command.Write write) {
+            out.writeByte(WRITE);
+            encodeWrite(write, out);
+        } else if (command instanceof Command.Together together) {
+            out.writeByte(TOGETHER);
+            out.writeInt(together.writes().size());
+            for (Command.Write write : together.writes()) {
+                encodeWrite(write, out);
+            }
+        } else if (command instanceof Command.Expire expire) {
+            out.writeByte(EXPIRE);
+            out.writeLong(expire.nowMillis());
+        } else if (command instanceof Command.Barrier) {
+            out.writeByte(BARRIER);
+        } else {
+            encodeFormat2(command, out);
+        }
+    }
+
+    private static void encodeFormat2(Command command, DataOutputStream out) throws IOException {
+        if (command instanceof Command.SetMeta meta) {
+            out.writeByte(SET_META);
+            out.writeUTF(meta.name());
+            writeBytes(meta.value(), out);
+        } else if (command instanceof Command.Txn txn) {
+            out.writeByte(TXN);
+            writeTransaction(txn.transaction(), out);
+            out.writeInt(txn.maxValueBytes());
+            writeSession(txn.session(), out);
+        } else if (command instanceof Command.DeletePrefix delete) {
+            out.writeByte(DELETE_PREFIX);
+            writeBytes(delete.prefix(), out);
+            writeSession(delete.session(), out);
+        } else if (command instanceof Command.GrantLease grant) {
+            out.writeByte(GRANT_LEASE);
+            out.writeLong(grant.ttlMillis());
+            out.writeLong(grant.nowMillis());
+            out.writeUTF(grant.owner());
+            out.writeInt(grant.group());
+            out.writeInt(grant.groups());
+            writeSession(grant.session(), out);
+        } else if (command instanceof Command.KeepAlive keepAlive) {
+            out.writeByte(KEEP_ALIVE);
+            out.writeLong(keepAlive.lease());
+            out.writeLong(keepAlive.nowMillis());
+        } else if (command instanceof Command.RevokeLease revoke) {
+            out.writeByte(REVOKE_LEASE);
+            out.writeLong(revoke.lease());
+            writeSession(revoke.session(), out);
+        } else {
+            out.writeByte(SET_QUOTA);
+            out.writeLong(((Command.SetQuota) command).bytes());
+        }
+    }
+
     /** @throws IOException when the bytes are no command of a format that this node knows */
     public static Command decode(byte[] bytes) throws IOException {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             int format = in.readUnsignedByte();
-            if (format != FORMAT) {
-                throw new IOException("a log entry of format " + format + "; this node knows format " + FORMAT);
+            if (format < 1 || format > FORMAT) {
+                throw new IOException("a log entry of format " + format + "; this node knows formats 1 to " + FORMAT);
             }
             int kind = in.readUnsignedByte();
             return switch (kind) {
@@ -67,41 +141,41 @@ public final class CommandCodec {
                 case TOGETHER -> decodeTogether(in);
                 case EXPIRE -> new Command.Expire(in.readLong());
                 case SET_META -> new Command.SetMeta(in.readUTF(), requiredBytes(in));
+                case TXN -> new Command.Txn(readTransaction(in), in.readInt(), readSession(in));
+                case DELETE_PREFIX -> new Command.DeletePrefix(requiredBytes(in), readSession(in));
+                case GRANT_LEASE ->
+                    new Command.GrantLease(
+                            in.readLong(), in.readLong(), in.readUTF(), in.readInt(), in.readInt(), readSession(in));
+                case KEEP_ALIVE -> new Command.KeepAlive(in.readLong(), in.readLong());
+                case REVOKE_LEASE -> new Command.RevokeLease(in.readLong(), readSession(in));
+                case SET_QUOTA -> new Command.SetQuota(in.readLong());
                 default -> throw new IOException("a log entry of unknown kind " + kind);
             };
         }
     }
 
-    private static void encode(Command.Write write, DataOutputStream out) throws IOException {
+    private static void encodeWrite(Command.Write write, DataOutputStream out) throws IOException {
         out.writeInt(write.conditions().size());
         for (Condition condition : write.conditions()) {
-            encode(condition, out);
+            writeCondition(condition, out);
         }
         out.writeInt(write.changes().size());
         for (Change change : write.changes()) {
-            writeBytes(change.key(), out);
-            writeBytes(change.value(), out);
-            out.writeLong(change.expiresMillis());
+            writeChange(change, out);
         }
-        Session session = write.session();
-        out.writeBoolean(session != null);
-        if (session != null) {
-            out.writeUTF(session.client());
-            out.writeLong(session.sequence());
-        }
+        writeSession(write.session(), out);
     }
 
     private static Command.Write decodeWrite(DataInputStream in) throws IOException {
         List<Condition> conditions = new ArrayList<>();
         for (int i = in.readInt(); i > 0; i--) {
-            conditions.add(decodeCondition(in));
+            conditions.add(readCondition(in));
         }
         List<Change> changes = new ArrayList<>();
         for (int i = in.readInt(); i > 0; i--) {
-            changes.add(new Change(requiredBytes(in), readBytes(in), in.readLong()));
+            changes.add(readChange(in));
         }
-        Session session = in.readBoolean() ? new Session(in.readUTF(), in.readLong()) : null;
-        return new Command.Write(changes, conditions, session);
+        return new Command.Write(changes, conditions, readSession(in));
     }
 
     private static Command.Together decodeTogether(DataInputStream in) throws IOException {
@@ -110,75 +184,5 @@ public final class CommandCodec {
             writes.add(decodeWrite(in));
         }
         return new Command.Together(writes);
-    }
-
-    private static void encode(Condition condition, DataOutputStream out) throws IOException {
-        if (condition instanceof Condition.Present) {
-            out.writeByte(1);
-        } else if (condition instanceof Condition.Absent) {
-            out.writeByte(2);
-        } else if (condition instanceof Condition.VersionIn in) {
-            out.writeByte(3);
-            writeVersions(in.versions(), out);
-        } else if (condition instanceof Condition.VersionNotIn notIn) {
-            out.writeByte(4);
-            writeVersions(notIn.versions(), out);
-        } else if (condition instanceof Condition.ValueIs is) {
-            out.writeByte(5);
-            writeBytes(is.value(), out);
-        }
-    }
-
-    private static Condition decodeCondition(DataInputStream in) throws IOException {
-        int kind = in.readUnsignedByte();
-        return switch (kind) {
-            case 1 -> new Condition.Present();
-            case 2 -> new Condition.Absent();
-            case 3 -> new Condition.VersionIn(readVersions(in));
-            case 4 -> new Condition.VersionNotIn(readVersions(in));
-            case 5 -> new Condition.ValueIs(requiredBytes(in));
-            default -> throw new IOException("a condition of unknown kind " + kind);
-        };
-    }
-
-    /** In their order: the same command has the same bytes on every node. */
-    private static void writeVersions(Set<Long> versions, DataOutputStream out) throws IOException {
-        out.writeInt(versions.size());
-        for (long version : new TreeSet<>(versions)) {
-            out.writeLong(version);
-        }
-    }
-
-    private static Set<Long> readVersions(DataInputStream in) throws IOException {
-        Set<Long> versions = new HashSet<>();
-        for (int i = in.readInt(); i > 0; i--) {
-            versions.add(in.readLong());
-        }
-        return versions;
-    }
-
-    private static void writeBytes(byte @Nullable [] bytes, DataOutputStream out) throws IOException {
-        out.writeInt(bytes == null ? -1 : bytes.length);
-        if (bytes != null) {
-            out.write(bytes);
-        }
-    }
-
-    private static byte @Nullable [] readBytes(DataInputStream in) throws IOException {
-        int length = in.readInt();
-        if (length < 0) {
-            return null;
-        }
-        byte[] bytes = new byte[length];
-        in.readFully(bytes);
-        return bytes;
-    }
-
-    private static byte[] requiredBytes(DataInputStream in) throws IOException {
-        byte[] bytes = readBytes(in);
-        if (bytes == null) {
-            throw new IOException("a log entry lacks bytes that it must have");
-        }
-        return bytes;
     }
 }

@@ -1,11 +1,38 @@
 package dev.minos.kv.store;
 
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
 /**
  * What a key holds.
  *
  * @param value the bytes as they were put; not copied, callers leave them alone
  * @param version the log index of the key's last change
  * @param expiresMillis as in {@link Change}
+ * @param lease as in {@link Change}
  */
 @SuppressWarnings("ArrayRecordComponent") // identity is never asked of an entry
-public record Entry(byte[] value, long version, long expiresMillis) {}
+public record Entry(byte[] value, long version, long expiresMillis, long lease) {
+    private static final int HEADER_BYTES = 2 * Long.BYTES;
+
+    public Entry(byte[] value, long version, long expiresMillis) {
+        this(value, version, expiresMillis, Change.NO_LEASE);
+    }
+
+    /** As the store holds it: version, {@link Change#lifetime}, value. */
+    byte[] encode() {
+        return ByteBuffer.allocate(HEADER_BYTES + value.length)
+                .putLong(version)
+                .putLong(lease == Change.NO_LEASE ? expiresMillis : -lease)
+                .put(value)
+                .array();
+    }
+
+    static Entry decode(byte[] record) {
+        ByteBuffer in = ByteBuffer.wrap(record);
+        long version = in.getLong();
+        long lifetime = in.getLong();
+        byte[] value = Arrays.copyOfRange(record, HEADER_BYTES, record.length);
+        return new Entry(value, version, Math.max(0, lifetime), Math.max(0, -lifetime));
+    }
+}

@@ -55,6 +55,20 @@ final class EventLog {
         bytes += record.length;
     }
 
+    /** Whether this many changes, with keys of this size in all, fit into the log. */
+    boolean holds(long count, long keyBytes) {
+        return count <= maxEvents && keyBytes <= maxBytes;
+    }
+
+    /** In place of appending more changes than fit: watchers must list the keys again. */
+    void forgetUpTo(long index, WriteBatch batch) throws RocksDBException {
+        changed = true;
+        batch.deleteRange(new byte[] {Spaces.EVENT}, key(new Event.Cursor(index + 1, 0)));
+        events = 0;
+        bytes = 0;
+        forgottenUpTo = index;
+    }
+
     /** After the changes of one log entry were appended. */
     void finish(WriteBatch batch) throws RocksDBException {
         if (!changed) {

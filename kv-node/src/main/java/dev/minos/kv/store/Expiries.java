@@ -10,7 +10,7 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
 /**
- * Which keys expire when, in the order of their time. The applying thread changes it, any thread asks what is next.
+ * Which keys or leases expire when, in the order of their time. The applying thread changes it, any thread asks what is next.
  *
  * <p>A lease that is renewed leaves a deleted entry at the front, and RocksDB walks through all of these at each look until
  * it compacts them. So looks begin where the first entry can be.
@@ -19,12 +19,14 @@ final class Expiries {
     private static final int REMOVED_BEFORE_A_LOOK = 1000;
 
     private final RocksDB db;
+    private final byte space;
     /** No entry is before this. Only the applying thread changes it. */
     private volatile long earliestMillis;
 
     private int removed;
 
-    Expiries(RocksDB db) {
+    Expiries(RocksDB db, byte space) {
+        this.space = space;
         this.db = db;
     }
 
@@ -32,12 +34,12 @@ final class Expiries {
         if (expiresMillis < earliestMillis) {
             earliestMillis = expiresMillis;
         }
-        batch.put(Spaces.numbered(Spaces.EXPIRY, expiresMillis, key), new byte[0]);
+        batch.put(Spaces.numbered(space, expiresMillis, key), new byte[0]);
     }
 
     void remove(long expiresMillis, byte[] key, WriteBatch batch) throws RocksDBException {
         removed++;
-        batch.delete(Spaces.numbered(Spaces.EXPIRY, expiresMillis, key));
+        batch.delete(Spaces.numbered(space, expiresMillis, key));
     }
 
     /** After a batch has been written. */
@@ -71,13 +73,13 @@ final class Expiries {
 
     private RocksIterator fromTheEarliest() {
         RocksIterator stored = db.newIterator();
-        stored.seek(Spaces.numbered(Spaces.EXPIRY, earliestMillis, new byte[0]));
+        stored.seek(Spaces.numbered(space, earliestMillis, new byte[0]));
         return stored;
     }
 
-    private static boolean isEntry(RocksIterator stored) throws RocksDBException {
+    private boolean isEntry(RocksIterator stored) throws RocksDBException {
         if (stored.isValid()) {
-            return stored.key()[0] == Spaces.EXPIRY;
+            return stored.key()[0] == space;
         }
         stored.status();
         return false;

@@ -1,5 +1,6 @@
 package dev.minos.kv.store;
 
+import dev.minos.kv.internal.txn.OperationResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,41 @@ public sealed interface Result {
      * @param repeated whether it had been refused before, for the same session and sequence
      */
     record Refused(long index, @Nullable Entry actual, boolean repeated) implements Result {}
+
+    /**
+     * A transaction ran one of its branches.
+     *
+     * @param succeeded whether every compare held
+     * @param results null when they are large, or this is a repetition: {@link Store#results} has them then
+     */
+    record Transacted(
+            long index, boolean succeeded, @Nullable List<OperationResult> results, boolean repeated)
+            implements Result {}
+
+    /**
+     * The keys with a prefix were removed.
+     *
+     * @param keys how many; -1 for a repetition so late that the number has been dropped
+     */
+    record Deleted(long index, long keys, boolean repeated) implements Result {}
+
+    /** A lease was extended. */
+    record KeptAlive(long index, long ttlMillis) implements Result {}
+
+    /** The command could not be carried out in the state that it met; nothing changed. */
+    record Rejected(long index, Reason reason, boolean repeated) implements Result {
+        /** Why. */
+        public enum Reason {
+            QUOTA_EXCEEDED,
+            LEASE_NOT_FOUND,
+            /** The lease would have more than {@link LeaseState#MAX_KEYS} keys. */
+            LEASE_FULL,
+            /** An append would make a value larger than allowed. */
+            VALUE_TOO_LARGE,
+            /** The transaction would read or write too many bytes. */
+            TRANSACTION_TOO_LARGE
+        }
+    }
 
     /** The session's sequence number says nothing about this write; nothing changed now. */
     record BadSequence(long index, Problem problem) implements Result {

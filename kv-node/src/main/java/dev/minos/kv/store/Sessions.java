@@ -2,6 +2,7 @@ package dev.minos.kv.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.minos.kv.internal.txn.Transaction;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -39,24 +40,12 @@ final class Sessions {
     /** A write: where it was decided, how, and a checksum of what it was. */
     private record Memory(long index, Outcome outcome, long checksum) {
         static Memory of(Result result, long checksum) {
-            Outcome outcome = !(result instanceof Result.Done done)
-                    ? Outcome.REFUSED
-                    : done.existed() ? Outcome.REPLACED : Outcome.CREATED;
-            return new Memory(result.index(), outcome, checksum);
+            return new Memory(result.index(), Outcome.of(result), checksum);
         }
 
         Result result() {
-            return outcome == Outcome.REFUSED
-                    ? new Result.Refused(index, null, true)
-                    : new Result.Done(index, outcome == Outcome.REPLACED, true);
+            return outcome.repeatedAt(index);
         }
-    }
-
-    /** In the order of the bytes that stand for them on disk. */
-    private enum Outcome {
-        CREATED,
-        REPLACED,
-        REFUSED
     }
 
     Sessions(RocksDB db, int max) throws RocksDBException {
@@ -68,7 +57,7 @@ final class Sessions {
 
     /** What is known of this write already; null when it is to be executed. */
     @Nullable
-    Result recall(long index, Session session, Command.Write write) throws RocksDBException {
+    Result recall(long index, Session session, Command command) throws RocksDBException {
         byte[] stored = db.get(key(session.client()));
         if (stored == null) {
             return null;
@@ -76,7 +65,7 @@ final class Sessions {
         NavigableMap<Long, Memory> known = decode(stored);
         Memory memory = known.get(session.sequence());
         if (memory != null) {
-            return memory.checksum() == checksum(write)
+            return memory.checksum() == checksum(command)
                     ? memory.result()
                     : new Result.BadSequence(index, Result.BadSequence.Problem.REUSED);
         }
@@ -84,7 +73,7 @@ final class Sessions {
         return forgotten ? new Result.BadSequence(index, Result.BadSequence.Problem.TOO_OLD) : null;
     }
 
-    void remember(Session session, Command.Write write, Result result, WriteBatch batch) throws RocksDBException {
+    void remember(Session session, Command command, Result result, WriteBatch batch) throws RocksDBException {
         byte[] stored = db.get(key(session.client()));
         NavigableMap<Long, Memory> known = stored == null ? new TreeMap<>() : decode(stored);
         if (stored != null) {
@@ -93,7 +82,7 @@ final class Sessions {
             count++;
         }
         present.add(session.client());
-        known.put(session.sequence(), Memory.of(result, checksum(write)));
+        known.put(session.sequence(), Memory.of(result, checksum(command)));
         known.headMap(known.lastKey() - Session.WINDOW, true).clear();
         batch.put(key(session.client()), encode(known));
         batch.put(age(latest(known), session.client()), new byte[0]);
@@ -141,14 +130,36 @@ final class Sessions {
         return known.values().stream().mapToLong(Memory::index).max().orElseThrow();
     }
 
-    /** Of what the client asked for; when a key expires is not, because it is reckoned anew at each try. */
-    private static long checksum(Command.Write write) {
-        List<Change> changes = write.changes().stream()
-                .map(change -> new Change(change.key(), change.value(), Change.NEVER))
-                .toList();
+    private static long checksum(Command command) {
         CRC32C sum = new CRC32C();
-        sum.update(CommandCodec.encode(new Command.Write(changes, write.conditions(), null)));
+        sum.update(CommandCodec.encode(requested(command)));
         return sum.getValue();
+    }
+
+    /** What the client asked for, without what each attempt computes anew: times, and the proposer's limits. */
+    private static Command requested(Command command) {
+        if (command instanceof Command.Write write) {
+            return new Command.Write(
+                    write.changes().stream().map(Sessions::timeless).toList(), write.conditions(), null);
+        }
+        if (command instanceof Command.Txn txn) {
+            Transaction asked = txn.transaction();
+            return new Command.Txn(
+                    new Transaction(asked.compares(), timeless(asked.success()), timeless(asked.failure())), 0, null);
+        }
+        return command instanceof Command.GrantLease grant
+                ? new Command.GrantLease(grant.ttlMillis(), 0, "", 0, 0, null)
+                : command;
+    }
+
+    private static List<Transaction.Operation> timeless(List<Transaction.Operation> operations) {
+        return operations.stream()
+                .map(operation -> new Transaction.Operation(operation.kind(), timeless(operation.change())))
+                .toList();
+    }
+
+    private static Change timeless(Change change) {
+        return new Change(change.key(), change.value(), Change.NEVER, change.lease());
     }
 
     private static byte[] encode(NavigableMap<Long, Memory> known) {

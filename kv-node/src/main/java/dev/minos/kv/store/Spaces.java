@@ -1,7 +1,11 @@
 package dev.minos.kv.store;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
 
 /** The parts that RocksDB's one key space is divided into: the first byte of a key says which. */
 final class Spaces {
@@ -14,10 +18,19 @@ final class Spaces {
     /** What {@link Command.SetMeta} recorded. */
     static final byte CLUSTER = 6;
 
+    static final byte LEASE = 7;
+    static final byte LEASE_KEY = 8;
+    static final byte LEASE_EXPIRY = 9;
+    static final byte RECEIPT = 10;
+
     private Spaces() {}
 
     static byte[] data(byte[] key) {
         return prefixed(DATA, key);
+    }
+
+    static byte[] cluster(String name) {
+        return prefixed(CLUSTER, name.getBytes(StandardCharsets.UTF_8));
     }
 
     static byte[] prefixed(byte space, byte[] key) {
@@ -34,6 +47,39 @@ final class Spaces {
                 .putLong(number)
                 .put(rest)
                 .array();
+    }
+
+    static byte[] numbered(byte space, long number) {
+        return numbered(space, number, new byte[0]);
+    }
+
+    /** The smallest key that is greater than every key with this prefix, which begins with its space. */
+    static byte[] after(byte[] prefix) {
+        int last = prefix.length - 1;
+        while (prefix[last] == (byte) 0xff) {
+            last--;
+        }
+        byte[] next = Arrays.copyOf(prefix, last + 1);
+        next[last]++;
+        return next;
+    }
+
+    /** Is shown stored keys with their records; false ends the scan. */
+    interface Visitor {
+        boolean visit(byte[] key, byte[] record) throws RocksDBException;
+    }
+
+    /** Visits what is stored under a prefix, in order. */
+    static void scan(RocksDB db, byte[] prefix, Visitor visitor) throws RocksDBException {
+        try (RocksIterator stored = db.newIterator()) {
+            for (stored.seek(prefix); stored.isValid(); stored.next()) {
+                byte[] key = stored.key();
+                if (!startsWith(key, prefix) || !visitor.visit(key, stored.value())) {
+                    break;
+                }
+            }
+            stored.status();
+        }
     }
 
     static boolean startsWith(byte[] bytes, byte[] prefix) {

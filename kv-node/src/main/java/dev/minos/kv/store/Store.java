@@ -1,8 +1,8 @@
 package dev.minos.kv.store;
 
+import dev.minos.kv.internal.txn.OperationResult;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,8 +39,11 @@ public final class Store implements AutoCloseable {
     private final WriteOptions withoutLog;
     private final RocksDB db;
     private final EventLog events;
-    private final Sessions sessions;
-    private final Expiries expiries;
+    private final Leases leases;
+    private final Quota quota;
+    private final Receipts receipts;
+    private final Keys keys;
+    private final Commands commands;
     private Position applied;
 
     private Store(Options options, RocksDB db, StoreLimits limits) throws RocksDBException {
@@ -49,8 +52,11 @@ public final class Store implements AutoCloseable {
         this.withoutLog = new WriteOptions().setDisableWAL(true);
         this.applied = position(db.get(APPLIED));
         this.events = new EventLog(db, limits.events(), limits.eventBytes());
-        this.sessions = new Sessions(db, limits.sessions());
-        this.expiries = new Expiries(db);
+        this.quota = new Quota(db);
+        this.leases = new Leases(db, quota);
+        this.receipts = new Receipts(db);
+        this.keys = new Keys(db, this::get, events, leases, quota);
+        this.commands = new Commands(db, keys, new Sessions(db, limits.sessions()), leases, quota, receipts);
     }
 
     /** Opens the store in a directory, which is made where it is missing. */
@@ -90,7 +96,7 @@ public final class Store implements AutoCloseable {
     public @Nullable Entry get(byte[] key) {
         try {
             byte[] record = db.get(Spaces.data(key));
-            return record == null ? null : entry(record);
+            return record == null ? null : Entry.decode(record);
         } catch (RocksDBException e) {
             throw new StoreException("reading a key failed", e);
         }
@@ -99,14 +105,47 @@ public final class Store implements AutoCloseable {
     /** The value that {@link Command.SetMeta} recorded under this name, or null. */
     public byte @Nullable [] meta(String name) {
         try {
-            return db.get(metaKey(name));
+            return db.get(Spaces.cluster(name));
         } catch (RocksDBException e) {
             throw new StoreException("reading " + name + " failed", e);
         }
     }
 
-    private static byte[] metaKey(String name) {
-        return Spaces.prefixed(Spaces.CLUSTER, name.getBytes(StandardCharsets.UTF_8));
+    /** A lease, or null when it has expired, was revoked or never existed. */
+    public @Nullable LeaseState lease(long id) {
+        try {
+            return leases.stored(id);
+        } catch (RocksDBException e) {
+            throw new StoreException("reading a lease failed", e);
+        }
+    }
+
+    /** The keys of a lease in their order, as many as fit into {@code maxBytes}, and one at least. */
+    public List<byte[]> keysOfLease(long id, long maxBytes) {
+        try {
+            return leases.keys(id, maxBytes);
+        } catch (RocksDBException e) {
+            throw new StoreException("reading the keys of a lease failed", e);
+        }
+    }
+
+    /** The results of the transaction at a log index that did not return them itself; null once they are dropped. */
+    public @Nullable List<OperationResult> results(long index) {
+        try {
+            return receipts.results(index);
+        } catch (RocksDBException e) {
+            throw new StoreException("reading the results of a transaction failed", e);
+        }
+    }
+
+    /** The most that keys, values and leases may take together; 0 for no limit. */
+    public long quotaBytes() {
+        return quota.limit();
+    }
+
+    /** What counts towards the quota; 0 where there is none, since nothing is counted then. */
+    public long usedBytes() {
+        return quota.used();
     }
 
     /**
@@ -137,7 +176,7 @@ public final class Store implements AutoCloseable {
                 if (items.size() == limit || (bytes > maxBytes && !items.isEmpty())) {
                     return new Page(items, true, index(db.get(options, APPLIED)));
                 }
-                items.add(new Page.Item(Arrays.copyOfRange(at, 1, at.length), entry(record)));
+                items.add(new Page.Item(Arrays.copyOfRange(at, 1, at.length), Entry.decode(record)));
             }
             stored.status();
             return new Page(items, false, index(db.get(options, APPLIED)));
@@ -163,10 +202,10 @@ public final class Store implements AutoCloseable {
         return events.forgottenUpTo();
     }
 
-    /** When the next key expires, {@link Change#NEVER} when none does. */
+    /** When the next key or lease expires, {@link Change#NEVER} when none does. */
     public long nextExpiryMillis() {
         try {
-            return expiries.next();
+            return keys.nextExpiryMillis();
         } catch (RocksDBException e) {
             throw new StoreException("looking for the next key that expires failed", e);
         }
@@ -178,98 +217,14 @@ public final class Store implements AutoCloseable {
             throw new IllegalArgumentException(position + " is applied already, the store is at " + applied);
         }
         try (WriteBatch batch = new WriteBatch()) {
-            Result result = apply(position.index(), command, batch);
-            events.finish(batch);
-            sessions.finish(batch);
+            Result result = commands.apply(position.index(), command, batch);
             batch.put(APPLIED, encode(position));
             db.write(withoutLog, batch);
             applied = position;
-            expiries.written();
+            keys.written();
             return result;
         } catch (RocksDBException e) {
             throw new StoreException("applying " + position + " failed", e);
-        }
-    }
-
-    private Result apply(long index, Command command, WriteBatch batch) throws RocksDBException {
-        if (command instanceof Command.Write write) {
-            return apply(new Event.Cursor(index, 0), write, batch);
-        }
-        if (command instanceof Command.Together together) {
-            List<Result> results = new ArrayList<>();
-            int ordinal = 0;
-            for (Command.Write write : together.writes()) {
-                results.add(apply(new Event.Cursor(index, ordinal), write, batch));
-                ordinal += write.changes().size();
-            }
-            return new Result.Each(index, results);
-        }
-        if (command instanceof Command.SetMeta meta) {
-            boolean existed = meta(meta.name()) != null;
-            if (!existed) {
-                batch.put(metaKey(meta.name()), meta.value());
-            }
-            return new Result.Done(index, existed, false);
-        }
-        if (command instanceof Command.Expire expire) {
-            expire(index, expire.nowMillis(), batch);
-        }
-        return new Result.Done(index, false, false);
-    }
-
-    /** @param first where its first change stands */
-    private Result apply(Event.Cursor first, Command.Write write, WriteBatch batch) throws RocksDBException {
-        long index = first.index();
-        Session session = write.session();
-        Result known = session == null ? null : sessions.recall(index, session, write);
-        if (known != null) {
-            return known;
-        }
-        Entry actual = get(write.changes().get(0).key());
-        for (Condition condition : write.conditions()) {
-            if (!condition.holds(actual)) {
-                Result.Refused refused = new Result.Refused(index, actual, false);
-                if (session != null) {
-                    sessions.remember(session, write, refused, batch);
-                }
-                return refused;
-            }
-        }
-        int ordinal = first.ordinal();
-        for (Change change : write.changes()) {
-            Entry before = ordinal == first.ordinal() ? actual : get(change.key());
-            change(new Event.Cursor(index, ordinal++), change, before, Event.Kind.DELETE, batch);
-        }
-        Result.Done done = new Result.Done(index, actual != null, false);
-        if (session != null) {
-            sessions.remember(session, write, done, batch);
-        }
-        return done;
-    }
-
-    /** @param gone what watchers are told when the key goes */
-    private void change(Event.Cursor cursor, Change change, @Nullable Entry before, Event.Kind gone, WriteBatch batch)
-            throws RocksDBException {
-        if (before != null && before.expiresMillis() != Change.NEVER) {
-            expiries.remove(before.expiresMillis(), change.key(), batch);
-        }
-        byte[] value = change.value();
-        if (value != null) {
-            batch.put(Spaces.data(change.key()), record(cursor.index(), change.expiresMillis(), value));
-            if (change.expiresMillis() != Change.NEVER) {
-                expiries.add(change.expiresMillis(), change.key(), batch);
-            }
-            events.append(new Event(cursor, Event.Kind.PUT, change.key(), value), batch);
-        } else if (before != null) {
-            batch.delete(Spaces.data(change.key()));
-            events.append(new Event(cursor, gone, change.key(), null), batch);
-        }
-    }
-
-    private void expire(long index, long nowMillis, WriteBatch batch) throws RocksDBException {
-        int ordinal = 0;
-        for (byte[] key : expiries.due(nowMillis, Command.Expire.AT_ONCE)) {
-            change(new Event.Cursor(index, ordinal++), Change.delete(key), get(key), Event.Kind.EXPIRE, batch);
         }
     }
 
@@ -290,23 +245,6 @@ public final class Store implements AutoCloseable {
         db.close();
         withoutLog.close();
         options.close();
-    }
-
-    private static byte[] record(long version, long expiresMillis, byte[] value) {
-        return ByteBuffer.allocate(2 * Long.BYTES + value.length)
-                .putLong(version)
-                .putLong(expiresMillis)
-                .put(value)
-                .array();
-    }
-
-    private static Entry entry(byte[] record) {
-        ByteBuffer in = ByteBuffer.wrap(record);
-        long version = in.getLong();
-        long expiresMillis = in.getLong();
-        byte[] value = new byte[in.remaining()];
-        in.get(value);
-        return new Entry(value, version, expiresMillis);
     }
 
     private static byte[] encode(Position position) {

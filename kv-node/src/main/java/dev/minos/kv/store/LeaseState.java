@@ -1,0 +1,45 @@
+package dev.minos.kv.store;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * A lease as the store holds it.
+ *
+ * @param expiresMillis since 1970, by the clock of the leader that last extended it
+ * @param keys how many keys are attached
+ * @param owner the name of the token that was granted it; empty where there are no tokens
+ */
+public record LeaseState(long id, long ttlMillis, long expiresMillis, int keys, String owner) {
+    /** One log entry removes all keys of a lease. Part of the log's meaning: it must not change. */
+    public static final int MAX_KEYS = 10_000;
+
+    /** The id of the lease that is granted at a log index: never used twice, and it names its Raft group. */
+    public static long id(long index, int group, int groups) {
+        return index * groups + group;
+    }
+
+    LeaseState with(long newExpiresMillis, int newKeys) {
+        return new LeaseState(id, ttlMillis, newExpiresMillis, newKeys, owner);
+    }
+
+    byte[] encode() {
+        byte[] name = owner.getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES + name.length)
+                .putLong(ttlMillis)
+                .putLong(expiresMillis)
+                .putInt(keys)
+                .put(name)
+                .array();
+    }
+
+    static LeaseState decode(long id, byte[] record) {
+        ByteBuffer in = ByteBuffer.wrap(record);
+        return new LeaseState(
+                id,
+                in.getLong(),
+                in.getLong(),
+                in.getInt(),
+                StandardCharsets.UTF_8.decode(in).toString());
+    }
+}

@@ -1,0 +1,213 @@
+package dev.minos.kv.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+
+import dev.minos.kv.internal.txn.OperationResult;
+import dev.minos.kv.internal.txn.Transaction;
+import dev.minos.kv.internal.txn.Transaction.Kind;
+import dev.minos.kv.internal.txn.Transaction.Operation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import org.apache.ratis.util.FileUtils;
+import org.jspecify.annotations.Nullable;
+
+/** Random commands, through the codec and across restarts, do to the store what they do to {@link NaiveStore}. */
+final class StoreProperties {
+    private static final List<String> KEYS = List.of("a", "a/1", "a/2", "ab", "b", "b/1");
+    private static final int COMMANDS = 300;
+
+    private Random random = new Random(0);
+    private NaiveStore naive = new NaiveStore();
+    private long index;
+
+    @Property(tries = 25)
+    void theStoreAgreesWithPlainMaps(@ForAll long seed) throws IOException {
+        random = new Random(seed);
+        naive = new NaiveStore();
+        Path directory = Files.createTempDirectory("minos-store");
+        try (StoreMemory memory = StoreMemory.of(StoreMemory.LEAST_BYTES)) {
+            Map<String, String> watched = new TreeMap<>();
+            for (index = 1; index <= COMMANDS; ) {
+                try (Store store = Store.open(directory, StoreLimits.DEFAULT, memory)) {
+                    for (int i = 0; i < COMMANDS / 3; i++) {
+                        step(store, watched);
+                    }
+                }
+            }
+        } finally {
+            FileUtils.deleteFully(directory);
+        }
+    }
+
+    private void step(Store store, Map<String, String> watched) throws IOException {
+        Command command = command();
+        String expected = naive.apply(index, command);
+        long first = index;
+        assertEquals(expected, describe(store, apply(store, command)), "result at " + first);
+        if (command.session() != null && random.nextBoolean()) {
+            Result again = apply(store, command);
+            assertEquals(expected, describe(store, again), "repetition of " + first);
+            assertEquals(first, again.index());
+        }
+        for (Event event : Objects.requireNonNull(store.eventsAfter(Event.Cursor.endOf(first - 1), 100))) {
+            byte[] value = event.value();
+            if (value == null) {
+                assertNotNull(watched.remove(NaiveStore.text(event.key())), "an event for an absent key");
+            } else {
+                watched.put(NaiveStore.text(event.key()), NaiveStore.text(value));
+            }
+        }
+        compareState(store, watched);
+    }
+
+    private Result apply(Store store, Command command) throws IOException {
+        return store.apply(new Position(1, index++), CommandCodec.decode(CommandCodec.encode(command)));
+    }
+
+    private void compareState(Store store, Map<String, String> watched) {
+        Map<String, NaiveStore.Value> stored = new TreeMap<>();
+        Map<String, String> texts = new TreeMap<>();
+        for (Page.Item item : store.page(new byte[0], null, 100, 1 << 20).items()) {
+            stored.put(NaiveStore.text(item.key()), NaiveStore.Value.of(item.entry()));
+            texts.put(NaiveStore.text(item.key()), NaiveStore.text(item.entry().value()));
+        }
+        assertEquals(naive.keys, stored);
+        assertEquals(texts, watched);
+        assertEquals(naive.quota == 0 ? 0 : naive.used(naive.keys), store.usedBytes());
+        List<Long> deadlines = new ArrayList<>();
+        naive.leases.forEach((id, lease) -> {
+            List<String> keys = KEYS.stream()
+                    .filter(key -> stored.containsKey(key) && stored.get(key).lease() == id)
+                    .toList();
+            assertEquals(new LeaseState(id, lease.ttl(), lease.expires(), keys.size(), "owner"), store.lease(id));
+            assertEquals(
+                    keys,
+                    store.keysOfLease(id, 1 << 20).stream()
+                            .map(NaiveStore::text)
+                            .toList());
+            deadlines.add(lease.expires());
+        });
+        stored.values().stream()
+                .map(NaiveStore.Value::expires)
+                .filter(at -> at != 0)
+                .forEach(deadlines::add);
+        assertEquals(deadlines.stream().mapToLong(at -> at).min().orElse(Change.NEVER), store.nextExpiryMillis());
+    }
+
+    static String describe(Store store, Result result) {
+        if (result instanceof Result.Each each) {
+            return each.results().stream()
+                    .map(one -> describe(store, one))
+                    .toList()
+                    .toString();
+        } else if (result instanceof Result.Transacted txn) {
+            List<OperationResult> results = txn.results() != null ? txn.results() : store.results(txn.index());
+            return txn.succeeded() + " "
+                    + Objects.requireNonNull(results).stream()
+                            .map(one ->
+                                    one.existed() + " " + (one.read() == null ? null : NaiveStore.Value.of(one.read())))
+                            .toList();
+        } else if (result instanceof Result.Rejected rejected) {
+            return rejected.reason().name();
+        } else if (result instanceof Result.Deleted deleted) {
+            return "deleted " + deleted.keys();
+        } else if (result instanceof Result.KeptAlive alive) {
+            return "alive " + alive.ttlMillis();
+        }
+        return result instanceof Result.Refused ? "refused" : "done " + ((Result.Done) result).existed();
+    }
+
+    private Command command() {
+        Session session = random.nextBoolean() ? new Session("client", index) : null;
+        return switch (random.nextInt(14)) {
+            case 0, 1 -> write(key(), session);
+            case 2, 3 ->
+                new Command.Together(KEYS.stream()
+                        .map(key -> write(key.getBytes(UTF_8), null))
+                        .toList());
+            case 4 ->
+                new Command.DeletePrefix(pick(List.of("", "a", "a/", "b/", "c")).getBytes(UTF_8), session);
+            case 5 -> new Command.GrantLease(1 + random.nextInt(60), now(), "owner", 0, 1, session);
+            case 6 -> new Command.KeepAlive(lease(), now());
+            case 7 -> random.nextInt(3) == 0 ? new Command.RevokeLease(lease(), session) : new Command.Expire(now());
+            case 8 -> new Command.SetQuota(random.nextBoolean() ? 0 : 1 + random.nextInt(300));
+            default -> new Command.Txn(transaction(), 12, session);
+        };
+    }
+
+    private Transaction transaction() {
+        List<Transaction.Compare> compares = IntStream.range(0, random.nextInt(3))
+                .mapToObj(i -> new Transaction.Compare(key(), condition()))
+                .toList();
+        return new Transaction(compares, operations(), operations());
+    }
+
+    private List<Operation> operations() {
+        return IntStream.range(0, random.nextInt(6))
+                .mapToObj(i -> pick(List.of(Kind.values())))
+                .map(kind -> new Operation(
+                        kind,
+                        switch (kind) {
+                            case GET, DELETE -> Change.delete(key());
+                            case PUT -> put(key());
+                            case APPEND -> Change.put(key(), value());
+                        }))
+                .toList();
+    }
+
+    private Command.Write write(byte[] key, @Nullable Session session) {
+        Change change = random.nextInt(4) == 0 ? Change.delete(key) : put(key);
+        return new Command.Write(List.of(change), random.nextBoolean() ? List.of() : List.of(condition()), session);
+    }
+
+    private Change put(byte[] key) {
+        return switch (random.nextInt(4)) {
+            case 0 -> new Change(key, value(), now() + random.nextInt(30));
+            case 1 -> new Change(key, value(), Change.NEVER, lease());
+            default -> Change.put(key, value());
+        };
+    }
+
+    private Condition condition() {
+        return pick(List.of(
+                new Condition.Absent(),
+                new Condition.Present(),
+                new Condition.ValueIs(value()),
+                new Condition.VersionIn(Set.of(index - 1, index - 2, index - 3))));
+    }
+
+    /** Clocks of successive leaders differ, so time does not only grow. */
+    private long now() {
+        return 100 + index + random.nextInt(10);
+    }
+
+    private long lease() {
+        return naive.leases.isEmpty() || random.nextInt(8) == 0 ? index : pick(List.copyOf(naive.leases.keySet()));
+    }
+
+    private byte[] key() {
+        return pick(KEYS).getBytes(UTF_8);
+    }
+
+    private byte[] value() {
+        return pick(List.of("", "x", "yy", "zzzzzzz")).getBytes(UTF_8);
+    }
+
+    private <T> T pick(List<T> among) {
+        return among.get(random.nextInt(among.size()));
+    }
+}
