@@ -7,6 +7,7 @@ import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What a node answered, and what that means: the only place in the client that decides it. */
@@ -15,11 +16,15 @@ record Answer(
         HttpHeaders headers,
         byte[] body,
         @Nullable Map<String, @Nullable Object> json) {
+    private static final Set<String> REJECTIONS =
+            Set.of("quota_exceeded", "lease_not_found", "lease_full", "value_too_large", "transaction_too_large");
 
     /** What is to be done about an answer. */
     enum Meaning {
         /** It holds the result, be it a value, its absence, or a condition that did not hold. */
         RESULT,
+        /** The log rejected the request, and remembers that: no attempt of it has had or will have an effect. */
+        REJECTED,
         /** Another node leads, and this one has done nothing. */
         REDIRECT,
         /** It may be better in a moment or at another node. */
@@ -45,16 +50,39 @@ record Answer(
     }
 
     Meaning meaning(Call.Need.Effect effect) {
-        boolean isAbsence = status == 404 && error().equals("not_found") && effect == Call.Need.Effect.READS;
+        // A lease that was asked for and is absent is "not_found"; one that a write needs is "lease_not_found".
+        boolean isAbsence = status == 404 && error().equals("not_found") && effect != Call.Need.Effect.WRITES;
         boolean isRefusal = status == 412 && error().equals("condition_failed");
         if (status >= 200 && status < 300 || isAbsence || isRefusal) {
             // Some programs say yes to everything, or have the same words.
             return headers.firstValue("Minos-Node").isPresent() ? Meaning.RESULT : Meaning.TRY_AGAIN;
         }
+        if (isRejection()) {
+            return Meaning.REJECTED;
+        }
         if ((status == 307 || status == 308) && location() != null) {
             return Meaning.REDIRECT;
         }
         return status == 429 || status >= 500 ? Meaning.TRY_AGAIN : Meaning.FINAL;
+    }
+
+    private boolean isRejection() {
+        return REJECTIONS.contains(error())
+                && isDefinite()
+                && headers.firstValue("Minos-Node").isPresent();
+    }
+
+    /** The fields of the body; none where it is no JSON object. */
+    Map<String, @Nullable Object> fields() {
+        return json == null ? Map.of() : json;
+    }
+
+    boolean isRepeated() {
+        return headers.firstValue("Minos-Repeated").isPresent();
+    }
+
+    long lease() {
+        return headers.firstValueAsLong("Minos-Lease").orElse(0);
     }
 
     /** Whether the node says that the request certainly had no effect. What is not said is not assumed. */
@@ -98,8 +126,8 @@ record Answer(
     }
 
     WriteResult written(Bytes key) {
-        Map<String, @Nullable Object> object = json == null ? Map.of() : json;
-        boolean repeated = headers.firstValue("Minos-Repeated").isPresent();
+        Map<String, @Nullable Object> object = fields();
+        boolean repeated = isRepeated();
         if (status == 412) {
             Bytes actual = Json.bytes(object, "actual");
             return new WriteResult.Refused(

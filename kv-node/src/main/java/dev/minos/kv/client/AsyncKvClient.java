@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +50,8 @@ public final class AsyncKvClient {
                     if (answer.status() == 404) {
                         return Optional.empty();
                     }
-                    return Optional.of(new Entry(key, Bytes.of(answer.body()), answer.version(), answer.expires()));
+                    return Optional.of(new Entry(
+                            key, Bytes.of(answer.body()), answer.version(), answer.expires(), answer.lease()));
                 }));
     }
 
@@ -70,18 +72,91 @@ public final class AsyncKvClient {
 
     /** @param attempt how long one node may take at most before another one is asked */
     CompletableFuture<WriteResult> write(Write write, Duration deadline, Duration attempt) {
+        return plain(send(
+                        new Mutation(write::request, Call.Need.Effect.WRITES, write.key(), write.toString()),
+                        deadline,
+                        attempt)
+                .thenApply(answer -> answer.written(write.key())));
+    }
+
+    /** Sends a request that changes something, with an idempotency key. */
+    CompletableFuture<Answer> send(Mutation mutation, Duration deadline, Duration attempt) {
         Lanes.Lane lane = lanes.take();
         String key = lane.nextKey();
         Call.Need need = new Call.Need(
-                origin -> authorized(write.request(origin)).header("Idempotency-Key", key),
-                Call.Need.Effect.WRITES,
+                origin -> authorized(mutation.request().apply(origin)).header("Idempotency-Key", key),
+                mutation.effect(),
                 Call.Need.Wanted.LEADER,
-                write.key(),
-                write.toString());
-        return plain(new Call(http, endpoints, attempt, deadline, need)
+                mutation.key(),
+                mutation.what());
+        return new Call(http, endpoints, attempt, deadline, need)
                 .begin()
-                .whenComplete((answer, failure) -> lanes.giveBack(lane))
-                .thenApply(answer -> answer.written(write.key())));
+                .whenComplete((answer, failure) -> lanes.giveBack(lane));
+    }
+
+    private <T> CompletableFuture<T> send(Mutation mutation, Function<Answer, T> result) {
+        return plain(send(mutation, settings.deadline(), settings.attempt()).thenApply(result));
+    }
+
+    /** See {@link KvClient#txn}. */
+    public CompletableFuture<TxnResult> txn(Txn txn) {
+        return send(Mutation.txn(txn.json(), txn.key()), TxnResult::of);
+    }
+
+    /** See {@link KvClient#txnFromJson}. */
+    public CompletableFuture<TxnResult> txnFromJson(Bytes json) {
+        return send(Mutation.txn(json.toArray(), null), TxnResult::of);
+    }
+
+    /** See {@link KvClient#deletePrefix}. */
+    public CompletableFuture<Long> deletePrefix(Bytes prefix) {
+        if (prefix.size() == 0) {
+            throw new IllegalArgumentException("the prefix is empty; deleteAll() removes every key");
+        }
+        return send(Mutation.deletePrefix(prefix), AsyncKvClient::deleted);
+    }
+
+    /** See {@link KvClient#deleteAll}. */
+    public CompletableFuture<Long> deleteAll() {
+        return send(Mutation.deleteAll(), AsyncKvClient::deleted);
+    }
+
+    private static long deleted(Answer answer) {
+        return answer.fields().get("deleted") instanceof Long keys ? keys : -1;
+    }
+
+    /** See {@link KvClient#holdLease(Duration, Bytes)}. */
+    public CompletableFuture<SharedLease> holdLease(Duration ttl, @Nullable Bytes key) {
+        return plain(leases.grant(ttl, key));
+    }
+
+    /** See {@link KvClient#grantLease}. */
+    public CompletableFuture<Long> grantLease(Duration ttl, @Nullable Bytes key) {
+        return send(Mutation.grant(ttl, key), answer -> Json.number(answer.fields(), "lease"));
+    }
+
+    /** See {@link KvClient#keepAlive}. */
+    public CompletableFuture<Optional<Duration>> keepAlive(long lease) {
+        return send(
+                Mutation.keepAlive(lease, null),
+                answer -> answer.status() == 404
+                        ? Optional.empty()
+                        : Optional.of(Duration.ofMillis(Json.number(answer.fields(), "ttlMillis"))));
+    }
+
+    /** See {@link KvClient#revokeLease}. */
+    public CompletableFuture<Boolean> revokeLease(long lease) {
+        return send(
+                Mutation.revoke(lease, null),
+                answer -> Boolean.TRUE.equals(answer.fields().get("revoked")));
+    }
+
+    /** See {@link KvClient#leaseInfo}. */
+    public CompletableFuture<Optional<LeaseInfo>> leaseInfo(long lease) {
+        return plain(call(reading(
+                        "/lease/" + lease, "application/json", Level.CONSISTENT, null, "reading lease " + lease))
+                .thenApply(answer ->
+                        answer.status() == 404 ? Optional.empty() : Optional.of(LeaseInfo.of(answer.fields()))));
     }
 
     /**
@@ -99,16 +174,11 @@ public final class AsyncKvClient {
 
     private static Page page(Answer answer) {
         List<Entry> entries = new ArrayList<>();
-        Map<String, @Nullable Object> body = answer.json() == null ? Map.of() : answer.json();
-        if (body.get("keys") instanceof List<?> keys) {
-            for (Object item : keys) {
-                if (item instanceof Map<?, ?> object) {
-                    Bytes key = Json.bytes(object, "key");
-                    Bytes value = Json.bytes(object, "value");
-                    if (key != null && value != null) {
-                        entries.add(new Entry(key, value, Json.number(object, "version"), null));
-                    }
-                }
+        Map<String, @Nullable Object> body = answer.fields();
+        for (Map<?, ?> item : Json.objects(body, "keys")) {
+            Entry entry = Json.entry(item);
+            if (entry != null) {
+                entries.add(entry);
             }
         }
         return new Page(entries, Boolean.TRUE.equals(body.get("more")));

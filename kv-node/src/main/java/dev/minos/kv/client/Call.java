@@ -71,6 +71,8 @@ final class Call {
         /** Whether it changes something. */
         enum Effect {
             READS,
+            /** Extends a lease, which does no harm when it happens twice or unknown to the caller. */
+            EXTENDS,
             WRITES
         }
 
@@ -143,6 +145,9 @@ final class Call {
                 lastTrouble = origin + " says: " + answer.message();
                 tryAgain(origin);
             }
+            case REJECTED ->
+                result.completeExceptionally(
+                        new RequestRefusedException(answer.status(), answer.error(), answer.message()));
             case FINAL -> refused(answer);
         }
     }

@@ -7,7 +7,13 @@ import org.jspecify.annotations.Nullable;
  * A key and what it holds.
  *
  * @param version grows with every change of the key; {@link Write#ifVersion} takes it
- * @param expires when the key goes by itself, null when it stays; only known from a read of this one key
+ * @param expires when the key goes by itself, null when it stays
+ * @param lease the id of the lease that the key is attached to, 0 for none
  */
 public record Entry(
-        Bytes key, Bytes value, long version, @Nullable Instant expires) {}
+        Bytes key, Bytes value, long version, @Nullable Instant expires, long lease) {
+    /** A key without a lease. */
+    public Entry(Bytes key, Bytes value, long version, @Nullable Instant expires) {
+        this(key, value, version, expires, 0);
+    }
+}

@@ -7,11 +7,13 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The little JSON that the interface speaks, as maps, lists, strings, longs and booleans. */
@@ -32,6 +34,57 @@ final class Json {
             throw new UncheckedIOException(impossible);
         }
         return out.toByteArray();
+    }
+
+    /** An object of maps, lists, numbers, booleans, strings and {@link Bytes}, which are written as {@link #bytes} reads them. */
+    static byte[] write(Map<String, ?> object) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (JsonGenerator json = FACTORY.createGenerator(out)) {
+            write(object, json);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return out.toByteArray();
+    }
+
+    private static void write(Object value, JsonGenerator json) throws IOException {
+        if (value instanceof Map<?, ?> object) {
+            json.writeStartObject();
+            // In a fixed order, so that the same request has the same bytes.
+            for (Map.Entry<?, ?> field : new TreeMap<>(object).entrySet()) {
+                if (field.getValue() instanceof Bytes bytes && needsBase64(bytes)) {
+                    json.writeBinaryField(field.getKey() + "Base64", bytes.toArray());
+                } else {
+                    json.writeFieldName(field.getKey().toString());
+                    write(field.getValue(), json);
+                }
+            }
+            json.writeEndObject();
+        } else if (value instanceof List<?> array) {
+            json.writeStartArray();
+            for (Object element : array) {
+                write(element, json);
+            }
+            json.writeEndArray();
+        } else if (value instanceof Long number) {
+            json.writeNumber(number);
+        } else if (value instanceof Boolean flag) {
+            json.writeBoolean(flag);
+        } else {
+            json.writeString(value.toString());
+        }
+    }
+
+    /** Also for text that escaping would make larger than its Base64, and so perhaps too large for a request. */
+    private static boolean needsBase64(Bytes bytes) {
+        if (!bytes.isText()) {
+            return true;
+        }
+        long growth = 0;
+        for (byte b : bytes.toArray()) {
+            growth += b >= 0 && b < ' ' ? 5 : b == '"' || b == '\\' ? 1 : 0;
+        }
+        return growth > bytes.size() / 3;
     }
 
     /** The fields of an object. */
@@ -88,6 +141,29 @@ final class Json {
         return object.get(name + "Base64") instanceof String base64
                 ? Bytes.of(Base64.getDecoder().decode(base64))
                 : null;
+    }
+
+    /** The objects in the array of this name. */
+    static List<Map<?, ?>> objects(Map<?, ?> object, String name) {
+        List<Map<?, ?>> objects = new ArrayList<>();
+        if (object.get(name) instanceof List<?> array) {
+            for (Object element : array) {
+                if (element instanceof Map<?, ?> item) {
+                    objects.add(item);
+                }
+            }
+        }
+        return objects;
+    }
+
+    /** A key with its value; null where the object lacks one of them. */
+    static @Nullable Entry entry(Map<?, ?> object) {
+        Bytes key = bytes(object, "key");
+        Bytes value = bytes(object, "value");
+        Instant expires = object.get("expires") instanceof String time ? Instant.parse(time) : null;
+        return key == null || value == null
+                ? null
+                : new Entry(key, value, number(object, "version"), expires, number(object, "lease"));
     }
 
     static long number(Map<?, ?> object, String name) {

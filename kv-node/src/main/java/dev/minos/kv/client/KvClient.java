@@ -41,7 +41,6 @@ import org.jspecify.annotations.Nullable;
  * {@link UnknownOutcomeException} or {@link UnavailableException} with the thread's mark set again.
  */
 public final class KvClient implements AutoCloseable {
-    private static final Duration LONGEST_WAIT_FOR_NEWS = Duration.ofSeconds(1);
     private static final int KEYS_A_PAGE = 500;
 
     private final AsyncKvClient async;
@@ -177,6 +176,31 @@ public final class KvClient implements AutoCloseable {
         return await(async.write(write), Call.Need.Effect.WRITES);
     }
 
+    /** Runs a transaction, once however often it has to be sent. A compare that does not hold is a result, not an error. */
+    public TxnResult txn(Txn txn) {
+        return await(async.txn(txn), Call.Need.Effect.WRITES);
+    }
+
+    /** Runs a transaction that is given as the JSON body of {@code POST /txn}. */
+    public TxnResult txnFromJson(Bytes json) {
+        return await(async.txnFromJson(json), Call.Need.Effect.WRITES);
+    }
+
+    /**
+     * Removes every key that begins with a prefix, in one step.
+     *
+     * @param prefix not empty: see {@link #deleteAll}
+     * @return the number of keys; -1 if a retry came so late that the cluster had dropped the number
+     */
+    public long deletePrefix(String prefix) {
+        return await(async.deletePrefix(Bytes.of(prefix)), Call.Need.Effect.WRITES);
+    }
+
+    /** Removes every key in one step; the result is as of {@link #deletePrefix}. */
+    public long deleteAll() {
+        return await(async.deleteAll(), Call.Need.Effect.WRITES);
+    }
+
     /**
      * Keys in the order of their bytes, as they were at one moment.
      *
@@ -248,7 +272,7 @@ public final class KvClient implements AutoCloseable {
             return await(lease, Call.Need.Effect.WRITES);
         } catch (UnknownOutcomeException e) {
             // Nobody will ever have it, so nobody could give it back.
-            lease.thenAccept(late -> late.ifPresent(Lease::giveUp));
+            lease.thenAccept(late -> late.ifPresent(held -> held.renewal().giveUp()));
             throw e;
         }
     }
@@ -262,39 +286,57 @@ public final class KvClient implements AutoCloseable {
      */
     public Optional<Lease> lock(String name, String owner, Duration ttl, Duration patience)
             throws InterruptedException {
-        long deadline = System.nanoTime() + patience.toNanos();
-        try (Watch watch = watch(name)) {
-            while (true) {
-                Optional<Lease> lock = Optional.empty();
-                try {
-                    lock = lease(name, owner, ttl);
-                } catch (UnavailableException notYet) {
-                    if (System.nanoTime() - deadline >= 0) {
-                        throw notYet;
-                    }
-                }
-                Duration left = Duration.ofNanos(deadline - System.nanoTime());
-                if (lock.isPresent() || left.isNegative() || left.isZero()) {
-                    return lock;
-                }
-                awaitRelease(watch, Bytes.of(name), left);
-            }
+        return Contention.acquire(this, Bytes.of(name), patience, () -> lease(name, owner, ttl));
+    }
+
+    /** The election of this name, which is a key that must not be used otherwise. */
+    public Election election(String name) {
+        return new Election(this, Bytes.of(name));
+    }
+
+    /** Grants a lease for any number of keys, and keeps it alive until it is closed. */
+    public SharedLease holdLease(Duration ttl) {
+        return holdLease(ttl, null);
+    }
+
+    /**
+     * Grants a lease for any number of keys, and keeps it alive until it is closed.
+     *
+     * @param key where the cluster has several Raft groups, a key of the group that the lease is for
+     */
+    public SharedLease holdLease(Duration ttl, @Nullable Bytes key) {
+        CompletableFuture<SharedLease> lease = async.holdLease(ttl, key);
+        try {
+            return await(lease, Call.Need.Effect.WRITES);
+        } catch (UnknownOutcomeException e) {
+            // A lease that arrives after the caller has gone must not be kept alive.
+            lease.thenAccept(late -> late.renewal().giveUp());
+            throw e;
         }
     }
 
-    /** Until the key goes or a second has passed, whichever is first: the watch may have missed the moment. */
-    private static void awaitRelease(Watch watch, Bytes key, Duration left) throws InterruptedException {
-        Duration wait = left.compareTo(LONGEST_WAIT_FOR_NEWS) < 0 ? left : LONGEST_WAIT_FOR_NEWS;
-        long deadline = System.nanoTime() + wait.toNanos();
-        while (true) {
-            Optional<Event> event = watch.next(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
-            if (event.isEmpty()) {
-                return;
-            }
-            if (event.get().kind() != Event.Kind.PUT && event.get().key().equals(key)) {
-                return;
-            }
-        }
+    /**
+     * Grants a lease that the caller keeps alive, and returns its id.
+     *
+     * @param key where the cluster has several Raft groups, a key of the group that the lease is for; otherwise null
+     */
+    public long grantLease(Duration ttl, @Nullable Bytes key) {
+        return await(async.grantLease(ttl, key), Call.Need.Effect.WRITES);
+    }
+
+    /** Extends a lease by its time to live from now, and returns that time; empty when the lease has ended. */
+    public Optional<Duration> keepAlive(long lease) {
+        return await(async.keepAlive(lease), Call.Need.Effect.WRITES);
+    }
+
+    /** Ends a lease and removes its keys in one step. Returns whether it still existed. */
+    public boolean revokeLease(long lease) {
+        return await(async.revokeLease(lease), Call.Need.Effect.WRITES);
+    }
+
+    /** A lease and its keys; empty when it has ended. Linearizable. */
+    public Optional<LeaseInfo> leaseInfo(long lease) {
+        return await(async.leaseInfo(lease), Call.Need.Effect.READS);
     }
 
     private static <T> T await(CompletableFuture<T> future, Call.Need.Effect effect) {

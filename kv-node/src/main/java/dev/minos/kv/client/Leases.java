@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The leases that a client holds, and the one thread that sees to their renewal. Any thread. */
 final class Leases {
     private final AsyncKvClient client;
-    private final Set<Lease> held = ConcurrentHashMap.newKeySet();
+    private final Set<Renewal> held = ConcurrentHashMap.newKeySet();
     private @Nullable ScheduledExecutorService timer;
     private boolean closed;
 
@@ -28,28 +28,99 @@ final class Leases {
             if (!(result instanceof WriteResult.Done done)) {
                 return CompletableFuture.completedFuture(Optional.empty());
             }
-            Lease lease = new Lease(new Lease.Terms(key, value, ttl, done.version()), client, renewing, held::remove);
-            // The answer may have come after the time was over, and another may hold the key by now.
-            if (began.isOver(ttl)) {
-                return givenBack(lease, "the lease was over before the cluster's answer came");
-            }
-            if (!hold(lease)) {
-                return givenBack(lease, "the client was closed");
-            }
-            lease.begin(began);
-            return CompletableFuture.completedFuture(Optional.of(lease));
+            Renewal.Requests requests = new KeyRequests(Write.put(key, value).expiringAfter(ttl), done.version());
+            return hold(ttl, requests, renewing, began)
+                    .thenApply(renewal -> Optional.of(new Lease(key, done.version(), renewal)));
         });
     }
 
-    private static CompletableFuture<Optional<Lease>> givenBack(Lease lease, String why) {
-        return lease.giveUp().handle((released, unanswered) -> {
-            throw new UnavailableException(why + "; " + lease.key() + " is given back");
+    CompletableFuture<SharedLease> grant(Duration ttl, @Nullable Bytes key) {
+        ScheduledExecutorService renewing = timer();
+        Lease.Moment began = Lease.Moment.now();
+        return client.grantLease(ttl, key)
+                .thenCompose(id -> hold(ttl, new SharedRequests(id, key), renewing, began)
+                        .thenApply(renewal -> new SharedLease(id, renewal)));
+    }
+
+    private CompletableFuture<Renewal> hold(
+            Duration ttl, Renewal.Requests requests, ScheduledExecutorService renewing, Lease.Moment began) {
+        Renewal renewal =
+                new Renewal(ttl, requests, renewing, client.http().executor().orElseThrow(), held::remove);
+        // The answer may have come after the time was over, and another may hold the key by now.
+        if (began.isOver(ttl)) {
+            return givenBack(renewal, "the lease was over before the cluster's answer came");
+        }
+        if (!register(renewal)) {
+            return givenBack(renewal, "the client was closed");
+        }
+        renewal.confirm(began);
+        return CompletableFuture.completedFuture(renewal);
+    }
+
+    private static CompletableFuture<Renewal> givenBack(Renewal renewal, String why) {
+        return renewal.giveUp().handle((released, unanswered) -> {
+            throw new UnavailableException(why + "; it is given back");
         });
     }
 
     /** Whether it will be given up when the client is closed. */
-    private synchronized boolean hold(Lease lease) {
-        return !closed && held.add(lease);
+    private synchronized boolean register(Renewal renewal) {
+        return !closed && held.add(renewal);
+    }
+
+    /** Where the leader is silent, there is time to ask the next one. */
+    private static Duration attempt(Duration patience) {
+        return patience.dividedBy(2);
+    }
+
+    /** For a {@link Lease}: the key is written again, on condition that it has not changed. */
+    private final class KeyRequests implements Renewal.Requests {
+        private final Write put;
+        private volatile long version;
+
+        KeyRequests(Write put, long version) {
+            this.put = put;
+            this.version = version;
+        }
+
+        @Override
+        public CompletableFuture<Boolean> extend(Duration patience) {
+            // The same write until it is answered or the lease is over; so the version is known for certain.
+            return client.write(put.ifVersion(version), patience, attempt(patience))
+                    .thenApply(result -> {
+                        if (result instanceof WriteResult.Done done) {
+                            version = done.version();
+                        }
+                        return result.isDone();
+                    });
+        }
+
+        @Override
+        public CompletableFuture<?> release(Duration patience) {
+            return client.write(Write.delete(put.key()).ifVersion(version), patience, attempt(patience));
+        }
+    }
+
+    /** For a {@link SharedLease}. */
+    private final class SharedRequests implements Renewal.Requests {
+        private final long id;
+        private final @Nullable Bytes key;
+
+        SharedRequests(long id, @Nullable Bytes key) {
+            this.id = id;
+            this.key = key;
+        }
+
+        @Override
+        public CompletableFuture<Boolean> extend(Duration patience) {
+            return client.send(Mutation.keepAlive(id, key), patience, attempt(patience))
+                    .thenApply(answer -> answer.status() == 200);
+        }
+
+        @Override
+        public CompletableFuture<?> release(Duration patience) {
+            return client.send(Mutation.revoke(id, key), patience, attempt(patience));
+        }
     }
 
     private synchronized ScheduledExecutorService timer() {
@@ -71,7 +142,7 @@ final class Leases {
         synchronized (this) {
             closed = true;
         }
-        Lease.await(CompletableFuture.allOf(held.stream().map(Lease::giveUp).toArray(CompletableFuture<?>[]::new)));
+        Renewal.await(CompletableFuture.allOf(held.stream().map(Renewal::giveUp).toArray(CompletableFuture<?>[]::new)));
         synchronized (this) {
             if (timer != null) {
                 timer.shutdownNow();

@@ -1,6 +1,6 @@
 package dev.minos.kv.client;
 
-/** The cluster does not take this request: it is malformed, too large, or not allowed. It had no effect. */
+/** The cluster does not take this request: it is malformed, too large, not allowed, or over the quota. It had no effect. */
 public final class RequestRefusedException extends KvException {
     private static final long serialVersionUID = 1;
 

@@ -22,7 +22,8 @@ public final class Write {
     private final Map<Bytes, Bytes> values;
     private final Map<String, String> headers;
     private final @Nullable Bytes previous;
-    private final @Nullable Duration ttl;
+    /** The query parameter that limits the key's life: a time to live, or a lease. */
+    private final @Nullable String lifetime;
 
     private enum Kind {
         PUT,
@@ -35,12 +36,12 @@ public final class Write {
             Map<Bytes, Bytes> values,
             Map<String, String> headers,
             @Nullable Bytes previous,
-            @Nullable Duration ttl) {
+            @Nullable String lifetime) {
         this.kind = kind;
         this.values = values;
         this.headers = headers;
         this.previous = previous;
-        this.ttl = ttl;
+        this.lifetime = lifetime;
     }
 
     /** Sets a key. */
@@ -99,7 +100,7 @@ public final class Write {
             throw new IllegalArgumentException(
                     "a value of " + value.size() + " bytes is too long for a condition; use its version");
         }
-        return new Write(kind, values, headers, value, ttl);
+        return new Write(kind, values, headers, value, lifetime);
     }
 
     /** Only if the key holds exactly this text. */
@@ -112,7 +113,15 @@ public final class Write {
         if (kind != Kind.PUT || time.toMillis() < 1) {
             throw new IllegalArgumentException("only a put has a time to live, of a millisecond at least");
         }
-        return new Write(kind, values, headers, previous, time);
+        return new Write(kind, values, headers, previous, "ttl=" + time.toMillis() + "ms");
+    }
+
+    /** The key is removed when this lease ends. It takes the place of a time to live. */
+    public Write withLease(long lease) {
+        if (kind != Kind.PUT) {
+            throw new IllegalArgumentException("only a put attaches its key to a lease");
+        }
+        return new Write(kind, values, headers, previous, "lease=" + lease);
     }
 
     private Write with(String header, String value) {
@@ -122,7 +131,7 @@ public final class Write {
         }
         Map<String, String> more = new LinkedHashMap<>(headers);
         more.put(header, value);
-        return new Write(kind, values, more, previous, ttl);
+        return new Write(kind, values, more, previous, lifetime);
     }
 
     private void refuseForBatch(String what) {
@@ -163,8 +172,8 @@ public final class Write {
         if (previous != null) {
             query.add("prevValue=" + previous.percentEncoded());
         }
-        if (ttl != null) {
-            query.add("ttl=" + ttl.toMillis() + "ms");
+        if (lifetime != null) {
+            query.add(lifetime);
         }
         return "/key/" + key().percentEncoded() + (query.isEmpty() ? "" : "?" + String.join("&", query));
     }

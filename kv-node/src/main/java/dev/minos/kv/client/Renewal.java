@@ -1,0 +1,174 @@
+package dev.minos.kv.client;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps a lease of either kind alive, and knows until when it is certain to last. Any thread. */
+final class Renewal {
+    private static final int RENEWALS_IN_A_LIFE = 3;
+    private static final Duration RELEASE_PATIENCE = Duration.ofSeconds(5);
+
+    private final Duration ttl;
+    private final Requests requests;
+    private final ScheduledExecutorService timer;
+    private final Executor callbacks;
+    private final Consumer<Renewal> onEnd;
+    private final CompletableFuture<Void> lost = new CompletableFuture<>();
+    private Supplier<CompletableFuture<Boolean>> required = () -> CompletableFuture.completedFuture(true);
+    private long validUntilNanos;
+    private Lease.Moment confirmed = Lease.Moment.now();
+
+    private boolean closed;
+    private CompletableFuture<?> renewal = CompletableFuture.completedFuture(null);
+    private CompletableFuture<?> released = CompletableFuture.completedFuture(null);
+    private @Nullable ScheduledFuture<?> next;
+    private @Nullable ScheduledFuture<?> end;
+
+    /** How a lease is extended and given up. One request at a time. */
+    interface Requests {
+        /** False when the cluster says that the lease has ended. */
+        CompletableFuture<Boolean> extend(Duration patience);
+
+        CompletableFuture<?> release(Duration patience);
+    }
+
+    Renewal(
+            Duration ttl,
+            Requests requests,
+            ScheduledExecutorService timer,
+            Executor callbacks,
+            Consumer<Renewal> onEnd) {
+        this.ttl = ttl;
+        this.requests = requests;
+        this.timer = timer;
+        this.callbacks = callbacks;
+        this.onEnd = onEnd;
+    }
+
+    synchronized boolean isHeld() {
+        return !closed && !lost.isDone() && System.nanoTime() - validUntilNanos < 0 && !confirmed.isOver(ttl);
+    }
+
+    /** Done when the lease has ended without having been closed: not renewed in time, or the key taken or removed. */
+    CompletableFuture<Void> lost() {
+        return lost.copy();
+    }
+
+    /** From now on a renewal counts only if this holds after it, too. */
+    synchronized void requireToo(Supplier<CompletableFuture<Boolean>> condition) {
+        required = condition;
+    }
+
+    /** @param since from before the request that granted or extended the lease was sent */
+    synchronized void confirm(Lease.Moment since) {
+        confirmed = since;
+        validUntilNanos = since.nanos() + ttl.toNanos();
+        if (closed || lost.isDone()) {
+            return;
+        }
+        if (end != null) {
+            end.cancel(false);
+        }
+        end = schedule(this::endIfOver, validUntilNanos - System.nanoTime());
+        next = schedule(this::renew, since.nanos() + ttl.toNanos() / RENEWALS_IN_A_LIFE - System.nanoTime());
+    }
+
+    private @Nullable ScheduledFuture<?> schedule(Runnable task, long delayNanos) {
+        try {
+            return timer.schedule(task, Math.max(0, delayNanos), TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException clientIsClosed) {
+            return null;
+        }
+    }
+
+    private synchronized void renew() {
+        if (closed || lost.isDone()) {
+            return;
+        }
+        Lease.Moment began = Lease.Moment.now();
+        Duration left = Duration.ofNanos(validUntilNanos - began.nanos());
+        if (left.isNegative() || left.isZero()) {
+            endIfOver();
+            return;
+        }
+        Supplier<CompletableFuture<Boolean>> condition = required;
+        renewal = requests.extend(left)
+                .thenCompose(extended -> extended ? condition.get() : CompletableFuture.completedFuture(false))
+                .thenAccept(extended -> {
+                    if (extended) {
+                        confirm(began);
+                    } else {
+                        lose();
+                    }
+                })
+                .exceptionally(unanswered -> null);
+    }
+
+    private void endIfOver() {
+        boolean over;
+        synchronized (this) {
+            over = System.nanoTime() - validUntilNanos >= 0;
+        }
+        if (over) {
+            lose();
+        }
+    }
+
+    private void lose() {
+        synchronized (this) {
+            if (closed) {
+                return;
+            }
+            stop();
+            validUntilNanos = System.nanoTime();
+        }
+        onEnd.accept(this);
+        // Not on this thread, which renews all leases: who is told may take its time.
+        lost.completeAsync(() -> null, callbacks);
+    }
+
+    private void stop() {
+        if (next != null) {
+            next.cancel(false);
+        }
+        if (end != null) {
+            end.cancel(false);
+        }
+    }
+
+    /** Begins to give it up; done when the cluster has confirmed that. */
+    CompletableFuture<?> giveUp() {
+        synchronized (this) {
+            if (closed) {
+                return released;
+            }
+            closed = true;
+            stop();
+            released = lost.isDone()
+                    ? CompletableFuture.completedFuture(null)
+                    : renewal.thenCompose(renewed -> requests.release(RELEASE_PATIENCE));
+        }
+        onEnd.accept(this);
+        return released;
+    }
+
+    static void await(CompletableFuture<?> released) {
+        try {
+            released.get(RELEASE_PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException goesByItself) {
+            // Its time to live ends it.
+        }
+    }
+}
