@@ -34,13 +34,30 @@ final class LimitOptions {
             description = "Most keys in one batch (${DEFAULT-VALUE}); more is answered with 413.")
     private int batchKeys;
 
+    @Option(
+            names = "--quota",
+            paramLabel = "SIZE",
+            defaultValue = "0",
+            description = "Storage quota for keys and values; a write that would exceed it fails with 507."
+                    + " The leader's setting counts. Default: 0, no quota.")
+    private String quota = "";
+
     Limits limits() {
-        return new Limits(size("--max-key", key), size("--max-value", value), size("--max-batch", batch), batchKeys);
+        return new Limits(
+                size("--max-key", key),
+                size("--max-value", value),
+                size("--max-batch", batch),
+                batchKeys,
+                bytes("--quota", quota));
     }
 
     private static int size(String flag, String text) {
+        return (int) Math.min(Integer.MAX_VALUE, bytes(flag, text));
+    }
+
+    private static long bytes(String flag, String text) {
         try {
-            return Math.toIntExact(Math.min(Integer.MAX_VALUE, Sizes.parse(text)));
+            return Sizes.parse(text);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(flag + ": " + e.getMessage(), e);
         }

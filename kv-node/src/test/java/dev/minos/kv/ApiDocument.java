@@ -27,8 +27,9 @@ final class ApiDocument {
 
     static void check(String method, HttpResponse<String> reply) {
         String path = reply.request().uri().getPath();
-        JsonNode operation =
-                PATHS.path(path.startsWith("/key/") ? "/key/{key}" : path).path(method.toLowerCase(Locale.ROOT));
+        JsonNode operation = PATHS.path(
+                        path.replaceFirst("(?s)^/key/.*", "/key/{key}").replaceFirst("^/lease/.*", "/lease/{id}"))
+                .path(method.toLowerCase(Locale.ROOT));
         if (operation.isMissingNode()) {
             // Not in the document: 404 or 405, which a test of its own asks for.
             return;
@@ -38,7 +39,8 @@ final class ApiDocument {
         if (documented.isMissingNode()) {
             throw new AssertionError(what + ", which openapi.json does not have");
         }
-        if (documented.toString().contains("#/components/schemas/Error") && !isError(reply.body())) {
+        if (documented.toString().matches(".*#/components/schemas/(Error|ConditionFailed).*")
+                && !isError(reply.body())) {
             throw new AssertionError(what + ", which is no error as openapi.json describes them");
         }
     }

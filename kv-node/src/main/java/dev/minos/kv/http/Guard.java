@@ -3,6 +3,7 @@ package dev.minos.kv.http;
 import dev.minos.kv.security.Grant;
 import dev.minos.kv.security.Scope;
 import dev.minos.kv.security.Tokens;
+import dev.minos.kv.store.LeaseState;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.AttachmentKey;
 import io.undertow.util.HeaderValues;
@@ -50,7 +51,7 @@ final class Guard {
         }
         if (route.path().equals("/key/{key}")) {
             requireCovered(grant, target.pathAfter("/key/"), "this key");
-        } else if (route.access() == Route.Access.READ) {
+        } else if (route.access() == Route.Access.READ && route.parameters().contains("prefix")) {
             byte[] prefix = target.bytes("prefix");
             requireCovered(grant, prefix == null ? new byte[0] : prefix, "everything with this prefix");
         }
@@ -68,6 +69,31 @@ final class Guard {
     static @Nullable String owner(HttpServerExchange exchange) {
         Grant grant = exchange.getAttachment(GRANT);
         return grant == null ? null : grant.name();
+    }
+
+    static boolean isLimitedToPrefixes(HttpServerExchange exchange) {
+        Grant grant = exchange.getAttachment(GRANT);
+        return grant != null && !grant.prefixes().isEmpty();
+    }
+
+    static boolean covers(HttpServerExchange exchange, byte[] key) {
+        Grant grant = exchange.getAttachment(GRANT);
+        return grant == null || grant.covers(key);
+    }
+
+    /** For a key or a prefix that only the handler of a request can find in it. */
+    static void requireCovered(HttpServerExchange exchange, byte[] keyOrPrefix, String what) {
+        Grant grant = exchange.getAttachment(GRANT);
+        if (grant != null) {
+            requireCovered(grant, keyOrPrefix, what);
+        }
+    }
+
+    /** A token that is limited to prefixes may use only the leases that were granted to its name. */
+    static void requireOwner(HttpServerExchange exchange, LeaseState lease) {
+        if (isLimitedToPrefixes(exchange) && !lease.owner().equals(owner(exchange))) {
+            throw new BadRequestException(403, "lease " + lease.id() + " was granted to another token");
+        }
     }
 
     /** For a batch, whose keys are in its body. */

@@ -3,8 +3,10 @@ package dev.minos.kv.http;
 /**
  * What a request may be at most. The log takes entries of 4 MB, so a whole batch must stay below; a key travels in the
  * first line of a request, percent-encoded, and that has 64 KiB.
+ *
+ * @param quotaBytes the most that all keys, values and leases may take together; 0 for no limit
  */
-public record Limits(int keyBytes, int valueBytes, int batchBytes, int batchKeys) {
+public record Limits(int keyBytes, int valueBytes, int batchBytes, int batchKeys, long quotaBytes) {
     public static final Limits DEFAULT = new Limits(4 << 10, 1 << 20, 2 << 20, 1000);
     private static final int MOST_KEY_BYTES = 16 << 10;
     private static final int MOST_BATCH_BYTES = 3 << 20;
@@ -19,6 +21,11 @@ public record Limits(int keyBytes, int valueBytes, int batchBytes, int batchKeys
             throw new IllegalArgumentException(
                     "--max-value " + valueBytes + " is more than a whole request may have, --max-batch " + batchBytes);
         }
+    }
+
+    /** Without a quota. */
+    public Limits(int keyBytes, int valueBytes, int batchBytes, int batchKeys) {
+        this(keyBytes, valueBytes, batchBytes, batchKeys, 0);
     }
 
     private static void require(String flag, int value, int most) {

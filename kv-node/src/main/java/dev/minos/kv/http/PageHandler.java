@@ -93,6 +93,7 @@ final class PageHandler {
         Json.put(json, "key", item.key());
         Json.put(json, "value", item.entry().value());
         json.put("version", item.entry().version());
+        Lifetimes.describe(item.entry(), json);
         return json;
     }
 }

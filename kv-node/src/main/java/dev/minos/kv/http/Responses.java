@@ -22,6 +22,7 @@ final class Responses {
     static final int OVERHEAD = 40 << 10;
 
     private static final AttachmentKey<Share> RESERVED = AttachmentKey.create(Share.class);
+    private static final AttachmentKey<Boolean> EFFECT = AttachmentKey.create(Boolean.class);
     /** Runs reads that had to wait for memory, so that they do not delay small ones. */
     static final Executor WAITED = ReadThreads.pool("minos-large-reads", 2);
 
@@ -47,17 +48,15 @@ final class Responses {
 
     /** Sends 503 in place of a response with this status for which no memory is free. */
     static void dropped(HttpServerExchange exchange, int status) {
-        if (status == 412 || HttpServer.method(exchange).equals("GET")) {
-            overloaded(exchange);
-            return;
+        if (status != 412 && !HttpServer.method(exchange).equals("GET")) {
+            markEffect(exchange);
         }
-        Caching.resetHeaders(exchange);
-        Replies.sendError(
-                exchange,
-                503,
-                "overloaded",
-                "no memory is free for the response; the request may have taken effect",
-                false);
+        overloaded(exchange);
+    }
+
+    /** The request may have changed something: a 503 for lack of memory is not definite from here on. */
+    static void markEffect(HttpServerExchange exchange) {
+        exchange.putAttachment(EFFECT, true);
     }
 
     /** Whether the response fits now and is being sent. */
@@ -168,7 +167,16 @@ final class Responses {
 
     private static void overloaded(HttpServerExchange exchange) {
         Caching.resetHeaders(exchange);
-        Replies.bad(exchange, BadRequestException.busy());
+        if (exchange.getAttachment(EFFECT) == null) {
+            Replies.bad(exchange, BadRequestException.busy());
+        } else {
+            Replies.sendError(
+                    exchange,
+                    503,
+                    "overloaded",
+                    "no memory is free for the response; the request may have taken effect",
+                    false);
+        }
     }
 
     /**

@@ -29,14 +29,18 @@ final class Routes {
             Executor executor) {
         LeaderClient leaders = new LeaderClient(raft, peers);
         Reads reads = new Reads(raft, replies, leaders, executor);
-        KeyHandler keys = new KeyHandler(raft, replies, reads, limits, InstantSource.system());
+        InstantSource clock = InstantSource.system();
+        Writes writes = new Writes(raft, replies, limits);
+        KeyHandler keys = new KeyHandler(raft, replies, reads, writes, limits, clock);
+        TxnHandler txns = new TxnHandler(raft, replies, writes, limits, clock);
+        LeaseHandler leases = new LeaseHandler(raft, replies, reads, writes, clock);
         PageHandler pages = new PageHandler(raft, replies, reads);
         StatusHandler status = new StatusHandler(raft, metrics);
         MembershipHandler members = new MembershipHandler(raft, replies, leaders, peers, identity);
         SnapshotHandler snapshots = new SnapshotHandler(raft, replies);
         return List.of(
                 Route.plain(Access.READ, "GET", "/key/{key}", (e, target, body) -> keys.get(e, target), "level"),
-                Route.withBody(Access.WRITE, "PUT", "/key/{key}", keys::put, "prevValue", "ttl"),
+                Route.withBody(Access.WRITE, "PUT", "/key/{key}", keys::put, "prevValue", "ttl", "lease"),
                 Route.plain(
                         Access.WRITE, "DELETE", "/key/{key}", (e, target, body) -> keys.delete(e, target), "prevValue"),
                 Route.plain(
@@ -49,6 +53,18 @@ final class Routes {
                         "limit",
                         "level"),
                 Route.withBody(Access.WRITE, "POST", "/key", (e, target, body) -> keys.post(e, body)),
+                Route.plain(
+                        Access.WRITE,
+                        "DELETE",
+                        "/key",
+                        (e, target, body) -> txns.deletePrefix(e, target),
+                        "prefix",
+                        "all"),
+                Route.withBody(Access.WRITE, "POST", "/txn", (e, target, body) -> txns.post(e, body)),
+                Route.plain(Access.WRITE, "POST", "/lease", (e, target, body) -> leases.grant(e, target), "ttl", "key"),
+                Route.plain(Access.READ, "GET", "/lease/{id}", (e, target, body) -> leases.get(e, target)),
+                Route.plain(Access.WRITE, "PUT", "/lease/{id}", (e, target, body) -> leases.keepAlive(e, target)),
+                Route.plain(Access.WRITE, "DELETE", "/lease/{id}", (e, target, body) -> leases.revoke(e, target)),
                 Route.plain(
                         Access.READ, "GET", "/watch", (e, target, body) -> watches.get(e, target), "prefix", "after"),
                 Route.withBody(

@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class ValueResponses {
     private static final HttpString EXPIRES = new HttpString("Minos-Expires");
     private static final String RAW = "application/octet-stream";
-    /** Stands for a value that was dropped; compared by identity. */
-    private static final byte[] DROPPED = new byte[0];
+    private static final HttpString LEASE = new HttpString("Minos-Lease");
 
     private final Replies replies;
     private final Load load;
@@ -53,6 +52,9 @@ final class ValueResponses {
         if (entry.expiresMillis() != Change.NEVER) {
             exchange.getResponseHeaders()
                     .put(EXPIRES, Instant.ofEpochMilli(entry.expiresMillis()).toString());
+        }
+        if (entry.lease() != Change.NO_LEASE) {
+            exchange.getResponseHeaders().put(LEASE, entry.lease());
         }
         if (wantsBytes(exchange)) {
             return conditions.apply(entry.version(), () -> new Response(200, RAW, Body.of(entry.value())));
@@ -86,7 +88,7 @@ final class ValueResponses {
                 || Responses.tryReserve(exchange, actual.value().length + Responses.OVERHEAD)) {
             return result;
         }
-        return new Result.Refused(refused.index(), new Entry(DROPPED, actual.version(), Change.NEVER), false);
+        return new Result.Refused(refused.index(), actual.withoutValue(), false);
     }
 
     /** Sends 412 with the value that the condition met. */
@@ -94,7 +96,7 @@ final class ValueResponses {
         Entry actual = refused.actual();
         if (actual == null) {
             Responses.send(exchange, conflict(exchange, null));
-        } else if (actual.value() == DROPPED || !Responses.trySend(exchange, conflict(exchange, actual))) {
+        } else if (!actual.hasValue() || !Responses.trySend(exchange, conflict(exchange, actual))) {
             conflictWithVersion(exchange, group, key, refused.index(), actual.version());
         }
     }

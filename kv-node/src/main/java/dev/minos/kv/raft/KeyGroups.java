@@ -39,6 +39,12 @@ public record KeyGroups(int number) {
         return (int) (hash.getValue() % number);
     }
 
+    /** Whether these bytes contain a whole tag, so that every key that begins with them is in their group. */
+    public static boolean hasTag(byte[] prefix) {
+        int open = indexOf(prefix, '{', 0);
+        return open >= 0 && indexOf(prefix, '}', open + 1) > open + 1;
+    }
+
     private static int indexOf(byte[] key, char wanted, int from) {
         for (int i = from; i < key.length; i++) {
             if (key[i] == wanted) {

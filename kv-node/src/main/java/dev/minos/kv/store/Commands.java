@@ -12,6 +12,8 @@ import org.rocksdb.WriteBatch;
 final class Commands {
     /** Values that a result may carry to the proposer; larger ones stay on disk until there is memory to send them. */
     private static final int INLINE_BYTES = 16 << 10;
+    /** Values that the refused writes of one entry may carry together. */
+    private static final int REFUSED_BYTES = 1 << 20;
 
     private final RocksDB db;
     private final Keys keys;
@@ -41,8 +43,15 @@ final class Commands {
     private Result each(long index, Command.Together together, WriteBatch batch) throws RocksDBException {
         List<Result> results = new ArrayList<>();
         int ordinal = 0;
+        long heldBytes = 0;
         for (Command.Write write : together.writes()) {
-            results.add(once(new Event.Cursor(index, ordinal), write, batch));
+            Result result = once(new Event.Cursor(index, ordinal), write, batch);
+            Entry actual = result instanceof Result.Refused refused ? refused.actual() : null;
+            heldBytes += actual == null ? 0 : actual.value().length;
+            results.add(
+                    actual == null || heldBytes <= REFUSED_BYTES
+                            ? result
+                            : new Result.Refused(index, actual.withoutValue(), false));
             ordinal += write.changes().size();
         }
         return new Result.Each(index, results);

@@ -14,9 +14,21 @@ import java.util.Arrays;
 @SuppressWarnings("ArrayRecordComponent") // identity is never asked of an entry
 public record Entry(byte[] value, long version, long expiresMillis, long lease) {
     private static final int HEADER_BYTES = 2 * Long.BYTES;
+    /** Compared by identity. */
+    private static final byte[] OMITTED = new byte[0];
 
     public Entry(byte[] value, long version, long expiresMillis) {
         this(value, version, expiresMillis, Change.NO_LEASE);
+    }
+
+    /** The same without its value, to save memory; a caller that needs the value reads the key again. */
+    public Entry withoutValue() {
+        return new Entry(OMITTED, version, expiresMillis, lease);
+    }
+
+    /** False after {@link #withoutValue}. */
+    public boolean hasValue() {
+        return value != OMITTED;
     }
 
     /** As the store holds it: version, {@link Change#lifetime}, value. */

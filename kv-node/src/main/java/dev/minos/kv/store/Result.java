@@ -9,6 +9,11 @@ public sealed interface Result {
     /** The log index at which the command was applied. */
     long index();
 
+    /** Whether this is the remembered result of an earlier attempt with the same session and sequence. */
+    default boolean repeated() {
+        return false;
+    }
+
     /**
      * It happened.
      *

@@ -4,10 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.swagger.v3.oas.models.Operation;
+import io.swagger.v3.parser.OpenAPIV3Parser;
+import io.swagger.v3.parser.core.models.ParseOptions;
+import io.swagger.v3.parser.core.models.SwaggerParseResult;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -26,6 +31,24 @@ final class OpenApiTest {
 
     private static JsonNode document() throws IOException {
         return new ObjectMapper().readTree(StatusHandler.openApi());
+    }
+
+    @Test
+    void aStandardParserAcceptsTheDocumentAndEveryOperationHasItsOwnId() throws IOException {
+        ParseOptions options = new ParseOptions();
+        options.setValidateInternalRefs(true);
+        SwaggerParseResult parsed =
+                new OpenAPIV3Parser().readContents(document().toString(), null, options);
+
+        assertEquals(List.of(), parsed.getMessages());
+        assertEquals(
+                served().size(),
+                parsed.getOpenAPI().getPaths().values().stream()
+                        .flatMap(path -> path.readOperations().stream())
+                        .map(Operation::getOperationId)
+                        .filter(Objects::nonNull)
+                        .distinct()
+                        .count());
     }
 
     @Test

@@ -25,7 +25,7 @@ final class NaiveStore {
 
     record Lease(long ttl, long expires) {}
 
-    TreeMap<String, Value> keys = new TreeMap<>();
+    Map<String, Value> keys = new TreeMap<>();
     final Map<Long, Lease> leases = new TreeMap<>();
     long quota;
 
@@ -105,7 +105,7 @@ final class NaiveStore {
         return commit(copy, succeeded + " " + results);
     }
 
-    private String commit(TreeMap<String, Value> copy, String result) {
+    private String commit(Map<String, Value> copy, String result) {
         if (copy.values().stream().anyMatch(this::isOrphan)) {
             return "LEASE_NOT_FOUND";
         }

@@ -31,8 +31,7 @@ public record Transaction(List<Compare> compares, List<Operation> success, List<
         }
     }
 
-    /** The operations of both branches. */
-    public Stream<Operation> operations() {
+    private Stream<Operation> operations() {
         return Stream.concat(success.stream(), failure.stream());
     }
 
@@ -42,7 +41,8 @@ public record Transaction(List<Compare> compares, List<Operation> success, List<
                 .toList();
     }
 
-    public boolean isReadOnly() {
-        return operations().allMatch(operation -> operation.kind() == Kind.GET);
+    /** What the operations of both branches name. */
+    public List<Change> changes() {
+        return operations().map(Operation::change).toList();
     }
 }
