@@ -51,7 +51,7 @@ final class Connection {
             description = "Our own certificate, where nodes ask for one.")
     private @Nullable Path certificate;
 
-    @Option(names = "--tls-key", paramLabel = "FILE.pem", description = "Its key (PKCS#8).")
+    @Option(names = "--tls-key", paramLabel = "FILE.pem", description = "Private key (PEM: PKCS#8, PKCS#1 or SEC1).")
     private @Nullable Path key;
 
     @Option(

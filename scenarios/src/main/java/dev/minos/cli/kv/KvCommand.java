@@ -24,7 +24,12 @@ import picocli.CommandLine.Spec;
             CasCommand.class,
             ListCommand.class,
             WatchCommand.class,
-            LockCommand.class
+            TxnCommand.class,
+            LeaseCommand.class,
+            LockCommand.class,
+            ElectCommand.class,
+            ExportCommand.class,
+            ImportCommand.class
         })
 public final class KvCommand implements Runnable {
     @Spec
@@ -32,6 +37,8 @@ public final class KvCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Say what to do: get, put, delete, cas, list, watch or lock.");
+        throw new ParameterException(
+                spec.commandLine(),
+                "Name a command: " + String.join(", ", spec.subcommands().keySet()) + ".");
     }
 }

@@ -4,15 +4,9 @@ import dev.minos.cli.ExitCode;
 import dev.minos.kv.client.KvClient;
 import dev.minos.kv.client.Lease;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -28,8 +22,6 @@ import picocli.CommandLine.Parameters;
                 "Runs a command while it has a lock. The command finds the fencing token in MINOS_LOCK_TOKEN, and is"
                         + " ended when the lock is lost. Its exit code is this one's.")
 final class LockCommand extends Talk {
-    private static final Duration END_PATIENCE = Duration.ofSeconds(5);
-
     @Parameters(index = "0", paramLabel = "NAME", description = "The lock: a key that must not be used otherwise.")
     private String name = "";
 
@@ -59,7 +51,11 @@ final class LockCommand extends Talk {
             return no("Somebody else has the lock '" + name + "'.");
         }
         try (Lease held = lock.get()) {
-            return run(held);
+            return new Holder(held.lost(), held::isHeld, held::close)
+                    .run(command, "MINOS_LOCK_TOKEN", held.token())
+                    .orElseGet(() -> fail(
+                            new IOException("the lock '" + name + "' was lost while the command ran"),
+                            ExitCode.UNKNOWN));
         }
     }
 
@@ -67,63 +63,5 @@ final class LockCommand extends Talk {
     @Override
     List<String> words() {
         return List.of(name);
-    }
-
-    private int run(Lease lock) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-        builder.environment().put("MINOS_LOCK_TOKEN", Long.toString(lock.token()));
-        Process process = builder.start();
-        // Ctrl-C reaches the command by itself; SIGTERM to this process alone does not. Until it has ended, the lock is
-        // renewed; then it is given up here, since the main thread is not waited for.
-        Thread hook = new Thread(
-                () -> {
-                    end(process);
-                    lock.close();
-                },
-                "end-command");
-        Runtime.getRuntime().addShutdownHook(hook);
-        try {
-            CompletableFuture<Void> ended = lock.lost().thenRun(() -> end(process));
-            int code = process.waitFor();
-            if (!lock.isHeld()) {
-                if (lock.lost().isDone()) {
-                    ended.join();
-                }
-                return fail(
-                        new IOException("the lock '" + name + "' was lost while the command ran"), ExitCode.UNKNOWN);
-            }
-            return code;
-        } catch (InterruptedException e) {
-            end(process);
-            throw e;
-        } finally {
-            removed(hook);
-        }
-    }
-
-    /** Ends the command and what it has started; who does not go when asked is killed. */
-    private static void end(Process process) {
-        List<ProcessHandle> all = Stream.concat(process.descendants(), Stream.of(process.toHandle()))
-                .toList();
-        all.forEach(ProcessHandle::destroy);
-        CompletableFuture<?> ended =
-                CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new));
-        try {
-            ended.get(END_PATIENCE.toSeconds(), TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException late) {
-            all.forEach(ProcessHandle::destroyForcibly);
-        } catch (InterruptedException e) {
-            all.forEach(ProcessHandle::destroyForcibly);
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private static void removed(Thread hook) throws InterruptedException {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException shuttingDown) {
-            // It runs already, and what it ends may need the lock until then.
-            hook.join();
-        }
     }
 }

@@ -33,6 +33,12 @@ final class PutCommand extends Talk {
     @Option(names = "--ttl", paramLabel = "30s", description = "The key goes by itself after this time.")
     private @Nullable String ttl;
 
+    @Option(
+            names = "--lease",
+            paramLabel = "ID",
+            description = "Attach the key to this lease: it is removed when the lease ends.")
+    private @Nullable Long lease;
+
     @Option(names = "--if-absent", description = "Only if the key is absent.")
     private boolean absent;
 
@@ -47,6 +53,12 @@ final class PutCommand extends Talk {
         }
         if (ttl != null) {
             write = write.expiringAfter(Connection.duration("--ttl", ttl));
+        }
+        if (lease != null) {
+            if (ttl != null) {
+                throw new UsageException("--ttl and --lease exclude each other.");
+            }
+            write = write.withLease(lease);
         }
         return told(client.write(write));
     }

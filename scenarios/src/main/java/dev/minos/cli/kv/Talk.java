@@ -56,7 +56,10 @@ abstract class Talk implements Callable<Integer> {
                     ? fail(new IOException("The output could not be written to its end."), ExitCode.UNKNOWN)
                     : code;
         } catch (RequestRefusedException e) {
-            if (e.status() == 401 || e.status() == 403) {
+            if (e.error().equals("lease_not_found")) {
+                return fail(e, NO);
+            }
+            if (e.status() == 401 || e.status() == 403 || e.status() == 507) {
                 return fail(e, ExitCode.TESTBED);
             }
             throw new UsageException(Connection.sentence(e));
@@ -93,8 +96,12 @@ abstract class Talk implements Callable<Integer> {
     }
 
     int no(String sentence) {
-        spec.commandLine().getErr().println("minos: " + sentence);
+        note(sentence);
         return NO;
+    }
+
+    void note(String sentence) {
+        spec.commandLine().getErr().println("minos: " + sentence);
     }
 
     static ObjectNode object() {
@@ -129,6 +136,9 @@ abstract class Talk implements Callable<Integer> {
         object.put("version", entry.version());
         if (entry.expires() != null) {
             object.put("expires", entry.expires().toString());
+        }
+        if (entry.lease() != 0) {
+            object.put("lease", entry.lease());
         }
         return object;
     }

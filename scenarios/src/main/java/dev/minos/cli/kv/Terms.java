@@ -12,6 +12,10 @@ final class Terms {
     @Option(names = "--if-value", paramLabel = "TEXT", description = "Only if the key holds exactly this.")
     private @Nullable String value;
 
+    boolean isGiven() {
+        return version != null || value != null;
+    }
+
     Write on(Write write) {
         Write conditional = version == null ? write : write.ifVersion(version);
         return value == null ? conditional : conditional.ifValue(value);

@@ -1,0 +1,159 @@
+package dev.minos.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.JvmUnderTest;
+import dev.minos.kv.client.Bytes;
+import dev.minos.kv.client.Entry;
+import dev.minos.kv.client.KvClient;
+import dev.minos.kv.client.Level;
+import dev.minos.kv.client.Write;
+import dev.minos.system.MinosSystem;
+import dev.minos.system.Rig;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code minos kv} for transactions, prefixes, leases, elections, export and import, against one real node. */
+final class KvCommandIT {
+    @TempDir
+    static Path directory;
+
+    private static MinosSystem system;
+    private static KvClient client;
+
+    @BeforeAll
+    static void start() throws Exception {
+        system = new MinosSystem(1, directory, Map.of(), 7, Rig.plain(), JvmUnderTest.build());
+        system.start(Duration.ofSeconds(90));
+        client = KvClient.connect(system.address("n1"));
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        client.close();
+        system.close();
+    }
+
+    /** The exit code, a blank, and what was printed on either stream. */
+    private static String kv(String... words) {
+        List<String> all = new ArrayList<>(List.of("kv"));
+        all.addAll(List.of(words));
+        all.addAll(List.of("--endpoint", system.address("n1")));
+        StringWriter text = new StringWriter();
+        PrintWriter both = new PrintWriter(text, true);
+        int code = Main.execute(both, both, all.toArray(String[]::new));
+        return code + " " + text.toString().replaceAll("version \\d+", "version N");
+    }
+
+    private static String file(String name, String text) throws IOException {
+        return Files.writeString(directory.resolve(name), text.replace('\'', '"'))
+                .toString();
+    }
+
+    @Test
+    void aTransactionReportsItsBranchAndAMistakeItsLine() throws IOException {
+        String txn = file("txn.json", """
+                {'compare':[{'key':'t','absent':true}],
+                 'success':[{'op':'put','key':'t','value':'1'}],
+                 'failure':[{'op':'get','key':'t'}]}""");
+        String wrong = file("wrong.json", "{'success':[\n{'op':'put','key':'t','vaule':'1'}]}");
+
+        assertEquals("0 succeeded, version N\nput\tt\tcreated\n", kv("txn", txn));
+        assertEquals("1 failed, version N\nget\tt\tversion N\t1\n", kv("txn", txn));
+        assertEquals("65 minos: " + wrong + ":2: unknown field \"vaule\". Did you mean 'value'?\n", kv("txn", wrong));
+    }
+
+    @Test
+    void anEmptyPrefixDeletesNothing() {
+        client.put("p/1", "a");
+        client.put("p/2", "b");
+
+        assertEquals("64 minos: The prefix is empty; to remove every key, use --all.\n", kv("delete", "--prefix", ""));
+        assertTrue(kv("delete", "--prefix", "p/", "--if-value", "a").startsWith("64 "));
+        assertEquals("0 removed 2 keys\n", kv("delete", "--prefix", "p/"));
+    }
+
+    @Test
+    void aLeaseTakesItsKeysAlong() {
+        String lease = kv("lease", "grant", "1h").substring(2).strip();
+
+        assertEquals("0 version N\n", kv("put", "l/1", "a", "--lease", lease));
+        assertEquals("0 extended by 3600000 ms\n", kv("lease", "keep-alive", lease, "--once"));
+        assertTrue(kv("lease", "show", lease).endsWith("\nl/1\n"));
+        assertEquals("0 revoked\n", kv("lease", "revoke", lease));
+        assertEquals(Optional.empty(), client.get("l/1"));
+        assertTrue(kv("lease", "keep-alive", lease).startsWith("1 "));
+        assertTrue(kv("put", "l/1", "a", "--lease", lease).startsWith("1 minos: The lease has expired"));
+    }
+
+    @Test
+    void whatIsExportedIsImported() throws IOException {
+        Bytes binary = Bytes.of(new byte[] {'x', '/', -1, 0});
+        client.write(Write.put(binary, binary));
+        client.write(Write.put("x/ttl", "two\nlines").expiringAfter(Duration.ofHours(1)));
+        String exported = kv("export", "x/").substring(2);
+        client.write(Write.put("x/leased", "v").withLease(client.grantLease(Duration.ofHours(1), null)));
+        assertEquals(
+                "0 " + exported + "minos: Keys left out because they are attached to a lease: 1.\n",
+                kv("export", "x/"));
+        client.deletePrefix("x/");
+        String more =
+                "{'key':'x/old','value':'','expires':'2001-01-01T00:00:00Z'}\r\n\r\n{'key':'x/2','value':'a'}\n{'key':'x/2','value':'b'}";
+        String file = file("keys.jsonl", "\uFEFF" + exported + more);
+
+        assertEquals("0 imported 4, skipped 1 expired\n", kv("import", file));
+
+        assertEquals(binary, client.get(binary, Level.CONSISTENT).orElseThrow().value());
+        Entry ttl = client.get("x/ttl").orElseThrow();
+        assertTrue(ttl.value().text().equals("two\nlines") && ttl.expires() != null, ttl.toString());
+        assertEquals("b", client.get("x/2").orElseThrow().value().text());
+        assertEquals("0 imported 0, kept 4 existing, skipped 1 expired\n", kv("import", file, "--if-absent"));
+    }
+
+    @Test
+    void aDamagedFileImportsNothing() throws IOException {
+        String file = file("cut.jsonl", "{'key':'d/1','value':'a'}\n{'key':'d/2','val");
+
+        String said = kv("import", file);
+
+        assertTrue(said.startsWith("65 minos: " + file + ":2: "), said);
+        assertEquals(Optional.empty(), client.get("d/1"));
+    }
+
+    @Test
+    void aLeaderThatIsStoppedResigns() throws Exception {
+        Shell shell = new Shell(directory);
+        Path output = shell.newOutput();
+        String elect = "./minos kv elect --endpoint " + system.address("n1") + " --ttl 1h boss ";
+        Process first = shell.begin("exec " + elect + "one", output);
+        try {
+            shell.await(first, output, "elected, token ");
+            assertTrue(kv("elect", "boss").startsWith("0 one\ttoken "));
+            assertEquals("1 minos: Another candidate leads 'boss'.\n", kv("elect", "boss", "two", "--wait", "100ms"));
+            first.destroy();
+            assertTrue(first.waitFor(1, TimeUnit.MINUTES));
+        } finally {
+            first.destroyForcibly();
+        }
+
+        assertEquals("1 minos: 'boss' has no leader.\n", kv("elect", "boss"));
+        assertEquals(
+                7,
+                shell.run(elect + "two -- sh -c 'test -n \"$MINOS_LEADER_TOKEN\" && exit 7'")
+                        .code());
+    }
+}
