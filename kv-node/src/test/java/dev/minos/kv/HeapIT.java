@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -178,6 +180,34 @@ final class HeapIT {
         }
     }
 
+    /** Together they exceed the memory for requests, so some wait for it. Chunked bodies are charged at the limit. */
+    @Test
+    void uploadsThatWaitForMemoryArriveWholeOrNotAtAll() throws Exception {
+        List<String> responses = all(40, i -> () -> {
+            String chunk = "2710\r\n" + String.valueOf(i % 10).repeat(10_000) + "\r\n";
+            URI uri = cluster.uri(leader, "/");
+            try (Socket socket = new Socket(uri.getHost(), uri.getPort())) {
+                String head = "PUT /key/upload" + i + " HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n";
+                socket.getOutputStream()
+                        .write((head + chunk.repeat(3) + (i % 2 == 0 ? "0\r\n\r\n" : "")).getBytes(UTF_8));
+                if (i % 2 == 1) {
+                    socket.shutdownOutput();
+                    return new String(socket.getInputStream().readAllBytes(), UTF_8);
+                }
+                return line(socket.getInputStream());
+            }
+        });
+        for (int i = 0; i < responses.size(); i++) {
+            String stored = ask(leader, "GET /key/upload" + i, NONE, "Accept: application/octet-stream");
+            if (i % 2 == 0) {
+                assertEquals("HTTP/1.1 200 OK", responses.get(i));
+                assertEquals(summary(200, String.valueOf(i % 10).repeat(30_000)), stored);
+            } else {
+                assertTrue(stored.startsWith("404 "), stored);
+            }
+        }
+    }
+
     @Test
     void clientsThatDoNotReadDelayOthersButDoNotStopThem() throws Exception {
         List<Socket> idlers = new ArrayList<>();
@@ -257,9 +287,9 @@ final class HeapIT {
     private static String summary(int status, String body) {
         byte[] bytes = body.getBytes(UTF_8);
         try {
-            return summary(status, new java.io.ByteArrayInputStream(bytes), bytes.length);
+            return summary(status, new ByteArrayInputStream(bytes), bytes.length);
         } catch (IOException impossible) {
-            throw new java.io.UncheckedIOException(impossible);
+            throw new UncheckedIOException(impossible);
         }
     }
 

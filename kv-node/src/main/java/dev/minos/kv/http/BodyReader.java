@@ -7,6 +7,7 @@ import dev.minos.kv.internal.memory.Share;
 import io.undertow.connector.PooledByteBuffer;
 import io.undertow.server.Connectors;
 import io.undertow.server.HttpServerExchange;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -132,6 +133,10 @@ final class BodyReader {
                     buffer.limit((int) Math.min(buffer.capacity(), UNCOUNTED + 1 - total));
                 }
                 int read = channel.read(buffer);
+                if (read < 0 && (!exchange.getConnection().isOpen() || total < exchange.getRequestContentLength())) {
+                    // Once this side has closed the connection, Undertow reports a normal end.
+                    throw new EOFException();
+                }
                 if (read <= 0) {
                     return read < 0;
                 }

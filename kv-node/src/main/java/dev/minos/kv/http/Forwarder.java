@@ -77,13 +77,6 @@ final class Forwarder {
     /** Keeps the body of a request that may have to be forwarded. */
     static void keep(HttpServerExchange exchange, byte[] body) {
         exchange.putAttachment(BODY, body);
-        if (body.length > BodyReader.UNCOUNTED && !exchange.isComplete()) {
-            // An idle connection can still refer to its last exchange.
-            exchange.addExchangeCompleteListener((over, next) -> {
-                over.removeAttachment(BODY);
-                next.proceed();
-            });
-        }
     }
 
     static boolean isForwarded(HttpServerExchange exchange) {

@@ -3,6 +3,7 @@ package dev.minos.kv.internal.server;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.undertow.server.AbstractServerConnection;
+import io.undertow.server.ExchangeCompletionListener;
 import io.undertow.server.HttpServerExchange;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,13 +18,13 @@ import org.xnio.conduits.StreamSinkConduit;
  * without a body to the socket. This conduit replaces those bytes, but only between exchanges, so a stored
  * value with the same bytes is never touched. On the I/O thread of its connection.
  */
-final class ParseErrors extends AbstractStreamSinkConduit<StreamSinkConduit> {
+final class ParseErrors extends AbstractStreamSinkConduit<StreamSinkConduit> implements ExchangeCompletionListener {
     private static final List<ByteBuffer> STATUS_LINES = List.of(
             ByteBuffer.wrap("HTTP/1.1 400".getBytes(US_ASCII)), ByteBuffer.wrap("HTTP/1.0 400".getBytes(US_ASCII)));
 
     private final int mostHeaders;
     private final int mostHeaderBytes;
-    private @Nullable HttpServerExchange exchange;
+    private boolean isResponding;
     private @Nullable ByteBuffer replacement;
 
     private ParseErrors(StreamSinkConduit next, int mostHeaders, int mostHeaderBytes) {
@@ -42,14 +43,20 @@ final class ParseErrors extends AbstractStreamSinkConduit<StreamSinkConduit> {
     static void suspendDuring(HttpServerExchange exchange) {
         if (exchange.getConnection() instanceof AbstractServerConnection connection
                 && connection.getOriginalSinkConduit() instanceof ParseErrors errors) {
-            errors.exchange = exchange;
+            errors.isResponding = true;
+            exchange.addExchangeCompleteListener(errors);
         }
+    }
+
+    @Override
+    public void exchangeEvent(HttpServerExchange complete, NextListener nextListener) {
+        isResponding = false;
+        nextListener.proceed();
     }
 
     @Override
     public int write(ByteBuffer source) throws IOException {
         if (replacement == null) {
-            boolean isResponding = exchange != null && !exchange.isResponseComplete();
             if (isResponding || !isBadRequest(source)) {
                 return next.write(source);
             }
