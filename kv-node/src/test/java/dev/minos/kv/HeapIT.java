@@ -103,6 +103,7 @@ final class HeapIT {
     }
 
     @Test
+    @TakesLong
     void everyReaderGetsItsValueRaw() throws Exception {
         assertAll(
                 summary(200, new String(ZEROS, UTF_8)),
@@ -117,6 +118,7 @@ final class HeapIT {
 
     /** A slow machine may be overloaded, but the cluster is healthy and no response may say otherwise. */
     @Test
+    @TakesLong
     void consistentReadsAtAFollowerAreConfirmedOrCalledOverload() throws Exception {
         List<String> responses = all(3 * CLIENTS, i -> () -> ask(follower, "GET /key/zeros?level=consistent", NONE));
         assertTrue(responses.contains(AS_JSON));
@@ -166,6 +168,7 @@ final class HeapIT {
 
     /** The bodies are rejected, which keeps the disk out of this test, but only after they have been read and parsed. */
     @Test
+    @TakesLong
     void everyLargeRequestIsParsed() throws Exception {
         int keys = 180_000;
         byte[] tinyKeys = IntStream.range(0, keys)
