@@ -11,7 +11,6 @@ import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import dev.minos.history.Operation;
-import dev.minos.history.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.AssertionFailedError;
 
@@ -204,7 +202,7 @@ public final class HistoryRecorder {
         if (verdict instanceof Verdict.Violated violated) {
             throw new AssertionFailedError(text(violated.counterexample(), recorded));
         }
-        if (!hasWitness(recorded)) {
+        if (Linearizability.isVacuous(recorded, CheckOptions.defaults().withModel(model))) {
             throw new AssertionFailedError("Nobody saw what was there: of the operations that succeeded none reads or"
                     + " compares, so nothing was shown to be linearizable.");
         }
@@ -212,14 +210,6 @@ public final class HistoryRecorder {
             throw new AssertionFailedError("It could not be decided whether this is linearizable: " + unknown.reason()
                     + System.lineSeparator() + kept(recorded));
         }
-    }
-
-    /** What the operations of somebody's own model tell, only that model knows. */
-    private boolean hasWitness(History recorded) {
-        return Models.register(model) || Models.all().contains(model)
-                ? recorded.hasWitness()
-                : IntStream.range(0, recorded.size())
-                        .anyMatch(i -> recorded.outcome(i) == Outcome.OK || recorded.refused(i));
     }
 
     private String text(Counterexample example, History recorded) {
