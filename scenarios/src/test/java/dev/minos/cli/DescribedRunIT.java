@@ -84,6 +84,7 @@ final class DescribedRunIT {
         assertEquals(507, unexplained.path("status").asInt());
         assertTrue(output.contains(unexplained.path("count") + " x HTTP 507 to write: <b>disk full</b>"), output);
         assertTrue(read("report.html").contains("&lt;b&gt;disk full"));
+        assertEquals(ExitCode.UNKNOWN, minos(List.of("check", latest("").toString())), output);
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.minos.scenario;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.CheckOptions;
@@ -55,6 +56,9 @@ final class WorkloadKindsTest {
         for (String mode : workload.modes()) {
             Verdict verdict = judge(workload, ran.history(), mode);
             assertInstanceOf(Verdict.Linearizable.class, verdict, () -> mode + ": " + sentence(verdict));
+            assertNull(workload.kind().vacuity(ran.history(), mode), mode);
+            History onlyReads = ran.history().select(i -> ran.history().mode(i) != null);
+            assertEquals("no write was acknowledged", workload.kind().vacuity(onlyReads, mode));
             assertEquals(
                     verdict.word(),
                     judge(workload, Histories.read(ran.file(), ReadOptions.detect()), mode)
