@@ -32,6 +32,19 @@
 
   <build>
     <plugins>
+      <!-- A jar of an earlier build that is not a dependency any more must not stay on the class path. -->
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>lib</id><phase>prepare-package</phase><goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets><fileset><directory>${project.build.directory}/lib</directory></fileset></filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- target/lib: everything the launcher puts on the class path, as jars, because class-data sharing takes only jars. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
