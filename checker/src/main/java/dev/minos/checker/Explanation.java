@@ -22,6 +22,10 @@ final class Explanation {
 
     private final History history;
     private final KeyHistory whole;
+
+    /** Every recorded operation of the key, the failed ones too. */
+    private final int[] ofKey;
+
     private final KeyHistory h;
     private final ViolatedPart part;
     private final OrderExplanation order;
@@ -30,9 +34,10 @@ final class Explanation {
      * {@code minimal} is a part of {@code held.whole()}: its operations have the same sources. {@code unfinished}: time
      * ended before it was minimal.
      */
-    Explanation(HeldValue held, KeyHistory minimal, String reason, boolean unfinished) {
+    Explanation(HeldValue held, int[] ofKey, KeyHistory minimal, String reason, boolean unfinished) {
         this.history = held.history();
         this.whole = held.whole();
+        this.ofKey = ofKey;
         this.h = minimal;
         this.part = new ViolatedPart(held, minimal, unfinished);
         this.order = new OrderExplanation(part, reason);
@@ -110,9 +115,10 @@ final class Explanation {
         int value = history.outcome(observer) == Outcome.FAIL
                 ? history.actual(observer)
                 : history.expected(observer) != History.NONE ? history.expected(observer) : history.result(observer);
-        for (int op = 0; op < history.size(); op++) {
-            boolean same = history.outcome(op) == Outcome.FAIL && history.key(op) == history.key(observer);
-            if (same && !history.f(op).equals(Operation.READ) && history.argument(op) == value) {
+        for (int op : ofKey) {
+            if (history.outcome(op) == Outcome.FAIL
+                    && !history.f(op).equals(Operation.READ)
+                    && history.argument(op) == value) {
                 return history.operation(op);
             }
         }

@@ -9,6 +9,7 @@ import dev.minos.history.History;
 import dev.minos.history.Partition;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides the keys of a history of a register model, in normal form. One thread. */
@@ -60,7 +61,8 @@ final class RegisterCheck implements PartCheck.Decider {
                 normalForm,
                 new Decided(finding, "zones"),
                 clock,
-                new Explanation(new HeldValue(history, alone, null), alone, finding.reason(), false).counterexample());
+                new Explanation(new HeldValue(history, alone, null), operations(part), alone, finding.reason(), false)
+                        .counterexample());
     }
 
     private KeyResult violated(int part, KeyHistory normalForm, KeyDecider decider, Decided decided, Stopwatch clock) {
@@ -75,11 +77,18 @@ final class RegisterCheck implements PartCheck.Decider {
         }
         Counterexample counterexample = new Explanation(
                         new HeldValue(history, normalForm, normalForms.initialValue(part)),
+                        operations(part),
                         minimal,
                         decided.finding().reason(),
                         smallest.isUnfinished())
                 .counterexample();
         return result(part, Decision.VIOLATED, normalForm, noted(decided, recheck), clock, counterexample);
+    }
+
+    private int[] operations(int part) {
+        return IntStream.range(0, partition.operations(part))
+                .map(j -> partition.operation(part, j))
+                .toArray();
     }
 
     private static Decided noted(Decided decided, Recheck recheck) {

@@ -1,5 +1,6 @@
 package dev.minos.checker;
 
+import dev.minos.checker.internal.model.Drains;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +43,10 @@ final class Steps<S> {
 
     /** The state after {@code op} in {@code state}, or IMPOSSIBLE. */
     int next(int state, int op) {
+        if (history.operations.get(op).argument() instanceof Drains.Step) {
+            // All steps of a drain are open at once and nearly all are refused at a glance: not worth remembering.
+            return compute(state, op);
+        }
         long step = (long) state << 32 | op;
         Integer known = steps.get(step);
         if (known == null) {

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class DrainTest {
@@ -41,6 +42,22 @@ class DrainTest {
         List<Integer> shown =
                 assertInstanceOf(Verdict.Violated.class, twice).counterexample().indexes();
         assertEquals(shown.stream().distinct().toList(), shown);
+    }
+
+    @Test
+    void longConcurrentDrainsFitIntoLittleMemory() {
+        HistoryBuilder history = History.builder();
+        LongStream.range(0, 600)
+                .forEach(element -> history.invoke(0, "enqueue", null, element).ok(0));
+        history.invoke(1, "drain", null).invoke(2, "drain", null);
+        history.ok(1, LongStream.range(0, 300).map(i -> 2 * i).boxed().toList());
+        history.ok(2, LongStream.range(0, 300).map(i -> 2 * i + 1).boxed().toList());
+        CheckOptions options =
+                CheckOptions.defaults().withModel(Models.named("queue")).withThreads(1);
+        assertEquals(
+                "linearizable",
+                Linearizability.check(history.build(), options.withMemoryBytes(8 << 20))
+                        .word());
     }
 
     @Test

@@ -183,6 +183,22 @@ class CheckCommandTest {
     }
 
     @Test
+    void aRunWithoutAnAcknowledgedWriteIsUnknownEvenIfAnyVerdictIsExpected() throws IOException {
+        Histories.writeJsonl(
+                History.builder()
+                        .invoke(1, "write", "x", "v1")
+                        .fail(1)
+                        .in("stale")
+                        .invoke(2, "read", "x")
+                        .ok(2)
+                        .build(),
+                history);
+        Files.writeString(directory.resolve("run.json"), "{\"expectations\":{\"stale\":\"any\"}}");
+        assertEquals(2, check(history.toString()));
+        assertTrue(out.toString().contains("no write was acknowledged"), out.toString());
+    }
+
+    @Test
     void aForeignHistoryInWhichNothingHappenedIsLinearizableAndSaysSo() throws IOException {
         Path edn = directory.resolve("history.edn");
         Histories.writeEdn(

@@ -150,6 +150,15 @@ class CheckOptionsTest {
     }
 
     @Test
+    void oldDefiniteFailuresAreNotBlamedForALaterViolation() throws IOException {
+        String rejected = event("fail", "release", "nil", "nil, :error :not-held", 0);
+        String busy = event("fail", "acquire", "nil", "nil, :error :held", 0);
+        String file = history(rejected, ok("acquire", "nil"), busy.repeat(3), ok("acquire", "nil"));
+        assertEquals(1, check(file, "--model", "mutex"));
+        assertFalse(output.contains("hint"), output);
+    }
+
+    @Test
     void aCasIsExplainedWithItsKeyAndItsExpectedValue() throws IOException {
         assertEquals(
                 1, check(history(ok("write", "[5 1]"), ok("cas", "[5 [2 3]]"), ok("write", "[5 2]")), "--independent"));

@@ -12,6 +12,7 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Hints {
     private static final Pattern TIMEOUT = Pattern.compile("time[d_ -]*out|deadline", Pattern.CASE_INSENSITIVE);
+
+    private static final int RECENT_FAILURES = 3;
 
     private final Trials trials;
     private final Counterexample counterexample;
@@ -98,18 +101,33 @@ public final class Hints {
                 .findFirst()
                 .orElse(null);
         // The counterexample names a failed write if no other operation wrote the value that was read.
+        for (Operation suspect : failed == null ? recentFailures() : List.<Operation>of()) {
+            failed = failed != null ? failed : tookEffect(suspect::equals);
+        }
+        // Only timeouts are tried all at once: enough operations that may happen at any time explain almost anything.
         failed = failed != null ? failed : tookEffect(op -> mayHaveTakenEffect(op) && isTimeout(op));
-        // A cas that fails without an error has, as a rule, met another value.
-        failed = failed != null
-                ? failed
-                : tookEffect(op ->
-                        mayHaveTakenEffect(op) && (op.error() != null || !op.f().equals(Operation.CAS)));
         return failed == null
                 ? null
                 : "the " + failed.f() + " at index " + failed.index() + " is recorded as :fail"
                         + (failed.error() == null ? "" : " (" + failed.error() + ")")
                         + ", which means that it did not happen, but its effect would explain this. Record a timeout,"
                         + " or any other unknown outcome, as :info";
+    }
+
+    /** The last few failures that could have changed what the culprit saw, the latest first. */
+    private List<Operation> recentFailures() {
+        Operation culprit = counterexample.culprit();
+        Object seen = culprit.f().equals(Operation.CAS)
+                ? culprit.refused() ? culprit.actual() : culprit.expected()
+                : culprit.result();
+        return operations.stream()
+                .filter(op -> mayHaveTakenEffect(op) && op.invoked() < culprit.completed())
+                // A cas that fails without an error has, as a rule, met another value.
+                .filter(op -> op.error() != null || !op.f().equals(Operation.CAS))
+                .filter(op -> !Models.register(plain) || Objects.equals(op.argument(), seen))
+                .sorted(Comparator.comparingInt(Operation::invoked).reversed())
+                .limit(RECENT_FAILURES)
+                .toList();
     }
 
     private static boolean mayHaveTakenEffect(Operation op) {
