@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class DataDirectory implements AutoCloseable, ClusterRecord {
     private static final String FORMAT = String.valueOf(BuildVersion.FORMAT);
+    static final String RAFT = "raft";
+
     private static final String MARK = "node.properties";
     private static final String UP = "up";
     private static final String GROUPS = "groups";
@@ -199,7 +201,7 @@ final class DataDirectory implements AutoCloseable, ClusterRecord {
     }
 
     Path raft() {
-        return root.resolve("raft");
+        return root.resolve(RAFT);
     }
 
     private static FileChannel lock(Path root) throws IOException, UnusableException {
@@ -228,18 +230,31 @@ final class DataDirectory implements AutoCloseable, ClusterRecord {
         }
     }
 
+    /** Completes a directory into which a backup has been restored. */
+    static void markRestored(Path root, String id, int groups, String checksum) throws IOException {
+        Properties mark = newMark(id, groups);
+        mark.setProperty(BACKUP, checksum);
+        write(root.resolve(MARK), mark);
+    }
+
+    private static Properties newMark(String id, int groups) {
+        Properties mark = new Properties();
+        mark.setProperty("format", FORMAT);
+        mark.setProperty(FOUNDING, "true");
+        mark.setProperty("id", id);
+        mark.setProperty(GROUPS, String.valueOf(Math.max(1, groups)));
+        mark.setProperty(INCARNATION, UUID.randomUUID().toString());
+        return mark;
+    }
+
     private static Properties claim(Path root, String id, int groups) throws IOException, UnusableException {
         Path file = root.resolve(MARK);
-        Properties properties = new Properties();
         if (!Files.exists(file)) {
-            properties.setProperty("format", FORMAT);
-            properties.setProperty(FOUNDING, "true");
-            properties.setProperty("id", id);
-            properties.setProperty(GROUPS, String.valueOf(Math.max(1, groups)));
-            properties.setProperty(INCARNATION, UUID.randomUUID().toString());
-            write(file, properties);
-            return properties;
+            Properties fresh = newMark(id, groups);
+            write(file, fresh);
+            return fresh;
         }
+        Properties properties = new Properties();
         properties.load(new StringReader(Files.readString(file, StandardCharsets.UTF_8)));
         String format = properties.getProperty("format", "?");
         String owner = properties.getProperty("id", "?");

@@ -138,7 +138,7 @@ public final class KvNode implements AutoCloseable {
             }
             failpoints = config.failpoints() == null ? null : RaftFailpoints.open(config.failpoints());
             RaftSettings settings = settings(config, data, failpoints);
-            if (data.hasBeenUp()) {
+            if (data.hasBeenUp() || (data.backup() != null && data.cluster() == null)) {
                 RaftNode.requireData(settings);
             }
             boolean isFounder = data.isFoundedBy(ids(config.peers()));

@@ -13,7 +13,7 @@ final class SecurityOptions {
             description = "This node's certificate chain (PEM); it names the addresses of --http and --raft.")
     private @Nullable Path certificate;
 
-    @Option(names = "--tls-key", paramLabel = "FILE", description = "Its key (PEM, PKCS#8).")
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "Private key (PEM: PKCS#8, PKCS#1 or SEC1).")
     private @Nullable Path key;
 
     @Option(

@@ -33,7 +33,8 @@ import org.slf4j.LoggerFactory;
  */
 final class Training {
     private static final Logger log = LoggerFactory.getLogger(Training.class);
-    private static final List<String> PATHS = List.of("/status", "/health", "/key/a?level=stale", "/key/none");
+    private static final List<String> PATHS =
+            List.of("/status", "/health", "/metrics", "/key/a?level=stale", "/key/none");
 
     private Training() {}
 

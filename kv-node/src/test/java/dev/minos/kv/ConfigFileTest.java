@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,6 +55,13 @@ final class ConfigFileTest {
         assertEquals(1, err.toString().lines().count(), err.toString());
         assertTrue(err.toString().contains(said), err.toString());
         assertEquals(said.startsWith("--") ? 64 : 65, code);
+    }
+
+    @Test
+    void aFileThatIsNotUtf8IsRefusedWithItsLine() throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("latin1.yaml"), "id: n1\ndata: /d\u00e4ten\n", StandardCharsets.ISO_8859_1);
+        assertRefused(file, "2: this is not UTF-8 text");
     }
 
     @Test

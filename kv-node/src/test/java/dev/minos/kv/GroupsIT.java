@@ -182,7 +182,7 @@ final class GroupsIT {
     private static void numbersAreToldByGroup(TestCluster cluster) throws IOException {
         String metrics = cluster.get("n1", "/metrics").body();
         for (int group = 0; group < 3; group++) {
-            assertTrue(metrics.contains("\nminos_members{group=\"" + group + "\"} 3\n"), metrics);
+            assertTrue(metrics.contains("\nminos_members{group=\"" + group + "\"} 3.0\n"), metrics);
         }
         assertEquals(200, cluster.get("n1", "/health").statusCode());
     }

@@ -113,16 +113,21 @@ final class MembershipIT {
             everyMemberAnswersConsistentReads(cluster, "2");
             String leader = cluster.leader();
             String metrics = cluster.get(leader, "/metrics").body();
-            assertTrue(metrics.contains("\nminos_role{role=\"leader\"} 1\n"), metrics);
+            assertTrue(metrics.contains("\nminos_role{role=\"leader\"} 1.0\n"), metrics);
             String follower = cluster.follower();
             cluster.await(
                     "the lag of " + follower,
                     () -> metrics(cluster, leader)
                             .contains("\nminos_follower_lag{follower=\"" + follower + "\"} 0.0\n"));
-            assertTrue(metrics.contains("level=\"consistent\",status=\"200\",le=\"+Inf\""), metrics);
-            assertTrue(metrics.contains("\nminos_leader 1\n"), metrics);
-            assertTrue(metrics.contains("\nminos_members 3\n"), metrics);
-            assertTrue(metrics.contains("path=\"/key/{key}\",level=\"\",status=\"200\",le=\"+Inf\""), metrics);
+            assertTrue(
+                    metrics.contains(
+                            "level=\"consistent\",method=\"GET\",path=\"/key/{key}\",status=\"200\",le=\"+Inf\""),
+                    metrics);
+            assertTrue(metrics.contains("\nminos_leader 1.0\n"), metrics);
+            assertTrue(metrics.contains("\nminos_members 3.0\n"), metrics);
+            assertTrue(
+                    metrics.contains("level=\"\",method=\"PUT\",path=\"/key/{key}\",status=\"200\",le=\"+Inf\""),
+                    metrics);
         }
     }
 

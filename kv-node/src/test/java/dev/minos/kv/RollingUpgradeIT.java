@@ -92,8 +92,11 @@ final class RollingUpgradeIT {
             // The other cluster's leader is an n1 too, first of the old build and then of this one.
             startOld(other);
             other.put("k", "other");
-            assertNotEquals(200, other.send("n1", "POST", "/join", join).statusCode());
-            assertTrue(mixed.said("n2").contains("refused a Raft request"), mixed.said("n2"));
+            // On a loaded machine the old leader may give up before it has sent anything.
+            other.await("n2 to refuse", () -> {
+                assertNotEquals(200, other.send("n1", "POST", "/join", join).statusCode());
+                return mixed.said("n2").contains("refused a Raft request");
+            });
             upgrade(other, "n1");
             assertFalse(other.clusterId("n1").isEmpty());
             assertEquals(409, other.send("n1", "POST", "/join", join).statusCode());

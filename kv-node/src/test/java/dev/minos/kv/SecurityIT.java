@@ -168,6 +168,20 @@ final class SecurityIT {
     }
 
     @Test
+    void theReadyLineNamesHttps() {
+        assertTrue(cluster.said("n1").contains("ready https://" + cluster.node("n1").http), cluster.said("n1"));
+    }
+
+    @Test
+    void aBackupNeedsATokenThatMayReadEveryKey() throws Exception {
+        for (String token : new String[] {APP, READER, PROMETHEUS, ADMIN, SECRET}) {
+            assertRefused(403, "forbidden", as(token, "GET", "/backup", null));
+        }
+        assertEquals(400, as(READER, "GET", "/backup?prefix=app/", null).statusCode());
+        assertTrue(as(OPERATOR, "GET", "/backup", null).body().startsWith("MINOSBAK"));
+    }
+
+    @Test
     void administrationIsAScopeOfItsOwn() throws Exception {
         for (String token : new String[] {APP, READER, PROMETHEUS}) {
             assertRefused(403, "forbidden", as(token, "POST", "/remove", "{\"id\":\"n9\"}"));

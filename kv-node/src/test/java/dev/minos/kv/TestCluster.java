@@ -150,11 +150,11 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Starts a new node, or one with its old addresses, that asks another one to be taken in. */
-    void join(String id, String via) throws IOException {
+    void join(String id, String via, String... flags) throws IOException {
         if (!nodes.containsKey(id)) {
             nodes.put(id, new Node(id));
         }
-        start(id, List.of("--join", node(via).http), extra);
+        start(id, List.of("--join", node(via).http), flags.length == 0 ? extra : List.of(flags));
     }
 
     /** Gives a further node its addresses, and starts nothing. */

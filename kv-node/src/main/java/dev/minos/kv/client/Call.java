@@ -216,7 +216,7 @@ final class Call {
         return handshake.getCause() instanceof EOFException || handshake.getCause() instanceof SocketException;
     }
 
-    private static String trouble(Throwable cause) {
+    static String trouble(Throwable cause) {
         if (cause instanceof HttpConnectTimeoutException) {
             return "no connection in time";
         }

@@ -362,6 +362,11 @@ public final class KvClient implements AutoCloseable {
         return failure;
     }
 
+    /** The members of the cluster, the status of its nodes, and backups. */
+    public Cluster cluster() {
+        return new Cluster(async);
+    }
+
     /** Gives up leases that are still held. Watches end when they are closed themselves. */
     @Override
     public void close() {

@@ -38,6 +38,7 @@ final class Routes {
         StatusHandler status = new StatusHandler(raft, metrics);
         MembershipHandler members = new MembershipHandler(raft, replies, leaders, peers, identity);
         SnapshotHandler snapshots = new SnapshotHandler(raft, replies);
+        BackupHandler backups = new BackupHandler(raft, replies, reads);
         return List.of(
                 Route.plain(Access.READ, "GET", "/key/{key}", (e, target, body) -> keys.get(e, target), "level"),
                 Route.withBody(Access.WRITE, "PUT", "/key/{key}", keys::put, "prevValue", "ttl", "lease"),
@@ -84,6 +85,8 @@ final class Routes {
                         "/read-index",
                         (e, target, body) -> reads.readIndex(e, target),
                         "group"),
+                // READ without a prefix: the token must cover every key.
+                Route.plain(Access.READ, "GET", "/backup", (e, target, body) -> backups.get(e)),
                 Route.plain(Access.ANY_TOKEN, "GET", "/metrics", (e, target, body) -> status.metrics(e)),
                 Route.plain(Access.ANY_TOKEN, "GET", "/status", (e, target, body) -> status.status(e)),
                 Route.plain(Access.EVERYBODY, "GET", "/health", (e, target, body) -> status.health(e)),

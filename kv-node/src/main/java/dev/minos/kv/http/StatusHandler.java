@@ -1,9 +1,11 @@
 package dev.minos.kv.http;
 
 import dev.minos.kv.internal.cluster.BuildVersion;
+import dev.minos.kv.internal.metrics.RaftGauges;
 import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.NodeStatus;
 import dev.minos.kv.raft.RaftNode;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.undertow.server.HttpServerExchange;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,7 +37,7 @@ final class StatusHandler {
         body.put("members", members(groups.get(0)));
         body.put("version", BuildVersion.NAME);
         body.put("cluster", raft.clusterId());
-        body.put("format", raft.supportsFormat2() ? BuildVersion.FORMAT : 1);
+        body.put("format", format());
         List<String> awaited = raft.awaitedUpgrades();
         if (!awaited.isEmpty()) {
             body.put("awaitingUpgrade", awaited);
@@ -54,6 +56,10 @@ final class StatusHandler {
             body.put("groups", each);
         }
         Replies.sendJson(exchange, 200, body);
+    }
+
+    private int format() {
+        return raft.supportsFormat2() ? BuildVersion.FORMAT : 1;
     }
 
     /** The joins in progress in the groups that this node leads. */
@@ -106,11 +112,13 @@ final class StatusHandler {
     }
 
     void metrics(HttpServerExchange exchange) {
+        GaugeSnapshot format = RaftGauges.single(
+                "minos_cluster_format", "The format of log commands that every member supports.", format());
         Replies.sendBytes(
                 exchange,
                 200,
                 "text/plain; version=0.0.4; charset=utf-8",
-                metrics.text(raft.groups().stream().map(KvGroup::status).toList()));
+                metrics.text(raft.groups().stream().map(KvGroup::status).toList(), format));
     }
 
     void openApi(HttpServerExchange exchange) {

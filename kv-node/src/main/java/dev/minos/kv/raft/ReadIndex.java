@@ -21,8 +21,8 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Confirms that this node led the group at some moment after a read arrived (Raft §8, Ongaro's thesis §6.4), with
- * nothing but Ratis' public interface: heartbeats are triggered and their replies watched.
+ * Confirms that this node led the group at some moment after a read arrived (Raft §8, Ongaro's thesis §6.4).
+ * It triggers heartbeats and watches their replies through {@link NodeAppender}, a subclass of Ratis' gRPC appender.
  *
  * <p>Ratis' own read index is not used because it skips the confirmation when an earlier read was confirmed at the same
  * commit index; a leader that was cut off then answers from the past.

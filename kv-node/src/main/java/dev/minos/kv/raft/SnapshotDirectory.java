@@ -129,13 +129,17 @@ final class SnapshotDirectory implements StateMachineStorage {
         return snapshots.isEmpty() ? null : snapshots.get(snapshots.size() - 1);
     }
 
+    static String nameOf(Position position) {
+        return "snapshot." + position.term() + "_" + position.index();
+    }
+
     /** Two are kept: while a new one is taken the last may be on its way to another member. */
     void take(Position position, Writer writer) throws IOException {
         Path home = Objects.requireNonNull(directory, "initialised before use");
         Path unfinished = home.resolve("unfinished");
         FileUtils.deleteFully(unfinished);
         writer.writeTo(unfinished);
-        Path finished = home.resolve("snapshot." + position.term() + "_" + position.index());
+        Path finished = home.resolve(nameOf(position));
         Files.move(unfinished, finished);
         sync(home);
         latest = info(finished);

@@ -228,6 +228,11 @@ public final class Store implements AutoCloseable {
         }
     }
 
+    /** For {@link StoreDump}. */
+    RocksDB db() {
+        return db;
+    }
+
     /** Makes a copy of the whole store (hard links where it can) in a directory that does not exist yet. */
     public void checkpoint(Position position, Path directory) throws IOException {
         try (Checkpoint checkpoint = Checkpoint.create(db)) {

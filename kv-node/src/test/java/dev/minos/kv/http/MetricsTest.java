@@ -51,17 +51,17 @@ final class MetricsTest {
     void aLeaderTellsItsRoleAndHowFarEverybodyIs() {
         assertHas(
                 text(LEADER),
-                "minos_leader 1",
-                "minos_role{role=\"leader\"} 1",
-                "minos_role{role=\"follower\"} 0",
-                "minos_ready 1",
-                "minos_term 3",
-                "minos_last_log_index 120",
-                "minos_commit_index 117",
-                "minos_applied_index 110",
-                "minos_commit_lag 3",
-                "minos_apply_lag 7",
-                "minos_members 2",
+                "minos_leader 1.0",
+                "minos_role{role=\"leader\"} 1.0",
+                "minos_role{role=\"follower\"} 0.0",
+                "minos_ready 1.0",
+                "minos_term 3.0",
+                "minos_last_log_index 120.0",
+                "minos_commit_index 117.0",
+                "minos_applied_index 110.0",
+                "minos_commit_lag 3.0",
+                "minos_apply_lag 7.0",
+                "minos_members 2.0",
                 "minos_follower_lag{follower=\"n2\"} 20.0",
                 "minos_follower_lag{follower=\"n3\"} 121.0",
                 "minos_follower_silent_seconds{follower=\"n2\"} 1.5");
@@ -70,14 +70,19 @@ final class MetricsTest {
     @Test
     void aFollowerKnowsNothingOfOthers() {
         String text = text(FOLLOWER);
-        assertHas(text, "minos_leader 0", "minos_role{role=\"follower\"} 1", "minos_ready 0", "minos_commit_lag 0");
+        assertHas(
+                text,
+                "minos_leader 0.0",
+                "minos_role{role=\"follower\"} 1.0",
+                "minos_ready 0.0",
+                "minos_commit_lag 0.0");
         assertFalse(text.contains("minos_follower_lag{"), text);
     }
 
     @Test
     void aNodeWithTlsTellsWhenItsCertificateEnds() {
         byte[] text = new Metrics(Instant.parse("2027-01-01T00:00:00Z")).text(List.of(LEADER));
-        assertHas(new String(text, UTF_8), "minos_certificate_expiry_timestamp_seconds 1798761600");
+        assertHas(new String(text, UTF_8), "minos_certificate_expiry_timestamp_seconds 1.7987616E9");
         assertFalse(text(LEADER).contains("certificate"));
     }
 
@@ -85,10 +90,10 @@ final class MetricsTest {
     void eachGroupHasItsNumber() {
         assertHas(
                 text(LEADER, FOLLOWER),
-                "minos_term{group=\"0\"} 3",
-                "minos_term{group=\"1\"} 7",
-                "minos_role{group=\"1\",role=\"follower\"} 1",
-                "minos_follower_lag{group=\"0\",follower=\"n2\"} 20.0");
+                "minos_term{group=\"0\"} 3.0",
+                "minos_term{group=\"1\"} 7.0",
+                "minos_role{group=\"1\",role=\"follower\"} 1.0",
+                "minos_follower_lag{follower=\"n2\",group=\"0\"} 20.0");
     }
 
     @Test
@@ -104,5 +109,6 @@ final class MetricsTest {
             }
         }
         assertEquals(13, described.size());
+        assertTrue(described.contains("minos_build_info"), described::toString);
     }
 }

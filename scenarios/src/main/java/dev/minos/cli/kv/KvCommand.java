@@ -29,7 +29,10 @@ import picocli.CommandLine.Spec;
             LockCommand.class,
             ElectCommand.class,
             ExportCommand.class,
-            ImportCommand.class
+            ImportCommand.class,
+            MembersCommand.class,
+            BackupCommand.class,
+            RestoreCommand.class
         })
 public final class KvCommand implements Runnable {
     @Spec

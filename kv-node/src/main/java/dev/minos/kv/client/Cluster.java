@@ -1,0 +1,207 @@
+package dev.minos.kv.client;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster behind a {@link KvClient}: its members, the status of its nodes, and backups. Nothing here changes the
+ * cluster; a call that fails throws {@link UnavailableException} or {@link RequestRefusedException}. Any thread.
+ */
+public final class Cluster {
+    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final int ERROR_BYTES = 64 << 10;
+
+    private final AsyncKvClient client;
+
+    Cluster(AsyncKvClient client) {
+        this.client = client;
+    }
+
+    /** The members, as in {@link #status()}. */
+    public List<ClusterStatus.Member> members() {
+        return status().members();
+    }
+
+    /** The leader's status if the leader answers, else that of the first node that does. */
+    public ClusterStatus status() {
+        ClusterStatus first = atAnyNode("the status", this::statusAt);
+        return first.members().stream()
+                .filter(member ->
+                        member.id().equals(first.leader()) && !member.id().equals(first.id()))
+                .findFirst()
+                .flatMap(leader -> status(leader).join())
+                .orElse(first);
+    }
+
+    /** Asks one member once; the result is empty when it does not answer. */
+    public CompletableFuture<Optional<ClusterStatus>> status(ClusterStatus.Member member) {
+        String scheme = client.endpoints().nearest().getScheme();
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return Optional.of(statusAt(Endpoints.origin(scheme + "://" + member.http())))
+                                .filter(status -> status.id().equals(member.id()));
+                    } catch (IOException | KvException | IllegalArgumentException e) {
+                        return Optional.empty();
+                    }
+                },
+                client.http().executor().orElseThrow());
+    }
+
+    private ClusterStatus statusAt(URI origin) throws IOException {
+        HttpResponse<byte[]> response =
+                await(client.http().sendAsync(request(origin, "/status"), HttpResponse.BodyHandlers.ofByteArray()));
+        Answer answer = Answer.of(response);
+        Map<String, @Nullable Object> json = answer.json();
+        if (answer.status() != 200 || json == null || !json.containsKey("members")) {
+            throw failure(answer);
+        }
+        return ClusterStatus.of(json);
+    }
+
+    /**
+     * Saves a backup that holds every write acknowledged before this call. The file is readable by its owner alone, and
+     * appears, or replaces an older one, only when it is complete, verified and on disk. The token, if any, must be
+     * allowed to read every key.
+     *
+     * @throws IOException when the file cannot be written
+     */
+    public Backup backup(Path file) throws IOException {
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new IOException("it is not a regular file");
+        }
+        Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
+        Path directory = target.resolveSibling(".");
+        Path partial = Files.createTempFile(directory, ".minos-backup-", ".partial");
+        partial.toFile().deleteOnExit();
+        try {
+            Backup backup;
+            try (FileChannel channel = FileChannel.open(partial, StandardOpenOption.WRITE)) {
+                backup = backup(Channels.newOutputStream(channel));
+                channel.force(true);
+            }
+            Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
+            try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+                channel.force(true);
+            }
+            return backup;
+        } finally {
+            Files.deleteIfExists(partial);
+        }
+    }
+
+    /**
+     * Streams a backup to an output, which stays open. The client's deadline limits the wait for a node and each silence,
+     * not the whole transfer. After a failure the output lacks the checksum, so that it cannot be restored.
+     *
+     * @throws IOException when the output fails
+     */
+    public Backup backup(OutputStream out) throws IOException {
+        return atAnyNode("a backup", this::openBackup).copyTo(out);
+    }
+
+    private BackupDownload openBackup(URI origin) throws IOException {
+        HttpResponse<InputStream> response =
+                await(client.http().sendAsync(request(origin, "/backup"), HttpResponse.BodyHandlers.ofInputStream()));
+        Optional<String> node = response.headers().firstValue("Minos-Node");
+        if (response.statusCode() == 200 && node.isPresent()) {
+            return new BackupDownload(
+                    node.get(),
+                    response.body(),
+                    client.settings().deadline(),
+                    client.http().executor().orElseThrow());
+        }
+        try (InputStream body = response.body()) {
+            Answer answer = await(CompletableFuture.supplyAsync(
+                    () -> errorOf(response, body), client.http().executor().orElseThrow()));
+            if (answer.error().equals("no_such_path")) {
+                throw new IOException("it runs an older build without backups");
+            }
+            throw failure(answer);
+        }
+    }
+
+    private static Answer errorOf(HttpResponse<?> response, InputStream body) {
+        try {
+            byte[] text = body.readNBytes(ERROR_BYTES);
+            return new Answer(response.statusCode(), response.headers(), text, Json.read(text));
+        } catch (IOException notOurs) {
+            return new Answer(response.statusCode(), response.headers(), new byte[0], null);
+        }
+    }
+
+    /** Returns the failure of a node when another one may do better; throws a refusal that is final. */
+    private static IOException failure(Answer answer) {
+        if (answer.status() == 401 || answer.status() == 403) {
+            throw new RequestRefusedException(answer.status(), answer.error(), answer.message());
+        }
+        return new IOException(answer.message());
+    }
+
+    private HttpRequest request(URI origin, String path) {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(origin.resolve(path)).timeout(attempt());
+        String token = client.settings().token();
+        return (token == null ? request : request.header("Authorization", "Bearer " + token)).build();
+    }
+
+    private Duration attempt() {
+        Settings settings = client.settings();
+        return settings.attempt().compareTo(settings.deadline()) < 0 ? settings.attempt() : settings.deadline();
+    }
+
+    private <T> T await(CompletableFuture<T> exchange) throws IOException {
+        try {
+            return exchange.copy()
+                    .orTimeout(attempt().toNanos(), TimeUnit.NANOSECONDS)
+                    .join();
+        } catch (CompletionException e) {
+            exchange.cancel(true);
+            throw new IOException(Call.trouble(e.getCause() == null ? e : e.getCause()), e);
+        }
+    }
+
+    private interface Attempt<T> {
+        T at(URI origin) throws IOException;
+    }
+
+    private <T> T atAnyNode(String what, Attempt<T> attempt) {
+        long deadline = System.nanoTime() + client.settings().deadline().toNanos();
+        URI origin = client.endpoints().nearest();
+        while (true) {
+            try {
+                return attempt.at(origin);
+            } catch (IOException e) {
+                if (System.nanoTime() - deadline >= 0) {
+                    throw new UnavailableException(
+                            "no node sent " + what + " in time; last, " + origin + ": " + e.getMessage());
+                }
+            }
+            origin = client.endpoints().behind(origin);
+            try {
+                Thread.sleep(PAUSE.toMillis());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new UnavailableException("the caller was interrupted");
+            }
+        }
+    }
+}

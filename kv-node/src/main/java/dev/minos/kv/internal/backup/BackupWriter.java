@@ -1,0 +1,75 @@
+package dev.minos.kv.internal.backup;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.minos.kv.internal.cluster.BuildVersion;
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+
+/**
+ * Streams a backup. Numbers are big-endian. One thread.
+ *
+ * <pre>
+ * backup = "MINOSBAK" format:int32 createdMillis:int64 groups:int32 group… sha256
+ * group  = term:int64 index:int64 record… 0:int32
+ * record = keyLength:int32 key valueLength:int32 value
+ * </pre>
+ *
+ * Records are the store's own, so the format number is the store's. The last 32 bytes are the SHA-256 of all before them,
+ * in every format: a client can verify a backup without parsing it.
+ */
+public final class BackupWriter {
+    static final byte[] MAGIC = "MINOSBAK".getBytes(US_ASCII);
+    static final int BUFFER_BYTES = 64 << 10;
+
+    private final OutputStream target;
+    private final MessageDigest digest = sha256();
+    private final DataOutputStream out;
+
+    public BackupWriter(OutputStream target, int groups, Instant created) throws IOException {
+        this.target = target;
+        this.out = new DataOutputStream(new BufferedOutputStream(new DigestOutputStream(target, digest), BUFFER_BYTES));
+        out.write(MAGIC);
+        out.writeInt(BuildVersion.FORMAT);
+        out.writeLong(created.toEpochMilli());
+        out.writeInt(groups);
+    }
+
+    static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    public void beginGroup(long term, long index) throws IOException {
+        out.writeLong(term);
+        out.writeLong(index);
+    }
+
+    /** @param key not empty */
+    public void record(byte[] key, byte[] value) throws IOException {
+        out.writeInt(key.length);
+        out.write(key);
+        out.writeInt(value.length);
+        out.write(value);
+    }
+
+    public void endGroup() throws IOException {
+        out.writeInt(0);
+    }
+
+    /** Appends the checksum, without which no reader accepts the backup. */
+    public void finish() throws IOException {
+        out.flush();
+        target.write(digest.digest());
+        target.flush();
+    }
+}

@@ -1,0 +1,98 @@
+package dev.minos.kv.internal.metrics;
+
+import dev.minos.kv.raft.NodeStatus;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import java.util.List;
+import java.util.function.ToDoubleBiFunction;
+import java.util.function.ToLongFunction;
+
+/** The gauges of one scrape. All come from the same status of each group, so that they agree with each other. */
+public final class RaftGauges {
+    private static final List<String> ROLES = List.of("leader", "follower", "candidate", "listener", "closed");
+
+    private final List<NodeStatus> groups;
+
+    private RaftGauges(List<NodeStatus> groups) {
+        this.groups = groups;
+    }
+
+    /** @param groups in the order of their numbers; with several, each sample has the label {@code group} */
+    public static List<GaugeSnapshot> of(List<NodeStatus> groups) {
+        return new RaftGauges(groups).all();
+    }
+
+    /** A gauge without labels. */
+    public static GaugeSnapshot single(String name, String help, long value) {
+        return named(name, help).dataPoint(point(Labels.EMPTY, (double) value)).build();
+    }
+
+    private List<GaugeSnapshot> all() {
+        return List.of(
+                gauge("minos_leader", "1 on the node that leads.", s -> s.role().equals("leader") ? 1 : 0),
+                gauge("minos_ready", "1 when the node can serve.", s -> s.ready() ? 1 : 0),
+                gauge("minos_term", "The Raft term.", NodeStatus::term),
+                gauge("minos_commit_index", "The last log index known to be committed.", NodeStatus::commit),
+                gauge("minos_applied_index", "The last log index applied.", NodeStatus::applied),
+                gauge("minos_last_log_index", "The last index of the log.", NodeStatus::last),
+                gauge(
+                        "minos_commit_lag",
+                        "Log entries that are not known to be committed.",
+                        s -> Math.max(0, s.last() - s.commit())),
+                gauge("minos_apply_lag", "Committed and not applied.", s -> Math.max(0, s.commit() - s.applied())),
+                gauge("minos_members", "Members of the group.", s -> s.members().size()),
+                roles(),
+                followers(
+                        "minos_follower_lag",
+                        "On the leader: log entries that are not known to be on the follower's disk.",
+                        (s, follower) -> (double) Math.max(0, s.last() - follower.match())),
+                followers(
+                        "minos_follower_silent_seconds",
+                        "On the leader: time since the follower answered last.",
+                        (s, follower) -> follower.silentMillis() / 1000.0));
+    }
+
+    private GaugeSnapshot gauge(String name, String help, ToLongFunction<NodeStatus> value) {
+        GaugeSnapshot.Builder gauge = named(name, help);
+        for (int i = 0; i < groups.size(); i++) {
+            gauge.dataPoint(point(labels(i), (double) value.applyAsLong(groups.get(i))));
+        }
+        return gauge.build();
+    }
+
+    private GaugeSnapshot roles() {
+        GaugeSnapshot.Builder gauge = named("minos_role", "1 for the Raft role that the node has.");
+        for (int i = 0; i < groups.size(); i++) {
+            for (String role : ROLES) {
+                gauge.dataPoint(
+                        point(labels(i).add("role", role), groups.get(i).role().equals(role) ? 1 : 0));
+            }
+        }
+        return gauge.build();
+    }
+
+    private GaugeSnapshot followers(
+            String name, String help, ToDoubleBiFunction<NodeStatus, NodeStatus.Follower> value) {
+        GaugeSnapshot.Builder gauge = named(name, help);
+        for (int i = 0; i < groups.size(); i++) {
+            NodeStatus status = groups.get(i);
+            for (NodeStatus.Follower follower : status.followers()) {
+                gauge.dataPoint(point(labels(i).add("follower", follower.id()), value.applyAsDouble(status, follower)));
+            }
+        }
+        return gauge.build();
+    }
+
+    private Labels labels(int group) {
+        return groups.size() == 1 ? Labels.EMPTY : Labels.of("group", String.valueOf(group));
+    }
+
+    private static GaugeSnapshot.Builder named(String name, String help) {
+        return GaugeSnapshot.builder().name(name).help(help);
+    }
+
+    private static GaugeDataPointSnapshot point(Labels labels, double value) {
+        return GaugeDataPointSnapshot.builder().labels(labels).value(value).build();
+    }
+}

@@ -1,0 +1,86 @@
+package dev.minos.kv.raft;
+
+import dev.minos.kv.internal.backup.BackupReader;
+import dev.minos.kv.internal.backup.BackupWriter;
+import dev.minos.kv.store.Position;
+import dev.minos.kv.store.StoreDump;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.apache.ratis.util.FileUtils;
+
+/** The stores of all groups at one moment each, for a backup; and the way back to Ratis' directories. One thread. */
+public final class GroupBackups implements AutoCloseable {
+    private final List<Path> frozen = new ArrayList<>();
+    private final Instant created = Instant.now();
+
+    private GroupBackups() {}
+
+    /**
+     * Hard-links each store into its group's temporary directory, which a node empties when it starts. A slow client then
+     * holds disk space, but no lock and no memory.
+     */
+    public static GroupBackups freeze(RaftNode raft) throws IOException {
+        GroupBackups backups = new GroupBackups();
+        try {
+            for (KvGroup group : raft.groups()) {
+                Path temporary = group.division()
+                        .getRaftStorage()
+                        .getStorageDir()
+                        .getTmpDir()
+                        .toPath();
+                Path directory = Files.createDirectories(temporary).resolve("backup-" + UUID.randomUUID());
+                backups.frozen.add(directory);
+                group.read(store -> StoreDump.freeze(store, directory));
+            }
+            return backups;
+        } catch (IOException | RuntimeException e) {
+            backups.close();
+            throw e;
+        }
+    }
+
+    public void writeTo(OutputStream out) throws IOException {
+        BackupWriter backup = new BackupWriter(out, frozen.size(), created);
+        for (Path directory : frozen) {
+            StoreDump.write(directory, backup);
+        }
+        backup.finish();
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (Path directory : frozen) {
+            FileUtils.deleteFully(directory);
+        }
+    }
+
+    /**
+     * Lays out each group of a backup as a snapshot with an empty log and no members, which the first start supplies.
+     *
+     * @param raft an empty directory
+     */
+    public static void restore(BackupReader backup, Path raft) throws IOException {
+        KeyGroups keys = new KeyGroups(backup.groups());
+        for (int i = 0; i < keys.number(); i++) {
+            Path group = raft.resolve(keys.id(i).getUuid().toString());
+            Path snapshots = Files.createDirectories(group.resolve("sm"));
+            Path work = group.resolve("work");
+            Position position = StoreDump.read(backup, work, snapshots.resolve("unfinished"));
+            FileUtils.deleteFully(work);
+            Files.move(snapshots.resolve("unfinished"), snapshots.resolve(SnapshotDirectory.nameOf(position)));
+
+            // Without this file Ratis formats the directory, and terms must not fall below the snapshot's.
+            Path current = Files.createDirectories(group.resolve("current"));
+            Path vote = Files.writeString(current.resolve("raft-meta"), "term=" + position.term() + "\nvotedFor=\n");
+            for (Path written : List.of(vote, current, snapshots, group, raft)) {
+                SnapshotDirectory.sync(written);
+            }
+        }
+    }
+}

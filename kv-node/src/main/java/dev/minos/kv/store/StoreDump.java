@@ -1,0 +1,116 @@
+package dev.minos.kv.store;
+
+import dev.minos.kv.internal.backup.BackupReader;
+import dev.minos.kv.internal.backup.BackupWriter;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.rocksdb.Checkpoint;
+import org.rocksdb.CompressionType;
+import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.WriteOptions;
+
+/**
+ * Copies a store to and from a backup, record by record and without interpreting records. Only the cluster's identity and
+ * the watch history are left out, since a restored cluster has its own.
+ */
+public final class StoreDump {
+    /**
+     * Added to the log index on restore. The old cluster may have issued versions and fencing tokens after the backup;
+     * the restored one must not issue them again.
+     */
+    private static final long INDEX_GAP = 1_000_000_000;
+
+    private static final byte[] APPLIED = {Spaces.META, 'a'};
+    private static final byte[] EVENT_STATE = {Spaces.META, 'e'};
+    private static final int OPEN_FILES = 32;
+    private static final long WRITE_BUFFER_BYTES = 16 << 20;
+
+    private StoreDump() {}
+
+    /** Hard-links the store's current state into a directory that does not exist yet. Any thread that reads the store. */
+    public static Path freeze(Store store, Path directory) {
+        try (Checkpoint checkpoint = Checkpoint.create(store.db())) {
+            checkpoint.createCheckpoint(directory.toString());
+            return directory;
+        } catch (RocksDBException e) {
+            throw new StoreException("freezing the store for a backup failed", e);
+        }
+    }
+
+    /** Writes a frozen store as the next group of a backup. */
+    public static void write(Path frozen, BackupWriter backup) throws IOException {
+        try (Options options = new Options().setMaxOpenFiles(OPEN_FILES);
+                RocksDB db = RocksDB.openReadOnly(options, frozen.toString());
+                ReadOptions uncached = new ReadOptions().setFillCache(false);
+                RocksIterator records = db.newIterator(uncached)) {
+            byte[] applied = db.get(APPLIED);
+            if (applied == null) {
+                backup.beginGroup(Position.START.term(), Position.START.index());
+            } else {
+                ByteBuffer position = ByteBuffer.wrap(applied);
+                backup.beginGroup(position.getLong(), position.getLong());
+            }
+            for (records.seekToFirst(); records.isValid(); records.next()) {
+                byte[] key = records.key();
+                if (isCopied(key)) {
+                    backup.record(key, records.value());
+                }
+            }
+            records.status();
+            backup.endGroup();
+        } catch (RocksDBException e) {
+            throw new IOException("reading the store for a backup failed: " + e.getMessage(), e);
+        }
+    }
+
+    private static boolean isCopied(byte[] key) {
+        return key[0] != Spaces.EVENT
+                && key[0] != Spaces.CLUSTER
+                && !Arrays.equals(key, APPLIED)
+                && !Arrays.equals(key, EVENT_STATE);
+    }
+
+    /**
+     * Makes a snapshot from the next group of a backup.
+     *
+     * @param work a new directory for RocksDB, which the caller deletes
+     * @param snapshot does not exist yet
+     * @return the snapshot's position in the log of the restored cluster
+     */
+    public static Position read(BackupReader backup, Path work, Path snapshot) throws IOException {
+        BackupReader.GroupStart start = backup.beginGroup();
+        Position position = new Position(Math.max(1, start.term()), Math.max(0, start.index()) + INDEX_GAP);
+        NativeLibrary.load();
+        try (Options options = new Options()
+                        .setCreateIfMissing(true)
+                        .setMaxOpenFiles(OPEN_FILES)
+                        .setWriteBufferSize(WRITE_BUFFER_BYTES)
+                        .setCompressionType(CompressionType.LZ4_COMPRESSION);
+                RocksDB db = RocksDB.open(options, work.toString());
+                WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
+                Checkpoint checkpoint = Checkpoint.create(db)) {
+            for (BackupReader.StoreRecord next = backup.next(); next != null; next = backup.next()) {
+                db.put(unlogged, next.key(), next.value());
+            }
+            db.put(unlogged, APPLIED, longs(position.term(), position.index()));
+            // No events, and all before the snapshot are forgotten: a watch of the old cluster cannot resume here.
+            db.put(unlogged, EVENT_STATE, longs(0, 0, position.index()));
+            checkpoint.createCheckpoint(snapshot.toString());
+            return position;
+        } catch (RocksDBException e) {
+            throw new IOException("writing the store failed: " + e.getMessage(), e);
+        }
+    }
+
+    private static byte[] longs(long... numbers) {
+        ByteBuffer bytes = ByteBuffer.allocate(numbers.length * Long.BYTES);
+        bytes.asLongBuffer().put(numbers);
+        return bytes.array();
+    }
+}

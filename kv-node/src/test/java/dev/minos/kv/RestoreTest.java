@@ -1,0 +1,98 @@
+package dev.minos.kv;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.kv.internal.backup.BackupReader;
+import dev.minos.kv.internal.backup.BackupWriter;
+import dev.minos.kv.internal.backup.InvalidBackupException;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Backups that must be refused. */
+final class RestoreTest {
+    @TempDir
+    Path directory;
+
+    private static byte[] backup() throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        BackupWriter writer = new BackupWriter(out, 2, Instant.EPOCH);
+        writer.beginGroup(3, 17);
+        writer.record(new byte[] {1, 'k'}, new byte[20]);
+        writer.endGroup();
+        writer.beginGroup(0, -1);
+        writer.endGroup();
+        writer.finish();
+        return out.toByteArray();
+    }
+
+    /** Returns the number of records. */
+    private static int read(byte[] backup) throws IOException {
+        BackupReader reader = new BackupReader(new ByteArrayInputStream(backup));
+        int records = 0;
+        for (int i = 0; i < reader.groups(); i++) {
+            reader.beginGroup();
+            while (reader.next() != null) {
+                records++;
+            }
+        }
+        reader.finish();
+        return records;
+    }
+
+    @Test
+    void everyTruncationAndEveryFlippedBitIsDetected() throws IOException {
+        byte[] whole = backup();
+        assertEquals(1, read(whole));
+        for (int i = 0; i < whole.length; i++) {
+            byte[] cut = Arrays.copyOf(whole, i);
+            assertThrows(InvalidBackupException.class, () -> read(cut));
+            for (int bit = 0; bit < Byte.SIZE; bit++) {
+                byte[] flipped = whole.clone();
+                flipped[i] = (byte) (flipped[i] ^ (1 << bit));
+                assertThrows(InvalidBackupException.class, () -> read(flipped));
+            }
+        }
+        assertThrows(InvalidBackupException.class, () -> read(Arrays.copyOf(whole, whole.length + 1)));
+    }
+
+    @Test
+    void aRefusedBackupLeavesNothingBehind() throws IOException {
+        byte[] cut = Arrays.copyOf(backup(), backup().length - 1);
+        for (Path target : List.of(directory, directory.resolve("new/n1"))) {
+            Exception refused = assertThrows(
+                    Restore.RefusedException.class,
+                    () -> Restore.run(new ByteArrayInputStream(cut), "b", target, "n1"));
+            assertTrue(String.valueOf(refused.getMessage()).startsWith("b is truncated"), refused.getMessage());
+            assertEquals(List.of(), children());
+        }
+    }
+
+    @Test
+    void aDirectoryWithFilesIsNotTouched() throws IOException {
+        Path letter = Files.writeString(directory.resolve("letter"), "dear");
+        byte[] whole = backup();
+        for (Path target : List.of(directory, letter, letter.resolve("below"))) {
+            assertThrows(
+                    IllegalArgumentException.class,
+                    () -> Restore.run(new ByteArrayInputStream(whole), "b", target, "n1"));
+        }
+        assertEquals(List.of(letter), children());
+    }
+
+    private List<Path> children() throws IOException {
+        try (Stream<Path> children = Files.list(directory)) {
+            return children.toList();
+        }
+    }
+}

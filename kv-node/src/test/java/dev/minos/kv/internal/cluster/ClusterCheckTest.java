@@ -1,0 +1,172 @@
+package dev.minos.kv.internal.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import dev.minos.kv.identity.Identities;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.proto.grpc.AdminProtocolServiceGrpc;
+import org.apache.ratis.proto.grpc.RaftClientProtocolServiceGrpc;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which requests reach Ratis. The receiver is n2, and knows n1 as the disk "disk-1". */
+final class ClusterCheckTest {
+    private static final UUID OURS = new UUID(1, 2);
+    private static final RaftRpcRequestProto HEADER = RaftRpcRequestProto.newBuilder()
+            .setRequestorId(ByteString.copyFromUtf8("n1"))
+            .setRaftGroupId(RaftGroupIdProto.newBuilder()
+                    .setId(RaftGroupId.valueOf(new UUID(5, 6)).toByteString()))
+            .build();
+    private static final AppendEntriesRequestProto APPEND =
+            AppendEntriesRequestProto.newBuilder().setServerRequest(HEADER).build();
+    private static final List<Object> REQUESTS = List.of(
+            APPEND,
+            RequestVoteRequestProto.newBuilder().setServerRequest(HEADER).build(),
+            InstallSnapshotRequestProto.newBuilder().setServerRequest(HEADER).build(),
+            StartLeaderElectionRequestProto.newBuilder()
+                    .setServerRequest(HEADER)
+                    .build(),
+            ReadIndexRequestProto.newBuilder().setServerRequest(HEADER).build());
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void everyKindOfRequestNeedsTheClustersIdentity() throws IOException {
+        ClusterIdentity receiver = receiver();
+        receiver.adopt(OURS);
+        for (Object request : REQUESTS) {
+            Object ours = Envelopes.stamped(request, sender("disk-1", OURS));
+            assertNotEquals(HEADER.getRaftGroupId(), header(ours).getRaftGroupId(), "format 1 must not find the group");
+            assertEquals(
+                    HEADER.getRaftGroupId(),
+                    header(delivered(receiver, ours).get(0)).getRaftGroupId());
+
+            assertEquals(List.of(), delivered(receiver, Envelopes.stamped(request, sender("disk-1", new UUID(3, 4)))));
+            assertEquals(List.of(), delivered(receiver, request));
+        }
+    }
+
+    @Test
+    void aNodeWithoutAnIdentityAdoptsOneOnlyFromADiskThatItKnows() throws IOException {
+        ClusterIdentity receiver = receiver();
+        assertEquals(List.of(), delivered(receiver, Envelopes.stamped(APPEND, sender("foreign", new UUID(3, 4)))));
+        assertEquals(List.of(), delivered(receiver, Envelopes.stamped(APPEND, ClusterIdentity.inMemory("n1", ""))));
+        assertNull(receiver.id());
+
+        assertEquals(
+                1,
+                delivered(receiver, Envelopes.stamped(APPEND, sender("disk-1", OURS)))
+                        .size());
+        assertEquals(OURS, receiver.id());
+    }
+
+    @Test
+    void anOldBuildReplicatesToAMemberWithoutAnIdentityButCannotAddIt() throws IOException {
+        assertEquals(List.of(APPEND), delivered(receiver(), APPEND));
+        assertEquals(
+                List.of(),
+                delivered(receiver(), APPEND.toBuilder().setInitializing(true).build()));
+    }
+
+    @Test
+    void theAdminAndClientServicesAreClosed() throws IOException {
+        List<MethodDescriptor<?, ?>> methods =
+                new ArrayList<>(AdminProtocolServiceGrpc.getServiceDescriptor().getMethods());
+        methods.addAll(RaftClientProtocolServiceGrpc.getServiceDescriptor().getMethods());
+        for (MethodDescriptor<?, ?> method : methods) {
+            Call call = new Call(method);
+            new ClusterCheck(receiver(), group -> true).interceptCall(call, new Metadata(), (started, headers) -> {
+                throw new AssertionError(method.getFullMethodName());
+            });
+            assertEquals(Status.Code.PERMISSION_DENIED, call.status.getCode());
+        }
+    }
+
+    private ClusterIdentity receiver() throws IOException {
+        Identities disks = new Identities(directory.resolve("identities"));
+        disks.learn(Map.of("n1", "disk-1", "n2", "disk-2"));
+        return new ClusterIdentity("n2", "disk-2", "h:2", disks, new MemoryRecord());
+    }
+
+    private static ClusterIdentity sender(String disk, UUID cluster) {
+        ClusterIdentity sender = new ClusterIdentity("n1", disk, "h:1", null, new MemoryRecord());
+        sender.adopt(cluster);
+        return sender;
+    }
+
+    private static RaftRpcRequestProto header(Object request) {
+        return Objects.requireNonNull(Envelopes.header(request));
+    }
+
+    private static List<Object> delivered(ClusterIdentity receiver, Object request) {
+        List<Object> delivered = new ArrayList<>();
+        Call call = new Call(RaftServerProtocolServiceGrpc.getAppendEntriesMethod());
+        new ClusterCheck(receiver, group -> true)
+                .interceptCall(call, new Metadata(), (started, headers) -> new ServerCall.Listener<>() {
+                    @Override
+                    public void onMessage(Object message) {
+                        delivered.add(message);
+                    }
+                })
+                .onMessage(request);
+        assertEquals(delivered.isEmpty() ? Status.Code.FAILED_PRECONDITION : Status.Code.OK, call.status.getCode());
+        return delivered;
+    }
+
+    private static final class Call extends ServerCall<Object, Object> {
+        private final MethodDescriptor<?, ?> method;
+        private Status status = Status.OK;
+
+        Call(MethodDescriptor<?, ?> method) {
+            this.method = method;
+        }
+
+        @Override
+        public void request(int messages) {}
+
+        @Override
+        public void sendHeaders(Metadata headers) {}
+
+        @Override
+        public void sendMessage(Object message) {}
+
+        @Override
+        public void close(Status closedWith, Metadata trailers) {
+            status = closedWith;
+        }
+
+        @Override
+        public boolean isCancelled() {
+            return false;
+        }
+
+        @Override
+        @SuppressWarnings("unchecked") // Only its name is read.
+        public MethodDescriptor<Object, Object> getMethodDescriptor() {
+            return (MethodDescriptor<Object, Object>) method;
+        }
+    }
+}
