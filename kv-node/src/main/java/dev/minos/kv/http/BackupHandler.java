@@ -37,6 +37,7 @@ final class BackupHandler {
     }
 
     void get(HttpServerExchange exchange) {
+        Guard.requireCovered(exchange, new byte[0], "a backup of all keys");
         reads.atAll(Level.CONSISTENT, exchange, () -> {
             if (!slots.tryAcquire()) {
                 Replies.bad(

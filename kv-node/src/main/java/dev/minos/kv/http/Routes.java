@@ -85,7 +85,6 @@ final class Routes {
                         "/read-index",
                         (e, target, body) -> reads.readIndex(e, target),
                         "group"),
-                // READ without a prefix: the token must cover every key.
                 Route.plain(Access.READ, "GET", "/backup", (e, target, body) -> backups.get(e)),
                 Route.plain(Access.ANY_TOKEN, "GET", "/metrics", (e, target, body) -> status.metrics(e)),
                 Route.plain(Access.ANY_TOKEN, "GET", "/status", (e, target, body) -> status.status(e)),
