@@ -147,10 +147,12 @@ final class PlainRatis implements AutoCloseable {
         RaftServerConfigKeys.setStorageDir(keys, List.of(directory.resolve(id).toFile()));
         RaftServerConfigKeys.Rpc.setTimeoutMin(keys, TimeDuration.valueOf(5, TimeUnit.MINUTES));
         RaftServerConfigKeys.Rpc.setTimeoutMax(keys, TimeDuration.valueOf(6, TimeUnit.MINUTES));
-        // A vote or a new member that is late on a busy machine would get no second chance for minutes.
-        TimeDuration patience = TimeDuration.valueOf(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-        RaftServerConfigKeys.Rpc.setRequestTimeout(keys, patience);
-        RaftServerConfigKeys.setStagingTimeout(keys, patience);
+        // A vote that is late on a busy machine would get no second chance for minutes.
+        RaftServerConfigKeys.Rpc.setRequestTimeout(keys, TimeDuration.valueOf(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+        // Ratis dates a new member's last reply one election timeout back. With a shorter staging timeout, another
+        // member's
+        // reply that comes before the new member's first one fails the reconfiguration with NOPROGRESS.
+        RaftServerConfigKeys.setStagingTimeout(keys, TimeDuration.ONE_DAY);
         if (id.equals(FIRST)) {
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(keys, TimeDuration.valueOf(300, TimeUnit.MILLISECONDS));
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(keys, TimeDuration.ONE_SECOND);
