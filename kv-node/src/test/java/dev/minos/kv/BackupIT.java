@@ -11,6 +11,7 @@ import dev.minos.kv.client.ClusterStatus;
 import dev.minos.kv.client.Entry;
 import dev.minos.kv.client.KvClient;
 import dev.minos.kv.client.Level;
+import dev.minos.kv.client.Write;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -38,6 +39,7 @@ final class BackupIT {
 
     private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
     private Map<String, Long> beforeBackup = Map.of();
+    private long lease;
     private String oldIdentity = "";
 
     @Test
@@ -88,6 +90,8 @@ final class BackupIT {
         ExecutorService threads = Executors.newFixedThreadPool(WRITERS);
         try (KvClient kv = client(source, "n1");
                 KvClient follower = client(source, source.follower())) {
+            lease = kv.grantLease(Duration.ofHours(1), Bytes.of("leased"));
+            kv.write(Write.put("leased", "held").withLease(lease));
             List<Future<?>> writers = new ArrayList<>();
             for (int i = 0; i < WRITERS; i++) {
                 String prefix = "{w" + i + "}/";
@@ -128,6 +132,10 @@ final class BackupIT {
                 int n = Integer.parseInt(key.substring(slash));
                 assertTrue(n == 0 || found.containsKey(key.substring(0, slash) + (n - 1)), key);
             }
+            assertTrue(kv.get("leased").isPresent());
+            assertTrue(kv.revokeLease(lease));
+            assertTrue(kv.get("leased").isEmpty(), "the key was still attached to its lease");
+
             long highest = acknowledged.values().stream().max(Long::compare).orElseThrow();
             for (int i = 0; i < WRITERS; i++) {
                 assertTrue(kv.put("{w" + i + "}/0", "new") > highest, "versions exceed those issued after the backup");

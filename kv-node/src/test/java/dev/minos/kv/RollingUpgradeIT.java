@@ -39,6 +39,7 @@ final class RollingUpgradeIT {
 
             // The listener still runs format 1, and holds the gate also while it is down.
             cluster.put("mixed", "1");
+            awaitTransaction(cluster, "\"error\":\"upgrade_pending\"");
             assertEquals("{\"mixed\":\"1\"}", cluster.read("n3", "/key/mixed").body());
             cluster.kill("n3");
             cluster.await(
@@ -62,6 +63,9 @@ final class RollingUpgradeIT {
                     assertEquals(200, cluster.read(id, "/key/before-" + writer).statusCode());
                 }
             }
+
+            assertEquals(404, cluster.read("n3", "/key/t").statusCode());
+            awaitTransaction(cluster, "\"succeeded\":true");
 
             cluster.kill("n3");
             cluster.node("n3").build = OLD;
@@ -107,6 +111,14 @@ final class RollingUpgradeIT {
             assertNotEquals(other.clusterId("n1"), mixed.clusterId("n2"));
             assertEquals("{\"k\":\"mixed\"}", mixed.read("n2", "/key/k").body());
         }
+    }
+
+    private static void awaitTransaction(TestCluster cluster, String answer) throws Exception {
+        String put = "{\"success\":[{\"op\":\"put\",\"key\":\"t\",\"value\":\"1\"}]}";
+        cluster.await(
+                answer,
+                () -> cluster.send("n1", "POST", "/txn", put).body().contains(answer)
+                        || cluster.send("n2", "POST", "/txn", put).body().contains(answer));
     }
 
     private static void startOld(TestCluster cluster) throws Exception {

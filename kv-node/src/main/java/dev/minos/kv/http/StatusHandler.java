@@ -2,9 +2,11 @@ package dev.minos.kv.http;
 
 import dev.minos.kv.internal.cluster.BuildVersion;
 import dev.minos.kv.internal.metrics.RaftGauges;
+import dev.minos.kv.raft.GroupClosedException;
 import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.NodeStatus;
 import dev.minos.kv.raft.RaftNode;
+import dev.minos.kv.store.Store;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.undertow.server.HttpServerExchange;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 
 /** What a node says of itself. */
 final class StatusHandler {
@@ -43,6 +46,7 @@ final class StatusHandler {
             body.put("awaitingUpgrade", awaited);
         }
         body.put("joins", joins());
+        putQuota(body, raft.groups().get(0));
         if (groups.size() > 1) {
             List<Map<String, Object>> each = new ArrayList<>();
             for (int i = 0; i < groups.size(); i++) {
@@ -51,11 +55,33 @@ final class StatusHandler {
                 put(group, groups.get(i));
                 group.put("ready", groups.get(i).ready());
                 group.put("members", members(groups.get(i)));
+                putQuota(group, raft.groups().get(i));
                 each.add(group);
             }
             body.put("groups", each);
         }
         Replies.sendJson(exchange, 200, body);
+    }
+
+    private static void putQuota(Map<String, Object> body, KvGroup group) {
+        body.put("quotaBytes", ofStore(group, Store::quotaBytes));
+        body.put("usedBytes", ofStore(group, Store::usedBytes));
+    }
+
+    /** A node reports its status also when a group has closed. */
+    private static long ofStore(KvGroup group, Function<Store, Long> number) {
+        try {
+            return Objects.requireNonNull(group.read(number));
+        } catch (GroupClosedException e) {
+            return 0;
+        }
+    }
+
+    private GaugeSnapshot storeGauge(String name, String help, Function<Store, Long> number) {
+        return RaftGauges.perGroup(
+                name,
+                help,
+                raft.groups().stream().map(group -> ofStore(group, number)).toList());
     }
 
     private int format() {
@@ -112,13 +138,15 @@ final class StatusHandler {
     }
 
     void metrics(HttpServerExchange exchange) {
+        GaugeSnapshot quota = storeGauge("minos_quota_bytes", "The storage quota; 0 for none.", Store::quotaBytes);
+        GaugeSnapshot used = storeGauge("minos_quota_used_bytes", "Bytes counted against the quota.", Store::usedBytes);
         GaugeSnapshot format = RaftGauges.single(
                 "minos_cluster_format", "The format of log commands that every member supports.", format());
         Replies.sendBytes(
                 exchange,
                 200,
                 "text/plain; version=0.0.4; charset=utf-8",
-                metrics.text(raft.groups().stream().map(KvGroup::status).toList(), format));
+                metrics.text(raft.groups().stream().map(KvGroup::status).toList(), format, quota, used));
     }
 
     void openApi(HttpServerExchange exchange) {

@@ -28,6 +28,15 @@ public final class RaftGauges {
         return named(name, help).dataPoint(point(Labels.EMPTY, (double) value)).build();
     }
 
+    /** A gauge with one value for each group. */
+    public static GaugeSnapshot perGroup(String name, String help, List<Long> values) {
+        GaugeSnapshot.Builder gauge = named(name, help);
+        for (int i = 0; i < values.size(); i++) {
+            gauge.dataPoint(point(labels(i, values.size()), values.get(i).doubleValue()));
+        }
+        return gauge.build();
+    }
+
     private List<GaugeSnapshot> all() {
         return List.of(
                 gauge("minos_leader", "1 on the node that leads.", s -> s.role().equals("leader") ? 1 : 0),
@@ -54,19 +63,16 @@ public final class RaftGauges {
     }
 
     private GaugeSnapshot gauge(String name, String help, ToLongFunction<NodeStatus> value) {
-        GaugeSnapshot.Builder gauge = named(name, help);
-        for (int i = 0; i < groups.size(); i++) {
-            gauge.dataPoint(point(labels(i), (double) value.applyAsLong(groups.get(i))));
-        }
-        return gauge.build();
+        return perGroup(name, help, groups.stream().map(value::applyAsLong).toList());
     }
 
     private GaugeSnapshot roles() {
         GaugeSnapshot.Builder gauge = named("minos_role", "1 for the Raft role that the node has.");
         for (int i = 0; i < groups.size(); i++) {
             for (String role : ROLES) {
-                gauge.dataPoint(
-                        point(labels(i).add("role", role), groups.get(i).role().equals(role) ? 1 : 0));
+                gauge.dataPoint(point(
+                        labels(i, groups.size()).add("role", role),
+                        groups.get(i).role().equals(role) ? 1 : 0));
             }
         }
         return gauge.build();
@@ -78,14 +84,16 @@ public final class RaftGauges {
         for (int i = 0; i < groups.size(); i++) {
             NodeStatus status = groups.get(i);
             for (NodeStatus.Follower follower : status.followers()) {
-                gauge.dataPoint(point(labels(i).add("follower", follower.id()), value.applyAsDouble(status, follower)));
+                gauge.dataPoint(point(
+                        labels(i, groups.size()).add("follower", follower.id()),
+                        value.applyAsDouble(status, follower)));
             }
         }
         return gauge.build();
     }
 
-    private Labels labels(int group) {
-        return groups.size() == 1 ? Labels.EMPTY : Labels.of("group", String.valueOf(group));
+    private static Labels labels(int group, int groups) {
+        return groups == 1 ? Labels.EMPTY : Labels.of("group", String.valueOf(group));
     }
 
     private static GaugeSnapshot.Builder named(String name, String help) {
