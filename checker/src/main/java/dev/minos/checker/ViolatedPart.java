@@ -159,6 +159,9 @@ final class ViolatedPart {
         if (nanos >= 1_000_000_000) {
             return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
         }
+        if (nanos < 10_000) {
+            return nanos + " ns";
+        }
         return nanos >= 1_000_000 ? nanos / 1_000_000 + " ms" : String.format(Locale.ROOT, "%.2f ms", nanos / 1e6);
     }
 }
