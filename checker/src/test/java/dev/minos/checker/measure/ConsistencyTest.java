@@ -114,18 +114,16 @@ class ConsistencyTest {
     /** As in histories of other tools: its write may take effect after what it did next. */
     @Test
     void nobodyKnowsTheOrderOfAProcessThatGoesOnAfterATimeout(@TempDir Path directory) throws IOException {
-        StringBuilder log = new StringBuilder();
-        for (String event : List.of(
-                "1 :invoke :write 3", "1 :ok :write 3",
-                "1 :invoke :write 3", "1 :ok :write 3",
-                "1 :invoke :write 2", "1 :ok :write 2",
-                "0 :invoke :read nil", "0 :ok :read 2",
-                "0 :invoke :write 1", "0 :fail :write :timed-out",
-                "0 :invoke :read nil", "0 :ok :read 2",
-                "2 :invoke :read nil", "2 :ok :read nil")) {
-            log.append("INFO  jepsen.util - ").append(event.replace(' ', '\t')).append('\n');
-        }
-        Path file = Files.writeString(directory.resolve("old.log"), log);
+        Path file = Files.writeString(directory.resolve("rows.csv"), """
+                process,f,value,start,end,outcome
+                1,write,3,1,2,ok
+                1,write,3,3,4,ok
+                1,write,2,5,6,ok
+                0,read,2,7,8,ok
+                0,write,1,9,10,info
+                0,read,2,11,12,ok
+                2,read,,13,14,ok
+                """);
         ModeConsistency measured = Consistency.measure(Histories.read(file), CheckOptions.defaults())
                 .modes()
                 .get(0);
