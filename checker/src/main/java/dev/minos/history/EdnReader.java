@@ -150,7 +150,11 @@ final class EdnReader {
             throw new IllegalArgumentException("a map with a key but no value for it: "
                     + BadInput.brief(Edn.print(entries.get(entries.size() - 1))));
         }
-        Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
+        // Small collections stay small, so that the limit on values is reached before the end of a small heap.
+        if (entries.size() == 2) {
+            return Collections.singletonMap(entries.get(0), entries.get(1));
+        }
+        Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>(entries.size());
         for (int i = 0; i < entries.size(); i += 2) {
             map.put(entries.get(i), entries.get(i + 1));
         }
@@ -163,6 +167,9 @@ final class EdnReader {
         switch (c) {
             case '{':
                 Set<@Nullable Object> set = new LinkedHashSet<>(many('}', depth));
+                if (set.size() == 1) {
+                    return Collections.singleton(set.iterator().next());
+                }
                 return set.isEmpty() ? Collections.emptySet() : Collections.unmodifiableSet(set);
             case '_':
                 read();

@@ -1,6 +1,7 @@
 package dev.minos.history;
 
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.minos.history.internal.rows.CsvTable;
 import dev.minos.history.internal.text.Lookalikes;
@@ -33,6 +34,7 @@ final class FormatDetection {
     private final Map<String, @Nullable Object> first = new HashMap<>();
 
     private boolean firstSpansLines;
+    private boolean firstIsMalformed;
     private boolean wrapped;
 
     FormatDetection(String sample) {
@@ -83,11 +85,33 @@ final class FormatDetection {
         }
         return switch (format) {
             case JSONL, JSON ->
-                (first.containsKey("process") && first.containsKey("type")) || JsonHistoryReader.isWholeRow(first);
-            case JEPSEN_EDN, PORCUPINE_KV -> EDN_EVENT.matcher(sample).find() && !sample.contains(":valid?");
+                (first.containsKey("process") && first.containsKey("type"))
+                        || JsonHistoryReader.isWholeRow(first)
+                        || isDamagedOperation();
+            case JEPSEN_EDN, PORCUPINE_KV ->
+                EDN_EVENT.matcher(sample).find() && (!sample.contains(":valid?") || startsWithEdnEvent());
             case JEPSEN_TXT, JEPSEN_LOG -> true;
             case CSV -> CsvTable.hasOperations(sample);
         };
+    }
+
+    /** A history whose first object is malformed must be reported, not passed over. */
+    private boolean isDamagedOperation() {
+        String start = sample.substring(0, Math.min(sample.length(), LONGEST_FIRST_MAP));
+        return firstIsMalformed && start.contains("\"process\"") && start.contains("\"f\"");
+    }
+
+    /** The results of an analysis quote events, too, but only inside other maps. */
+    private boolean startsWithEdnEvent() {
+        try {
+            EdnReader edn = new EdnReader(sample);
+            if ("[(".indexOf(edn.skipToForm()) >= 0) {
+                edn.enter();
+            }
+            return edn.next() instanceof Map<?, ?> map && map.containsKey(new EdnText(":process"));
+        } catch (IOException | IllegalArgumentException longerThanTheSample) {
+            return false;
+        }
     }
 
     /** Whether JSON events have their keys in their values, as those converted from Jepsen do. */
@@ -154,7 +178,10 @@ final class FormatDetection {
             }
             firstSpansLines |= parser.currentTokenLocation().getLineNr() > line;
         } catch (IOException | IllegalArgumentException malformed) {
-            // The reader of the format reports it, with its line.
+            // The reader of the format reports it, with its line. A late error may just be the end of the sample.
+            firstIsMalformed = malformed instanceof JsonProcessingException json
+                    && json.getLocation() != null
+                    && json.getLocation().getCharOffset() < LONGEST_FIRST_MAP;
             firstSpansLines |= first.isEmpty()
                     && sample.lines().findFirst().orElse("").strip().equals("{");
         }

@@ -57,9 +57,9 @@ final class JsonHistoryReader {
     /** Whether an object also says what was done, so that it is more than some record with a start. */
     static boolean isWholeRow(Map<String, ?> fields) {
         Header header = new Header(List.copyOf(fields.keySet()));
-        return header.has(Column.START)
-                && header.has(Column.F)
-                && (header.has(Column.PROCESS) || header.has(Column.KEY));
+        boolean saysWho = header.has(Column.PROCESS) || header.has(Column.KEY);
+        return (header.has(Column.START) && header.has(Column.F) && saysWho)
+                || (header.isOfOperations() && header.has(Column.VALUE));
     }
 
     History read() throws IOException {

@@ -25,6 +25,10 @@ final class RowHistory {
     /** The value of these is what they returned; that of all others is their argument. */
     private static final Set<String> QUERIES = Set.of(Operation.READ, "dequeue", "drain");
 
+    /** What people write in a column of errors when there was none. */
+    private static final Set<String> NO_ERROR =
+            Set.of("0", "-", "--", "[]", "none", "null", "nil", "na", "n/a", "nan", "no", "false", "ok", "success");
+
     private static final Set<String> ON_ONE_KEY =
             Set.of(Operation.READ, Operation.WRITE, Operation.DELETE, Operation.CAS);
 
@@ -60,6 +64,7 @@ final class RowHistory {
 
     static History of(Table table, Cells cells, ReadOptions.Keys keys) {
         table.requireColumns();
+        OutcomeWords.refuseIgnoredColumn(table.rows());
         RowHistory history = new RowHistory(table, cells, keys);
         table.notes().forEach(history.to::note);
         return history.build();
@@ -70,6 +75,12 @@ final class RowHistory {
         IntStream.range(0, rows.size())
                 .filter(r -> !timeline.hasEnd(r) && outcome(rows.get(r)) == Outcome.FAIL)
                 .forEach(r -> add(2 * r + 1));
+        long unstated = rows.stream()
+                .filter(row -> row.text(Column.OUTCOME) == null && error(row) != null)
+                .count();
+        if (unstated > 0) {
+            to.note("rows with an error and no outcome are indeterminate: " + unstated + " of " + rows.size());
+        }
         String numbering = processes.note();
         if (numbering != null) {
             to.note(numbering);
@@ -127,7 +138,9 @@ final class RowHistory {
         switch (outcome) {
             case OK -> {
                 Object result = cell(row, Column.RESULT);
-                to.ok(lane, result == null ? value(row, f(row)) : result);
+                // The value of a cas is its argument, and false as its result would mean that it was refused.
+                String f = f(row);
+                to.ok(lane, result != null || f.equals(Operation.CAS) ? result : value(row, f));
             }
             case FAIL -> {
                 to.fail(lane, error);
@@ -156,20 +169,22 @@ final class RowHistory {
     }
 
     private Outcome outcome(Row row) {
-        return switch (row.word(Column.OUTCOME)) {
+        String word = row.word(Column.OUTCOME);
+        if (row.text(Column.OUTCOME) == null || word.equals("null")) {
             // An error without an outcome does not say whether the operation took effect.
-            case "", "null" -> error(row) == null ? Outcome.OK : Outcome.INFO;
-            case "ok", "success", "succeeded", "true" -> Outcome.OK;
-            case "fail", "failed", "failure", "false", Operation.MISMATCH -> Outcome.FAIL;
-            case "info", "unknown", "indeterminate", "timeout", "timedout" -> Outcome.INFO;
-            default ->
-                throw row.bad(Column.OUTCOME, "expected ok, fail (certainly no effect) or info (may have an effect)");
-        };
+            return error(row) == null ? Outcome.OK : Outcome.INFO;
+        }
+        Outcome outcome = OutcomeWords.of(word);
+        if (outcome == null) {
+            throw row.bad(Column.OUTCOME, "expected ok, fail (certainly no effect) or info (may have an effect)");
+        }
+        return outcome;
     }
 
     private @Nullable String error(Row row) {
         Object error = cell(row, Column.ERROR);
-        boolean none = error == null || error.equals(false) || error.equals(0L);
+        boolean none =
+                error == null || NO_ERROR.contains(error.toString().strip().toLowerCase(Locale.ROOT));
         return none ? null : row.text(Column.ERROR);
     }
 
@@ -181,7 +196,10 @@ final class RowHistory {
     }
 
     private @Nullable Object value(Row row, String f) {
-        return isKeyInValue(row) ? independent(row, f).value() : cell(row, Column.VALUE);
+        Object value = isKeyInValue(row) ? independent(row, f).value() : cell(row, Column.VALUE);
+        Object replacement = QUERIES.contains(f) ? null : cell(row, Column.NEW);
+        boolean isCasInColumns = f.equals(Operation.CAS) && row.header().has(Column.EXPECTED);
+        return replacement != null && (value == null || isCasInColumns) ? replacement : value;
     }
 
     private boolean isKeyInValue(Row row) {

@@ -213,6 +213,8 @@ class RowFormatsTest extends HistoryFileFixture {
                 "1,write,k,a,1.79828E+18,,ok         | a spreadsheet has rounded it",
                 "1,write,k,a,\"1,250\",,ok           | ambiguous",
                 "1,write,k,a,8,9,error               | expected ok, fail",
+                "1,write,k,a,8,9,?                   | expected ok, fail",
+                "1,write,k,a,8,9,\u2717              | expected ok, fail",
                 "1,,k,a,8,9,ok                       | expected what was done",
                 "1,write,,a,8,9,ok                   | other rows have a key",
                 "1,cas,k,a,8,9,ok                    | a cas needs [expected, new]",
@@ -231,6 +233,44 @@ class RowFormatsTest extends HistoryFileFixture {
         assertRefused(STALE.replace("value,", "vaule,"), 2, "not recognized: vaule");
         assertRefused(STALE.replace("key,", "value,"), 1, "two columns are named");
         assertRefused("{\"f\":\"write\",\"value\":1,\"start\":1,\"ned\":2}\n", 1, "no column \"end\"");
+    }
+
+    @Test
+    void outcomesInAColumnOfUnknownNameAreNotTakenForOk() throws IOException {
+        String rows = "f,value,start,end,state\nwrite,1,1,2,OK\nwrite,2,3,4,Failed\nread,2,5,6,OK\n";
+        assertRefused(rows, 3, "\"state\" seems to hold outcomes");
+        for (String other : List.of("info", "false", "leader")) {
+            assertEquals(
+                    List.of("ignored columns: state"),
+                    read(rows.replace("OK", other).replace("Failed", other)).notes());
+        }
+    }
+
+    @Test
+    void aCasToFalseIsNoRefusal() throws IOException {
+        assertTrue(isLinearizable(
+                read("f,expected,value,start,end\nwrite,,true,1,2\ncas,true,false,3,4\nread,,false,5,6\n")));
+    }
+
+    @Test
+    void theNewValueMayHaveAColumnBesideValue() throws IOException {
+        History history = read("f,value,old,new,start,end\nwrite,,,1,1,2\ncas,,1,2,3,4\nread,2,,,5,6\n");
+        assertEquals(List.of(), history.notes());
+        assertEquals(2L, history.operation(1).argument());
+        assertTrue(isLinearizable(history));
+    }
+
+    @Test
+    void aPlaceholderForNoErrorLeavesTheRowOk() throws IOException {
+        String rows = "f,value,start,end,error\nwrite,1,1,2,\nwrite,2,3,4,ERROR\nread,1,5,6,\n";
+        for (String none : List.of("-", "none", "N/A", "OK", "0", "FALSE")) {
+            assertFalse(isLinearizable(read(rows.replace("ERROR", none))), none);
+        }
+        for (String error : List.of("connection reset", "{}", "-1")) {
+            History history = read(rows.replace("ERROR", error));
+            assertEquals(Outcome.INFO, history.outcome(1), error);
+            assertEquals(List.of("rows with an error and no outcome are indeterminate: 1 of 3"), history.notes());
+        }
     }
 
     @Test

@@ -70,6 +70,16 @@ class HistoryFilesTest {
     }
 
     @Test
+    void aDamagedOrUnusualHistoryIsNotPassedOver() throws IOException {
+        write("a.csv", "process,f,key,value,start,ned\n1,write,x,1,1,2\n");
+        write("b.jsonl", "{\"process\":0,\"f\":\"read\" \"type\":\"invoke\"}\n");
+        write("c.jsonl", "{\"f\":\"read\",\"value\":3,\"start\":1,\"end\":2}\n");
+        write("d.edn", PLAIN + "{:process :nemesis, :type :info, :f :audit, :value {:valid? true}}\n");
+        write("analysis.edn", "{:op " + PLAIN + " :valid? false}\n");
+        assertEquals(List.of("a.csv", "b.jsonl", "c.jsonl", "d.edn"), found());
+    }
+
+    @Test
     void anEtcdReportYieldsOneFileToBeNamed() throws IOException {
         String operation = "{\"ClientId\":1,\"Input\":{\"Type\":\"range\"},\"Call\":1,\"Output\":{},\"Return\":2}\n";
         write("client-1/operations.json", operation);

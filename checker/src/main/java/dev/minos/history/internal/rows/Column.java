@@ -9,6 +9,8 @@ public enum Column {
     F("f op operation function action method type"),
     KEY("key"),
     VALUE("value val input new newvalue"),
+    /** Only beside another column of values. */
+    NEW("new newvalue"),
     EXPECTED("expected expectedvalue old oldvalue"),
     START("start started begin call invoke invoked invocation"),
     END("end ended finish finished return complete completed completion stop"),

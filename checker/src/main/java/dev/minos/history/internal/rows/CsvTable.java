@@ -68,12 +68,12 @@ public final class CsvTable {
         return best;
     }
 
-    /** Whether the start of a file has a header with all required columns. */
+    /** Whether the start of a file has a header that is meant for operations. */
     public static boolean hasOperations(String sample) {
         Layout layout = layout(sample);
         return layout != null
                 && split(sample.lines().skip(layout.titleLines()).findFirst().orElseThrow(), layout.separator())
-                        .isComplete();
+                        .isOfOperations();
     }
 
     private static Header split(String line, char separator) {

@@ -21,6 +21,9 @@ public final class Header {
             + String.join("|", Column.START.names()) + "|" + String.join("|", Column.END.names())
             + ")(?:timestamp|time|ts|at)?(?:utc)?" + UNIT + "?");
 
+    private static final List<Column> USUAL =
+            List.of(Column.PROCESS, Column.F, Column.KEY, Column.VALUE, Column.START, Column.END);
+
     private final List<String> names;
     private final Map<Column, Integer> positions = new EnumMap<>(Column.class);
     private final List<String> ignored = new ArrayList<>();
@@ -99,6 +102,11 @@ public final class Header {
         return has(Column.F) && has(Column.START) && has(Column.END);
     }
 
+    /** Whether it is meant for operations, even if one of the usual columns is missing or misspelled. */
+    public boolean isOfOperations() {
+        return isComplete() || USUAL.stream().filter(this::has).count() == USUAL.size() - 1;
+    }
+
     /** From 0; -1 if the column is absent. */
     public int position(Column column) {
         return positions.getOrDefault(column, -1);
@@ -119,7 +127,7 @@ public final class Header {
     }
 
     /** The names that were not. */
-    List<String> ignored() {
+    public List<String> ignored() {
         return ignored;
     }
 

@@ -29,6 +29,13 @@ public record Row(long line, Header header, List<@Nullable Object> cells) {
         return text == null ? "" : Header.plain(text);
     }
 
+    /** The same for a column that was not recognized. */
+    public String word(String name) {
+        int at = header.names().indexOf(name);
+        Object cell = at < 0 || at >= cells.size() ? null : cells.get(at);
+        return cell == null ? "" : Header.plain(cell.toString());
+    }
+
     /** An error that names the column and quotes the cell. */
     public BadInput bad(Column column, String problem) {
         String text = text(column);
