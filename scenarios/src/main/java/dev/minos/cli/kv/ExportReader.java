@@ -7,10 +7,13 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import dev.minos.cli.UnreadableInputException;
 import dev.minos.kv.client.Bytes;
 import java.io.BufferedInputStream;
+import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Base64;
@@ -28,6 +31,9 @@ final class ExportReader implements Closeable {
     /** They describe the cluster that the key came from. */
     private static final List<String> IGNORED = List.of("version", "lease");
 
+    /** The longest time to live that a node accepts. */
+    private static final Duration LONGEST_TTL = Duration.ofDays(3650);
+
     private final String name;
     private final JsonParser json;
     private int line = 1;
@@ -38,6 +44,28 @@ final class ExportReader implements Closeable {
     ExportReader(Path file, String name) throws IOException {
         this.name = name;
         this.json = FACTORY.createParser(new BufferedInputStream(Files.newInputStream(file)));
+    }
+
+    /**
+     * Reads a whole file.
+     *
+     * @throws UnreadableInputException with file and line
+     */
+    static void validate(Path file, String name) throws IOException {
+        try (ExportReader reader = new ExportReader(file, name)) {
+            while (reader.next() != null) {
+                continue;
+            }
+        }
+        // Jackson decodes overlong forms, which would import other bytes than the file has.
+        try (BufferedReader lines = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1)) {
+            int number = 1;
+            for (String text = lines.readLine(); text != null; text = lines.readLine(), number++) {
+                if (!Bytes.of(text.getBytes(StandardCharsets.ISO_8859_1)).isText()) {
+                    throw wrong(name, number, "not valid UTF-8");
+                }
+            }
+        }
     }
 
     /**
@@ -104,13 +132,21 @@ final class ExportReader implements Closeable {
 
     private @Nullable Instant expires(@Nullable String text) {
         try {
-            return text == null ? null : Instant.parse(text);
+            Instant expires = text == null ? null : Instant.parse(text);
+            if (expires != null && expires.isAfter(Instant.now().plus(LONGEST_TTL))) {
+                throw wrong("\"expires\" is more than ten years from now");
+            }
+            return expires;
         } catch (DateTimeParseException e) {
             throw wrong("\"expires\" must be a time such as 2030-01-31T12:00:00Z");
         }
     }
 
     private UnreadableInputException wrong(String what) {
+        return wrong(name, line, what);
+    }
+
+    private static UnreadableInputException wrong(String name, int line, String what) {
         return new UnreadableInputException(name + ":" + line + ": " + what + ". Nothing was imported.");
     }
 

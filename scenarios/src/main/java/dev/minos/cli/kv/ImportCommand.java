@@ -77,10 +77,8 @@ final class ImportCommand extends Talk {
     }
 
     private void validate(Path source) {
-        try (ExportReader reader = new ExportReader(source, name())) {
-            while (reader.next() != null) {
-                continue;
-            }
+        try {
+            ExportReader.validate(source, name());
         } catch (IOException e) {
             throw unreadable();
         }
