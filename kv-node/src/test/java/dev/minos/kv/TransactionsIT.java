@@ -11,6 +11,7 @@ import dev.minos.kv.client.Entry;
 import dev.minos.kv.client.Event;
 import dev.minos.kv.client.KvClient;
 import dev.minos.kv.client.Leadership;
+import dev.minos.kv.client.LeaseInfo;
 import dev.minos.kv.client.Level;
 import dev.minos.kv.client.Op;
 import dev.minos.kv.client.RequestRefusedException;
@@ -302,16 +303,38 @@ final class TransactionsIT {
     }
 
     @Test
+    void aLeaseSaysWhenItListsOnlySomeOfItsKeys() {
+        try (SharedLease lease = kv.holdLease(LONG, Bytes.of("{m}"))) {
+            kv.txn(Txn.of(IntStream.range(0, 300)
+                    .mapToObj(i -> Op.put("{m}" + "k".repeat(1000) + i, "").withLease(lease.id()))
+                    .toArray(Op[]::new)));
+
+            LeaseInfo info = kv.leaseInfo(lease.id()).orElseThrow();
+
+            assertTrue(info.keys().size() < 300);
+            assertTrue(info.more());
+        }
+    }
+
+    @Test
     void manyTransactionsReadAValueThatGrowsSixfoldAsJson() throws Exception {
-        Bytes zeros = Bytes.of(new byte[MIB]);
-        kv.write(Write.put(Bytes.of("{z}"), zeros));
+        assertAllRead(Bytes.of(new byte[MIB]), 50);
+    }
+
+    @Test
+    void transactionsThatTogetherReadMoreThanTheStoreKeepsGetTheirResults() throws Exception {
+        assertAllRead(Bytes.of("a".repeat(MIB)), 150);
+    }
+
+    private static void assertAllRead(Bytes value, int transactions) throws Exception {
+        kv.write(Write.put(Bytes.of("{z}"), value));
         try {
-            List<CompletableFuture<TxnResult>> all = IntStream.range(0, 50)
+            List<CompletableFuture<TxnResult>> all = IntStream.range(0, transactions)
                     .mapToObj(i -> kv.async().txn(Txn.of(Op.get("{z}"))))
                     .toList();
             for (CompletableFuture<TxnResult> one : all) {
                 assertEquals(
-                        zeros,
+                        value,
                         Objects.requireNonNull(one.get().results().get(0).entry())
                                 .value());
             }

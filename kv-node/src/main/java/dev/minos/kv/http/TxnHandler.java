@@ -22,6 +22,12 @@ import java.util.Objects;
 
 /** Writes of several keys in one log entry: {@code POST /txn}, and deleting by prefix. Called on worker threads. */
 final class TxnHandler {
+    /** Transactions that read no more than this do not wait for memory before they run. */
+    private static final int SMALL_READ_BYTES = 16 << 10;
+
+    /** What the result of one operation takes beside its key and value. */
+    private static final int RESULT_BYTES = 256;
+
     private final RaftNode raft;
     private final Replies replies;
     private final Writes writes;
@@ -43,8 +49,38 @@ final class TxnHandler {
         keys.forEach(key -> Guard.requireCovered(exchange, key, "every key of the transaction"));
         KvGroup group = writes.groupOf(keys);
         Command command = new Command.Txn(transaction, limits.valueBytes(), Writes.session(exchange));
-        writes.submit(
+        Runnable submit = () -> writes.submit(
                 exchange, group, command, result -> respond(exchange, group, transaction, (Result.Transacted) result));
+        long expected = group.leads()
+                ? Math.max(largeResponse(group, transaction.success()), largeResponse(group, transaction.failure()))
+                : 0;
+        if (expected == 0) {
+            submit.run();
+            return;
+        }
+        // Waiting after the log instead would let later transactions push these results out of the store.
+        Responses.reserve(exchange, expected, () -> {
+            try {
+                submit.run();
+            } catch (BadRequestException e) {
+                Replies.bad(exchange, e);
+            } catch (RuntimeException e) {
+                replies.writeFailed(exchange, group, e);
+            }
+        });
+    }
+
+    /** The memory for the response of a branch if it ran now; 0 if it would read too little for that to matter. */
+    private static long largeResponse(KvGroup group, List<Transaction.Operation> branch) {
+        long read = 0;
+        long rest = Responses.OVERHEAD;
+        for (Transaction.Operation operation : branch) {
+            rest += operation.key().length + RESULT_BYTES;
+            if (operation.kind() == Transaction.Kind.GET && read < Evaluation.MAX_BYTES) {
+                read += Objects.requireNonNull(group.read(store -> store.recordBytes(operation.key())));
+            }
+        }
+        return read <= SMALL_READ_BYTES ? 0 : read + rest;
     }
 
     /** Results that are large or do not fit now are read from the store when there is memory for them. */

@@ -45,7 +45,7 @@ final class Leases {
         long[] bytes = {0};
         Spaces.scan(db, prefix, (at, empty) -> {
             keys.add(Arrays.copyOfRange(at, prefix.length, at.length));
-            bytes[0] += at.length;
+            bytes[0] += at.length - prefix.length;
             return bytes[0] < maxBytes;
         });
         return keys;

@@ -102,6 +102,15 @@ public final class Store implements AutoCloseable {
         }
     }
 
+    /** The size of a key's record, which is a little more than its value, without loading it; 0 for an absent key. */
+    public int recordBytes(byte[] key) {
+        try {
+            return Math.max(0, db.get(Spaces.data(key), new byte[0]));
+        } catch (RocksDBException e) {
+            throw new StoreException("reading a key failed", e);
+        }
+    }
+
     /** The value that {@link Command.SetMeta} recorded under this name, or null. */
     public byte @Nullable [] meta(String name) {
         try {
@@ -120,7 +129,7 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** The keys of a lease in their order, as many as fit into {@code maxBytes}, and one at least. */
+    /** The keys of a lease in their order, up to the one with which they reach {@code maxBytes}. */
     public List<byte[]> keysOfLease(long id, long maxBytes) {
         try {
             return leases.keys(id, maxBytes);
