@@ -12,10 +12,6 @@
   <artifactId>kv-node</artifactId>
   <description>A KV node: HTTP (Undertow), Raft (Ratis), store (RocksDB); and its Java client.</description>
 
-  <properties>
-    <!-- Its nodes wait for each other more than they work. -->
-    <it.forks>3</it.forks>
-  </properties>
 
   <dependencies>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId></dependency>

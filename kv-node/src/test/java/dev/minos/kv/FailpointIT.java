@@ -30,8 +30,9 @@ class FailpointIT {
     @Test
     @TakesLong
     void rulesDisturbOneNodeUntilTheyAreGone() throws Exception {
-        try (TestCluster cluster =
-                TestCluster.startWithFailpoints(directory, 3, "--snapshot-every", "20", "--segment-bytes", "16384")) {
+        // The injected delays must stay well below the election timeout, or the leader steps down.
+        try (TestCluster cluster = TestCluster.startWithFailpoints(
+                directory, 3, "--snapshot-every", "20", "--segment-bytes", "16384", "--election-timeout", "2s..4s")) {
             cluster.put("k", "1");
             String leader = cluster.leader();
             String follower = cluster.follower();
@@ -99,7 +100,7 @@ class FailpointIT {
                 cluster.applied(follower) <= before + 2,
                 cluster.rules(follower, "GET", "", null) + cluster.status(follower));
         assertTrue(hitsOf(cluster, follower, "appends") > 0);
-        assertTrue(hitsOf(cluster, follower, "elections") > 0);
+        cluster.await("a blocked election", () -> hitsOf(cluster, follower, "elections") > 0);
         // Only an answer tells the leader for certain how far behind the follower is. An append that is not answered in
         // time counts as received.
         cluster.rules(follower, "DELETE", "/appends", null);
