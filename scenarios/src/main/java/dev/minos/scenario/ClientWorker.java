@@ -1,5 +1,6 @@
 package dev.minos.scenario;
 
+import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
@@ -9,12 +10,14 @@ final class ClientWorker implements Runnable {
     private final Shift shift;
     private final Seat seat;
     private final Generator generator;
+    private final WriteOnceKeys writeOnce;
     private final ClientLog log;
 
     ClientWorker(Shift shift, Seat seat) {
         this.shift = shift;
         this.seat = seat;
         this.generator = new Generator(seat.number(), shift.workload().keys(), seat.group(), seat.random());
+        this.writeOnce = new WriteOnceKeys(shift.writeOnceInterval());
         this.log = shift.log(seat.number());
     }
 
@@ -22,7 +25,7 @@ final class ClientWorker implements Runnable {
     public void run() {
         try (SystemClient client =
                 shift.system().client(seat.home(), shift.workload().timeout())) {
-            new Pace(shift.state(), seat.group().rate()).keep(() -> once(client, generator.next()));
+            new Pace(shift.state(), seat.group().rate()).keep(() -> once(client, writeOnce.divert(generator.next())));
         }
     }
 

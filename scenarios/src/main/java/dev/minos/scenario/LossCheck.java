@@ -4,17 +4,23 @@ import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.internal.verdict.LossProof;
+import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -30,6 +36,10 @@ final class LossCheck {
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    /** Limits for the write-once keys of a long run; the count of lost writes is a lower bound anyway. */
+    private static final Duration SEARCH_PATIENCE = Duration.ofSeconds(30);
+
+    private static final int MAX_MISSING = 500;
 
     private final Shift shift;
     private final ClientLog log;
@@ -48,7 +58,9 @@ final class LossCheck {
      * @param patience how long a write may take to reappear
      */
     LostWrites run(long finalFromNanos, Duration patience) throws InterruptedException {
-        Map<String, LostWrites.Key> lost = losses(finalValues(finalFromNanos));
+        Map<String, Set<@Nullable Object>> finalValues = finalValues(finalFromNanos);
+        missingWriteOnceKeys().forEach(key -> finalValues.put(key, Collections.singleton(null)));
+        Map<String, LostWrites.Key> lost = losses(finalValues);
         Set<String> suspects = new TreeSet<>(lost.keySet());
         long deadline = System.nanoTime() + patience.toNanos();
         while (!suspects.isEmpty() && !shift.state().interrupted()) {
@@ -88,6 +100,31 @@ final class LossCheck {
         return values;
     }
 
+    /** The write-once keys that one node lacks; the next node takes over when a read fails. */
+    private List<String> missingWriteOnceKeys() {
+        Deque<String> unread = new ArrayDeque<>(WriteOnceKeys.acknowledged(history));
+        List<String> missing = new ArrayList<>();
+        long deadline = System.nanoTime() + SEARCH_PATIENCE.toNanos();
+        for (String node : unread.isEmpty() ? List.<String>of() : shift.system().members()) {
+            try (SystemClient client = shift.system().client(node, TIMEOUT)) {
+                while (!unread.isEmpty()
+                        && missing.size() < MAX_MISSING
+                        && System.nanoTime() - deadline < 0
+                        && !shift.state().interrupted()) {
+                    Reply reply = client.execute(new Request.Read(unread.element(), modes().first()));
+                    if (reply.outcome() != Outcome.OK) {
+                        break;
+                    }
+                    String key = unread.remove();
+                    if (reply.value() == null) {
+                        missing.add(key);
+                    }
+                }
+            }
+        }
+        return missing;
+    }
+
     /** The values of those keys that every node returned in at least one mode. */
     private Map<String, Set<@Nullable Object>> readAgain(Set<String> keys, Reader reader) {
         Map<String, Set<@Nullable Object>> values = new TreeMap<>();
@@ -115,8 +152,8 @@ final class LossCheck {
     }
 
     /** A replica may hold a write that the modes of the workload do not show. */
-    private Set<String> modes() {
-        Set<String> modes = new TreeSet<>(shift.workload().readModes());
+    private SortedSet<String> modes() {
+        SortedSet<String> modes = new TreeSet<>(shift.workload().readModes());
         if (shift.system().showsReplicas()) {
             modes.add(Workload.OWN_STATE);
         }

@@ -6,6 +6,7 @@ import dev.minos.fault.Injector;
 import dev.minos.fault.Link;
 import dev.minos.history.History;
 import dev.minos.history.Recorder;
+import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.time.Duration;
@@ -182,7 +183,8 @@ final class Observation {
                 recorder,
                 state,
                 scenario.needs(),
-                scenario.timing().settleWithin());
+                scenario.timing().settleWithin(),
+                writeOnceInterval());
         Crew crew = scenario.workload().kind().crew(shift);
         List<String> troubles = new ArrayList<>();
         long endNanos;
@@ -227,6 +229,13 @@ final class Observation {
                 && scenario.workload().kind().isOfRegisters();
         LostWrites lost = canProveLoss ? new LossCheck(shift).run(finalFromNanos, LossCheck.PATIENCE) : LostWrites.NONE;
         return new End(troubles, late, lost, endNanos, allStopped);
+    }
+
+    /** Minos' own nodes keep the exact workloads with which the planted bugs are found. */
+    private int writeOnceInterval() {
+        boolean canShowLoss =
+                scenario.breaks() && tally == null && !system.name().equals("minos");
+        return canShowLoss ? WriteOnceKeys.USUAL_INTERVAL : WriteOnceKeys.NEVER;
     }
 
     private void phases(Injector injector, Recorder recorder, Clients clients) throws InterruptedException {

@@ -1,9 +1,11 @@
 package dev.minos.scenario;
 
 import dev.minos.history.Outcome;
+import dev.minos.scenario.internal.verdict.LeaderOnlyReads;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
+import dev.minos.system.internal.preflight.Probeable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +42,7 @@ final class Replicas {
     List<String> read() throws InterruptedException {
         List<String> wrong = new ArrayList<>();
         for (String mode : shift.workload().readModes()) {
-            // With nothing broken any more every node must answer.
-            String refused = mode.equals(Workload.OWN_STATE) ? null : CatchingUp.after(shift, () -> refused(mode));
+            String refused = mode.equals(Workload.OWN_STATE) ? null : refusedForGood(mode);
             if (refused != null) {
                 wrong.add(refused);
             }
@@ -56,12 +58,26 @@ final class Replicas {
         return wrong;
     }
 
-    private @Nullable String refused(String mode) {
-        for (String node : shift.system().members()) {
+    private @Nullable String refusedForGood(String mode) throws InterruptedException {
+        boolean isDescribed = shift.system() instanceof Probeable;
+        Set<String> byDesign = isDescribed && !shift.state().isEndless()
+                ? LeaderOnlyReads.rejections(
+                        shift.recorder().snapshot(), mode, shift.system().unexplained())
+                : Set.of();
+        return CatchingUp.after(shift, () -> refused(mode, byDesign));
+    }
+
+    /** With nothing broken any more every node must answer; or one, if the others reject reads with these errors. */
+    private @Nullable String refused(String mode, Set<String> byDesign) {
+        List<String> nodes = shift.system().members();
+        int rejecting = 0;
+        for (String node : nodes) {
             for (Map.Entry<String, Reply> entry : all(node, mode).entrySet()) {
-                if (entry.getValue().outcome() != Outcome.OK) {
+                Reply reply = entry.getValue();
+                if (reply.outcome() != Outcome.OK
+                        && (!byDesign.contains(String.valueOf(reply.error())) || ++rejecting == nodes.size())) {
                     return "with everything healed, the " + mode + " read of " + entry.getKey() + " at " + node
-                            + " still fails: " + entry.getValue().error();
+                            + " still fails: " + reply.error();
                 }
             }
         }

@@ -28,6 +28,11 @@ final class RunState {
         tally = other;
     }
 
+    /** Whether the run has no end, and so keeps no history in memory. */
+    boolean isEndless() {
+        return tally != null;
+    }
+
     void completed(String kind, Reply reply, long nanos) {
         operations.increment();
         RunningTally follower = tally;

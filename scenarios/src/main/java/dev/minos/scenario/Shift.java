@@ -2,6 +2,7 @@ package dev.minos.scenario;
 
 import dev.minos.fault.Need;
 import dev.minos.history.Recorder;
+import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.SystemUnderTest;
 import java.time.Duration;
 import java.util.Set;
@@ -11,6 +12,7 @@ import java.util.Set;
  *
  * @param needs what the faults of the run break beside processes and links
  * @param settleWithin how long the cluster has for each of the last questions ({@link Timing#settleWithin})
+ * @param writeOnceInterval which of a client's writes go to {@link WriteOnceKeys}
  */
 record Shift(
         Workload workload,
@@ -18,9 +20,21 @@ record Shift(
         Recorder recorder,
         RunState state,
         Set<Need> needs,
-        Duration settleWithin) {
+        Duration settleWithin,
+        int writeOnceInterval) {
     Shift {
         needs = Set.copyOf(needs);
+    }
+
+    /** Clients that keep to the workload's keys. */
+    Shift(
+            Workload workload,
+            SystemUnderTest system,
+            Recorder recorder,
+            RunState state,
+            Set<Need> needs,
+            Duration settleWithin) {
+        this(workload, system, recorder, state, needs, settleWithin, WriteOnceKeys.NEVER);
     }
 
     /** A log for client {@code number} of this run. */

@@ -51,6 +51,13 @@ final class DescribedRunIT {
     }
 
     @Test
+    void aStoreWhoseFollowersRejectReadsByARulePasses() throws IOException {
+        UnaryOperator<String> rule = text -> text + "errors: [{status: 421, means: fail}]\n";
+        assertEquals(ExitCode.AS_EXPECTED, run(Quirk.B_REJECTS_QUORUM_READS, rule, USUAL), output);
+        assertEquals("linearizable", verdict().at("/modes/consistent/verdict").asText());
+    }
+
+    @Test
     void aMismatchEndsTheSuiteBeforeAnyClientStarts() throws Exception {
         UnaryOperator<String> typo = text -> text.replace("put: '/data/{key}'", "put: '/api/{key}'");
         assertEquals(ExitCode.UNREADABLE_INPUT, run(Quirk.NONE, typo, USUAL, "healthy"), output);

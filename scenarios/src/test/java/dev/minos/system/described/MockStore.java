@@ -62,6 +62,7 @@ public final class MockStore implements AutoCloseable {
         UNAVAILABLE_FOR_TWENTY_SECONDS,
         WRITES_ONLY_AT_B,
         B_ANSWERS_READS_WITH_302,
+        B_REJECTS_QUORUM_READS,
         APPENDS,
         REJECTS_WORKLOAD_WRITES,
         FORGETS_WORKLOAD_OVERWRITES
@@ -131,6 +132,9 @@ public final class MockStore implements AutoCloseable {
         String key = (quirk == Quirk.NEVER_REPLICATES ? node : "") + parts[1];
         if (!Set.of("GET", "PUT", "DELETE").contains(parts[0])) {
             return new Response(405, "");
+        }
+        if (quirk == Quirk.B_REJECTS_QUORUM_READS && node.equals("b") && query.equals("mode=quorum")) {
+            return new Response(421, "ask a");
         }
         if (parts[0].equals("GET")) {
             return quirk == Quirk.CACHES_READS_FOR_EVER

@@ -93,7 +93,7 @@ final class PreflightTest {
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"APPENDS", "B_ANSWERS_READS_WITH_302"})
+            names = {"APPENDS", "B_ANSWERS_READS_WITH_302", "B_REJECTS_QUORUM_READS"})
     void aBuggyOrUnusualStoreGetsThrough(Quirk quirk) throws IOException {
         try (MockStore store = new MockStore(quirk, now::get)) {
             assertTrue(preflight(store.description(), false));

@@ -59,7 +59,8 @@ record OtherNodesCheck(Session session) {
                 ? Finding.ofRule(
                         "The rules of the " + read.name() + " do not fit the response of " + read.node()
                                 + ", which should return " + Exchange.quoted(value) + ". Every node must serve reads"
-                                + " or redirect them with 307 or 308.",
+                                + " or redirect them with 307 or 308. If followers reject this read by design and it is"
+                                + " not the stale read, add a rule with 'means: fail'.",
                         read)
                 : null;
     }

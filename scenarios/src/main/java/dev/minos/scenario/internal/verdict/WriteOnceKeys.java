@@ -1,0 +1,44 @@
+package dev.minos.scenario.internal.verdict;
+
+import dev.minos.history.History;
+import dev.minos.history.Outcome;
+import dev.minos.system.Request;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Sends a share of one client's writes to keys that are never written again. A workload overwrites its own keys within
+ * seconds, so without these the final reads could not tell a failover that lost data from replication lag. Belongs to
+ * one thread.
+ */
+public final class WriteOnceKeys {
+    /** The interval of a client that keeps to the workload's keys. */
+    public static final int NEVER = 0;
+    /** Every fifth write. */
+    public static final int USUAL_INTERVAL = 5;
+
+    private static final String PREFIX = "once-";
+
+    private final int interval;
+    private long writes;
+
+    public WriteOnceKeys(int interval) {
+        this.interval = interval;
+    }
+
+    /** The request, or the same write to a key named after its value, which is unique in the run. */
+    public Request divert(Request request) {
+        return interval != NEVER && request instanceof Request.Write write && ++writes % interval == 0
+                ? new Request.Write(PREFIX + write.value(), write.value())
+                : request;
+    }
+
+    /** The keys of this kind whose write was acknowledged, oldest first. */
+    public static List<String> acknowledged(History history) {
+        return IntStream.range(0, history.size())
+                .filter(i -> history.outcome(i) == Outcome.OK && history.mode(i) == null)
+                .mapToObj(i -> String.valueOf(history.keys().get(history.key(i))))
+                .filter(key -> key.startsWith(PREFIX))
+                .toList();
+    }
+}
