@@ -113,6 +113,29 @@ final class RollingUpgradeIT {
         }
     }
 
+    @Test
+    @TakesLong
+    void anUpgradedLeaderDoesNotAddAForeignOldNodeWhoseHttpAddressIsWrong() throws Exception {
+        Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
+        try (TestCluster cluster = TestCluster.prepare(directory, 2, "--listeners", "n2");
+                TestCluster other = TestCluster.prepare(elsewhere, 0)) {
+            startOld(cluster);
+            cluster.kill("n2");
+            upgrade(cluster, "n1");
+            TestCluster.Node foreign = other.add("n3");
+            foreign.build = OLD;
+            other.launchAlone("n3");
+            other.awaitReady("n3");
+            assertEquals(200, other.send("n3", "PUT", "/key/k", "own").statusCode());
+
+            String join =
+                    "{\"id\":\"n3\",\"addr\":\"" + foreign.raft + "\",\"http\":\"127.0.0.1:" + FreePorts.next() + "\"}";
+            String refused = cluster.send("n1", "POST", "/join", join).body();
+            assertTrue(refused.contains("n3 was not added: it does not answer at"), refused);
+            assertEquals("{\"k\":\"own\"}", other.read("n3", "/key/k").body());
+        }
+    }
+
     private static void awaitTransaction(TestCluster cluster, String answer) throws Exception {
         String put = "{\"success\":[{\"op\":\"put\",\"key\":\"t\",\"value\":\"1\"}]}";
         cluster.await(

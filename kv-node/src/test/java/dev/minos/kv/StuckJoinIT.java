@@ -64,6 +64,26 @@ final class StuckJoinIT {
         }
     }
 
+    /** Ratis goes on treating a listener that it has added as a node that is still joining. */
+    @Test
+    void aListenerThatHasJoinedAndIsDownNeitherFailsTheNextJoinNorIsDropped() throws Exception {
+        try (TestCluster cluster = TestCluster.start(directory, 1)) {
+            cluster.join("n2", "n1", "--listeners", "n2");
+            cluster.await("n2 to join", () -> cluster.said("n2").contains("joined the cluster"));
+            cluster.kill("n2");
+
+            TestCluster.Node joiner = cluster.add("n3");
+            cluster.launchAmong("n3", cluster.node("n1"), joiner);
+            cluster.await("n3", () -> cluster.status("n3").contains("\"members\":[]"));
+            cluster.change("/join", "{\"id\":\"n3\",\"addr\":\"" + joiner.raft + "\"}");
+            cluster.put("k", "1");
+            assertTrue(cluster.get("n1", "/metrics").body().contains("follower=\"n2\""), cluster.said("n1"));
+
+            cluster.join("n2", "n1", "--listeners", "n2");
+            assertEquals("{\"k\":\"1\"}", cluster.read("n2", "/key/k").body());
+        }
+    }
+
     private static void awaitCatchingUp(TestCluster cluster, String leader) throws Exception {
         cluster.await("the join in the status", () -> cluster.status(leader).contains("\"phase\":\"catching_up\""));
     }

@@ -59,6 +59,11 @@ public final class IdentityHandler {
                         && known.get(id).equals(other.identities().get(id)));
     }
 
+    /** Whether a disk has introduced itself under an id. */
+    boolean knows(String id) {
+        return identities.all().containsKey(id);
+    }
+
     void get(HttpServerExchange exchange) {
         List<Map<String, Object>> list =
                 members.get().stream().map(StatusHandler::member).toList();

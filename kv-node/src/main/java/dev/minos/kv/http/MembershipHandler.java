@@ -86,33 +86,40 @@ final class MembershipHandler {
                     true);
             return;
         }
-        if (isOfAnotherCluster(peer)) {
-            Replies.sendError(
-                    exchange,
-                    409,
-                    "refused",
-                    peer.id()
-                            + " has data of another cluster, which would be mixed with this one's; start it anew with an"
-                            + " empty directory and --join",
-                    true);
-            return;
+        if (!refusedOverHttp(exchange, peer)) {
+            change(exchange, target, new Change("/join", body, membership -> membership.add(peer)));
         }
-        change(exchange, target, new Change("/join", body, membership -> membership.add(peer)));
     }
 
-    /** Whether a node has a log already, and that log knows it as a member of a cluster that is not ours.
-     * Only a format 1 build has to be asked over HTTP; any other is checked on its Raft port. */
-    private boolean isOfAnotherCluster(Peer peer) {
+    /**
+     * Refuses a node whose log is another cluster's, or that cannot show otherwise. Only a format 1 build has to be
+     * asked over HTTP; any other is checked on its Raft port.
+     */
+    private boolean refusedOverHttp(HttpServerExchange exchange, Peer peer) {
         if (peer.http() == null || raft.supportsFormat2()) {
             return false;
         }
+        String address = Peer.hostAndPort(peer.http());
         PeerHttp.Identity answer;
         try {
-            answer = peers.identity(Peer.hostAndPort(peer.http())).join();
+            answer = peers.identity(address).join();
         } catch (CompletionException notReached) {
+            // A node behind a proxy may be out of reach at its clients' address, but has introduced itself.
+            if (identity.knows(peer.id())) {
+                return false;
+            }
+            String message = peer.id() + " was not added: it does not answer at " + address
+                    + ", which it must until every member is upgraded";
+            Replies.sendError(exchange, 503, "join_failed", message, true);
+            return true;
+        }
+        if (answer == null || !answer.data() || !answer.members().containsKey(peer.id()) || identity.hasMet(answer)) {
             return false;
         }
-        return answer != null && answer.data() && answer.members().containsKey(peer.id()) && !identity.hasMet(answer);
+        String message = peer.id() + " has data of another cluster, which would be mixed with this one's; start it anew"
+                + " with an empty directory and --join";
+        Replies.sendError(exchange, 409, "refused", message, true);
+        return true;
     }
 
     /** Removes a member or cancels a join. For an unknown id the status is 200 as well, so that a retry succeeds. */

@@ -5,7 +5,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.leader.LeaderState;
-import org.apache.ratis.server.leader.LogAppender;
 import org.jspecify.annotations.Nullable;
 
 /** The log appenders that a leader runs for nodes that are not members yet. Any thread. */
@@ -13,7 +12,7 @@ final class Appenders {
     private final Map<RaftPeerId, Staged> staged = new ConcurrentHashMap<>();
 
     /** @param chunks the most chunks of one snapshot transfer that the appender has sent */
-    record Staged(LeaderState leader, LogAppender appender, AtomicLong chunks) {
+    record Staged(LeaderState leader, NodeAppender appender, AtomicLong chunks) {
         long match() {
             return appender.getFollower().getMatchIndex();
         }

@@ -1,12 +1,10 @@
 package dev.minos.kv.raft;
 
+import dev.minos.kv.internal.cluster.Envelopes;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -61,15 +59,6 @@ record InTurn(Function<RaftGroupId, Lock> turns) implements ServerInterceptor {
 
     /** Of messages that change a term, a vote or the log; null for others. */
     static @Nullable RaftRpcRequestProto request(Object message) {
-        if (message instanceof AppendEntriesRequestProto append) {
-            return append.getServerRequest();
-        }
-        if (message instanceof RequestVoteRequestProto vote) {
-            return vote.getServerRequest();
-        }
-        if (message instanceof InstallSnapshotRequestProto install) {
-            return install.getServerRequest();
-        }
-        return message instanceof StartLeaderElectionRequestProto start ? start.getServerRequest() : null;
+        return message instanceof ReadIndexRequestProto ? null : Envelopes.header(message);
     }
 }

@@ -179,6 +179,10 @@ final class Join {
                     progress = supervise(staged, progress);
                 }
             }
+            Appenders.Staged added = context.appenders().of(peer.id());
+            if (added != null && peer.part() == Peer.Part.LISTENER) {
+                added.appender().endStagingOfListener();
+            }
         } finally {
             context.appenders().remove(peer.id());
         }

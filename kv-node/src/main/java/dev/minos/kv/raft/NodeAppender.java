@@ -3,6 +3,7 @@ package dev.minos.kv.raft;
 import dev.minos.kv.internal.cluster.ClusterIdentity;
 import dev.minos.kv.internal.cluster.Envelopes;
 import dev.minos.kv.internal.cluster.StampingRpc;
+import java.lang.reflect.Method;
 import java.util.Iterator;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -31,6 +32,7 @@ final class NodeAppender extends GrpcLogAppender {
     private final ClusterIdentity identity;
     private final ChunkBuffers buffers;
     private final AtomicLong chunks = new AtomicLong();
+    private volatile boolean isNewListener;
 
     private NodeAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower, Observers observers) {
         super(division, leader, follower);
@@ -57,6 +59,21 @@ final class NodeAppender extends GrpcLogAppender {
         return appender;
     }
 
+    /**
+     * Ratis marks only voters as caught up when it has added them. It would wait for this listener in every later join,
+     * and stop replicating to it when such a join fails. The method that ends this is not public.
+     */
+    void endStagingOfListener() {
+        isNewListener = true;
+        try {
+            Method catchUp = getFollower().getClass().getDeclaredMethod("catchUp");
+            catchUp.setAccessible(true);
+            catchUp.invoke(getFollower());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this release of Ratis has no FollowerInfoImpl.catchUp", e);
+        }
+    }
+
     /** The superclass needs Ratis' own transport. */
     @Override
     public GrpcServicesImpl getServerRpc() {
@@ -67,7 +84,12 @@ final class NodeAppender extends GrpcLogAppender {
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
             throws RaftLogIOException {
         AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
-        return request == null ? null : Envelopes.stamped(request, identity);
+        if (request == null) {
+            return null;
+        }
+        // Until it restarts, a new listener has the role of a follower. This flag keeps its election timer off.
+        return Envelopes.stamped(
+                isNewListener ? request.toBuilder().setInitializing(true).build() : request, identity);
     }
 
     @Override

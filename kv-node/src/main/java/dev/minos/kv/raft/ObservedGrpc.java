@@ -45,7 +45,7 @@ public final class ObservedGrpc implements RpcType {
                     .intercept(new Addressee(observers::self));
             return (interfering == null ? guarded : interfering.customize(guarded, types))
                     .addService(NodeProbe.service(observers.identity()))
-                    .intercept(new ClusterCheck(observers.identity(), observers::isMember));
+                    .intercept(new ClusterCheck(observers.identity(), observers::address));
         });
         if (tls != null) {
             GrpcConfigKeys.TLS.setConf(parameters, tls.mutual());

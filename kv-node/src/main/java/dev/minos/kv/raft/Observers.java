@@ -11,6 +11,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -43,12 +44,14 @@ final class Observers {
         return gate;
     }
 
-    /** Whether this server is in a group's configuration; false for a group that it does not have. */
-    boolean isMember(RaftGroupId id) {
+    /** The Raft address of a group's member; null if there is no such member, or no such group on this server. */
+    @Nullable
+    String address(RaftGroupId id, RaftPeerId member) {
         try {
-            return division(id).getRaftConf().getPeer(self(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER) != null;
+            RaftPeer peer = division(id).getRaftConf().getPeer(member, RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER);
+            return peer == null ? null : peer.getAddress();
         } catch (IllegalStateException e) {
-            return false;
+            return null;
         }
     }
 

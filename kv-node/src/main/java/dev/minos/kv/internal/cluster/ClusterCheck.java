@@ -3,7 +3,6 @@ package dev.minos.kv.internal.cluster;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -12,6 +11,7 @@ import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -34,13 +34,19 @@ public final class ClusterCheck implements ServerInterceptor {
     private static final long LOG_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final ClusterIdentity identity;
-    private final Predicate<RaftGroupId> isMember;
+    private final Members members;
     private final AtomicLong nextLogNanos = new AtomicLong(System.nanoTime());
 
-    /** @param isMember whether this node is a member of a group according to its own configuration */
-    public ClusterCheck(ClusterIdentity identity, Predicate<RaftGroupId> isMember) {
+    /** The members of each group, according to this node's own configuration. */
+    public interface Members {
+        /** A member's Raft address; null if there is no such member. */
+        @Nullable
+        String address(RaftGroupId group, RaftPeerId member);
+    }
+
+    public ClusterCheck(ClusterIdentity identity, Members members) {
         this.identity = identity;
-        this.isMember = isMember;
+        this.members = members;
     }
 
     @Override
@@ -157,13 +163,29 @@ public final class ClusterCheck implements ServerInterceptor {
 
     /** A leader that bootstraps this node as a new member, although it is one, leads another cluster. */
     private boolean isAddedAgain(Object message, RaftRpcRequestProto header) {
-        boolean bootstraps = message instanceof AppendEntriesRequestProto append && append.getInitializing();
+        RaftGroupId group = ProtoUtils.toRaftGroupId(header.getRaftGroupId());
+        boolean bootstraps = message instanceof AppendEntriesRequestProto append
+                && append.getInitializing()
+                && !isFromMember(append, group);
         if (message instanceof InstallSnapshotRequestProto install && install.hasLastRaftConfigurationLogEntryProto()) {
-            RaftConfigurationProto members =
+            RaftConfigurationProto theirs =
                     install.getLastRaftConfigurationLogEntryProto().getConfigurationEntry();
-            bootstraps = Stream.concat(members.getPeersList().stream(), members.getListenersList().stream())
+            bootstraps = Stream.concat(theirs.getPeersList().stream(), theirs.getListenersList().stream())
                     .noneMatch(peer -> peer.getId().equals(header.getReplyId()));
         }
-        return bootstraps && isMember.test(ProtoUtils.toRaftGroupId(header.getRaftGroupId()));
+        return bootstraps && members.address(group, RaftPeerId.valueOf(header.getReplyId())) != null;
+    }
+
+    /**
+     * Whether the sender has the address that this node knows for its id. A leader of format 1 goes on bootstrapping a
+     * listener that it has added for the rest of its term.
+     */
+    private boolean isFromMember(AppendEntriesRequestProto append, RaftGroupId group) {
+        ByteString sender = append.getServerRequest().getRequestorId();
+        String address = members.address(group, RaftPeerId.valueOf(sender));
+        return append.getCommitInfosList().stream()
+                .map(info -> info.getServer())
+                .anyMatch(
+                        peer -> peer.getId().equals(sender) && peer.getAddress().equals(address));
     }
 }

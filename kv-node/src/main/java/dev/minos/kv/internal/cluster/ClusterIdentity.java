@@ -39,7 +39,9 @@ public final class ClusterIdentity {
     private final @Nullable Identities disks;
     private final ClusterRecord record;
     private final Set<String> vouched = ConcurrentHashMap.newKeySet();
-    private final Set<String> upgraded = ConcurrentHashMap.newKeySet();
+    /** By id, the last disk that ran format 2. After a removal the id may pass to a disk of format 1. */
+    private final Map<String, String> upgraded = new ConcurrentHashMap<>();
+
     private final Map<String, String> httpAddresses = new ConcurrentHashMap<>();
     private volatile Own own;
     private volatile long graceEndNanos = System.nanoTime();
@@ -153,7 +155,7 @@ public final class ClusterIdentity {
         if (theirs != null && !theirs.equals(ours) && !adopt(theirs)) {
             return self + " belongs to cluster " + id() + ", and " + sender + " to cluster " + theirs;
         }
-        upgraded.add(sender);
+        upgraded.put(sender, stamp.incarnation());
         if (!stamp.http().isEmpty()) {
             httpAddresses.put(sender, stamp.http());
         }
@@ -167,8 +169,10 @@ public final class ClusterIdentity {
             return self + " belongs to cluster " + id() + ", and " + sender
                     + " runs a build without cluster identities";
         }
-        boolean isKnown = knowsNoOther() || (disks != null && disks.all().containsKey(sender));
-        if (!isKnown || upgraded.contains(sender)) {
+        String disk = disks == null ? null : disks.all().get(sender);
+        boolean isOld =
+                disk == null ? knowsNoOther() && !upgraded.containsKey(sender) : !disk.equals(upgraded.get(sender));
+        if (!isOld) {
             return self + " knows no " + sender + " that runs an older build as part of its cluster";
         }
         endFounding();

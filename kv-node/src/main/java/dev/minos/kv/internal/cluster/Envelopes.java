@@ -22,7 +22,7 @@ public final class Envelopes {
     }
 
     /** Null for any other message. */
-    static @Nullable RaftRpcRequestProto header(Object message) {
+    public static @Nullable RaftRpcRequestProto header(Object message) {
         if (message instanceof AppendEntriesRequestProto append) {
             return append.getServerRequest();
         }

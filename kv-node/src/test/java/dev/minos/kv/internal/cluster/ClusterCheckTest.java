@@ -13,8 +13,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -36,6 +38,7 @@ final class ClusterCheckTest {
     private static final UUID OURS = new UUID(1, 2);
     private static final RaftRpcRequestProto HEADER = RaftRpcRequestProto.newBuilder()
             .setRequestorId(ByteString.copyFromUtf8("n1"))
+            .setReplyId(ByteString.copyFromUtf8("n2"))
             .setRaftGroupId(RaftGroupIdProto.newBuilder()
                     .setId(RaftGroupId.valueOf(new UUID(5, 6)).toByteString()))
             .build();
@@ -92,15 +95,45 @@ final class ClusterCheckTest {
     }
 
     @Test
+    void anOldLeaderMayBootstrapAMemberOnlyFromItsKnownAddress() throws IOException {
+        assertEquals(List.of(bootstrapFrom("n1:9")), delivered(receiver(), bootstrapFrom("n1:9")));
+        assertEquals(List.of(), delivered(receiver(), bootstrapFrom("elsewhere:9")));
+    }
+
+    private static AppendEntriesRequestProto bootstrapFrom(String address) {
+        RaftPeerProto.Builder leader =
+                RaftPeerProto.newBuilder().setId(HEADER.getRequestorId()).setAddress(address);
+        return APPEND.toBuilder()
+                .setInitializing(true)
+                .addCommitInfos(CommitInfoProto.newBuilder().setServer(leader))
+                .build();
+    }
+
+    @Test
+    void anUpgradedIdReturnsToTheOldBuildOnlyWithAnotherDisk() throws IOException {
+        Identities disks = new Identities(directory.resolve("identities"));
+        disks.learn(Map.of("n1", "disk-1", "n2", "disk-2"));
+        ClusterIdentity receiver = new ClusterIdentity("n2", "disk-2", "h:2", disks, new MemoryRecord());
+        ClusterIdentity upgraded = new ClusterIdentity("n1", "disk-1", "h:1", null, new MemoryRecord());
+        assertEquals(1, delivered(receiver, Envelopes.stamped(APPEND, upgraded)).size());
+        assertEquals(List.of(), delivered(receiver, APPEND));
+
+        disks.forget("n1");
+        disks.record("n1", "disk-3");
+        assertEquals(List.of(APPEND), delivered(receiver, APPEND));
+    }
+
+    @Test
     void theAdminAndClientServicesAreClosed() throws IOException {
         List<MethodDescriptor<?, ?>> methods =
                 new ArrayList<>(AdminProtocolServiceGrpc.getServiceDescriptor().getMethods());
         methods.addAll(RaftClientProtocolServiceGrpc.getServiceDescriptor().getMethods());
         for (MethodDescriptor<?, ?> method : methods) {
             Call call = new Call(method);
-            new ClusterCheck(receiver(), group -> true).interceptCall(call, new Metadata(), (started, headers) -> {
-                throw new AssertionError(method.getFullMethodName());
-            });
+            new ClusterCheck(receiver(), (group, member) -> member + ":9")
+                    .interceptCall(call, new Metadata(), (started, headers) -> {
+                        throw new AssertionError(method.getFullMethodName());
+                    });
             assertEquals(Status.Code.PERMISSION_DENIED, call.status.getCode());
         }
     }
@@ -124,7 +157,7 @@ final class ClusterCheckTest {
     private static List<Object> delivered(ClusterIdentity receiver, Object request) {
         List<Object> delivered = new ArrayList<>();
         Call call = new Call(RaftServerProtocolServiceGrpc.getAppendEntriesMethod());
-        new ClusterCheck(receiver, group -> true)
+        new ClusterCheck(receiver, (group, member) -> member + ":9")
                 .interceptCall(call, new Metadata(), (started, headers) -> new ServerCall.Listener<>() {
                     @Override
                     public void onMessage(Object message) {
