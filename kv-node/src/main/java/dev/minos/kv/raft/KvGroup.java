@@ -272,8 +272,11 @@ public final class KvGroup {
     public NodeStatus status() {
         DivisionInfo info = division.getInfo();
         String leader = leader();
-        boolean ready =
-                info.isAlive() && !awaitsIdentity() && (info.isLeader() ? info.isLeaderReady() : isReachable(leader));
+        // A joining node follows the leader before it is a member; restarted then without --join, it would never be
+        // one.
+        boolean ready = info.isAlive()
+                && !awaitsIdentity()
+                && (info.isLeader() ? info.isLeaderReady() : isReachable(leader) && isMember());
         return new NodeStatus(
                 division.getId().toString(),
                 info.isAlive() ? info.getCurrentRole().name().toLowerCase(Locale.ROOT) : "closed",
