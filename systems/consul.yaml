@@ -6,7 +6,8 @@ description: Consul's key-value store in its three consistency modes.
 network: namespace
 peers: {each: '-retry-join={host}', separator: ' '}
 # Its usual elections take 5 to 10 s, longer than the faults of most scenarios last.
-command: [sh, -c, 'exec consul agent -server -node={id} -data-dir={data} -bind={host} -client={host} -http-port={http-port} -bootstrap-expect={count} {peers} -log-level=warn -hcl="performance = { raft_multiplier = 1 }"']
+# A server that its gossip has declared dead may not be tried again for 30 s, longer than the final reads wait.
+command: [sh, -c, 'exec consul agent -server -node={id} -data-dir={data} -bind={host} -client={host} -http-port={http-port} -bootstrap-expect={count} {peers} -log-level=warn -hcl="performance = { raft_multiplier = 1 }" -hcl="gossip_lan = { suspicion_mult = 60 }"']
 program: consul
 
 status:
