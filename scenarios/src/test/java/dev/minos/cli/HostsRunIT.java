@@ -116,7 +116,7 @@ final class HostsRunIT {
         Path system = Files.writeString(directory.resolve("far-system.yaml"), """
                 name: far
                 description: Minos' nodes, described.
-                command: ['%s', %s, --id, '{id}', --http, '{http}', --raft, '{raft}', --data, '{data}', --peers, '{peers}']
+                command: ['%s', %s, --id, '{id}', --http, '{http}', --raft, '{raft}', --data, '{data}', --peers, '{peers}', --insecure]
                 peers: {each: '{id}={raft}/{http}'}
                 status: {get: /status, where: {/ready: 'true'}, leader: /leader}
                 requests:

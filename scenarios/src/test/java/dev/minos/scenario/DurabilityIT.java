@@ -19,6 +19,7 @@ import dev.minos.system.Rig;
 import dev.minos.system.SystemClient;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +31,7 @@ import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -143,14 +145,40 @@ class DurabilityIT {
                     .orElseThrow(() -> new AssertionError("no open log file of " + node));
         }
         byte[] log = Files.readAllBytes(file);
-        int end = log.length;
-        while (end > 0 && log[end - 1] == 0) {
-            end--;
+        int end = endOfWholeRecords(log);
+        if (log.length == 0 || log[0] == 0 || (end < log.length && log[end] != 0)) {
+            return; // The kill itself has left the header or a record unfinished.
         }
+        told.add("tore the log of " + node + " at byte " + end);
         try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
             open.seek(end);
             open.write(new byte[] {(byte) 0xf0, 0x07, 'x', 'x', 'x', 'x'});
         }
+    }
+
+    /**
+     * After a header of 8 bytes come records: a varint length, the entry, and the CRC-32C of both. Zeros follow, but a
+     * checksum may end in zeros too.
+     */
+    private static int endOfWholeRecords(byte[] log) {
+        int end = 8;
+        while (end < log.length && log[end] != 0) {
+            int at = end;
+            int length = 0;
+            for (int shift = 0; at < log.length && (at == end || log[at - 1] < 0); shift += 7) {
+                length |= (log[at++] & 0x7f) << shift;
+            }
+            if (at + length + Integer.BYTES > log.length) {
+                break;
+            }
+            CRC32C sum = new CRC32C();
+            sum.update(log, end, at + length - end);
+            if (ByteBuffer.wrap(log).getInt(at + length) != (int) sum.getValue()) {
+                break;
+            }
+            end = at + length + Integer.BYTES;
+        }
+        return end;
     }
 
     /** Through every node, and as every node has it: the same. */
@@ -190,6 +218,16 @@ class DurabilityIT {
         assertInstanceOf(Verdict.Violated.class, Linearizability.check(recorder.snapshot(), CheckOptions.defaults()));
     }
 
+    private String lastLines(String node) {
+        try {
+            List<String> lines =
+                    Files.readAllLines(directory.resolve("nodes").resolve(node).resolve("node.log"));
+            return String.join("\n", lines.subList(Math.max(0, lines.size() - 10), lines.size()));
+        } catch (IOException e) {
+            return "its log cannot be read: " + e;
+        }
+    }
+
     private int openWrites() {
         return (int) clients.stream().filter(KillClient::isWriting).count();
     }
@@ -203,7 +241,7 @@ class DurabilityIT {
         while (!condition.getAsBoolean()) {
             for (String node : system.nodes()) {
                 int code = system.cluster().process(node).exitCode().orElse(KILLED);
-                assertEquals(KILLED, code, node + " ended while waiting for " + what);
+                assertEquals(KILLED, code, () -> node + " ended while waiting for " + what + ": " + lastLines(node));
             }
             assertTrue(System.nanoTime() < deadline, "waited in vain for " + what + ": " + system.states());
             clients.forEach(client -> assertNull(client.trouble(), "a client gave up"));
