@@ -51,7 +51,8 @@ final class Guard {
         }
         if (route.path().equals("/key/{key}")) {
             requireCovered(grant, target.pathAfter("/key/"), "this key");
-        } else if (route.access() == Route.Access.READ && route.parameters().contains("prefix")) {
+        } else if (route.access() == Route.Access.READ && !route.path().equals("/lease/{id}")) {
+            // Without a prefix a read needs every key. A lease has its owner checked instead.
             byte[] prefix = target.bytes("prefix");
             requireCovered(grant, prefix == null ? new byte[0] : prefix, "everything with this prefix");
         }
