@@ -42,6 +42,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <prometheus.version>1.10.0</prometheus.version>
     <fastcsv.version>4.1.0</fastcsv.version>
+    <commons-text.version>1.15.0</commons-text.version>
     <jspecify.version>1.0.1</jspecify.version>
     <uplot.version>1.6.30</uplot.version>
     <byte-buddy.version>1.18.14</byte-buddy.version>
@@ -94,6 +95,7 @@
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${fastcsv.version}</version></dependency>
+      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-text</artifactId><version>${commons-text.version}</version></dependency>
       <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-core</artifactId><version>${sshd.version}</version></dependency>
       <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-sftp</artifactId><version>${sshd.version}</version></dependency>
       <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>${byte-buddy.version}</version></dependency>

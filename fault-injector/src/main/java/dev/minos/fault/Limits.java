@@ -1,6 +1,6 @@
 package dev.minos.fault;
 
-import dev.minos.fault.namespace.NamespaceTestbed;
+import dev.minos.fault.internal.support.OuterNetwork;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +34,7 @@ public final class Limits {
 
     /** Inside namespaces of processes nobody could remove the group of a testbed that is killed. */
     private static @Nullable String cgroupObstacle(Cgroups.Controller controller) {
-        return NamespaceTestbed.inside()
+        return OuterNetwork.isLeft()
                 ? "inside its namespaces the testbed makes no control groups: --network proxy"
                 : GROUPS.obstacle(controller);
     }

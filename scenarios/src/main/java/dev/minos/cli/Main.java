@@ -1,9 +1,5 @@
 package dev.minos.cli;
 
-import dev.minos.cli.bench.BenchCommand;
-import dev.minos.cli.cluster.ClusterCommand;
-import dev.minos.cli.cluster.FaultCommand;
-import dev.minos.cli.kv.KvCommand;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -22,23 +18,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         mixinStandardHelpOptions = true,
         version = "minos 0.1.0",
         description = "Breaks a replicated key-value store on purpose and judges what its clients saw.",
-        synopsisSubcommandLabel = "COMMAND",
-        subcommands = {
-            RunCommand.class,
-            ProbeCommand.class,
-            CheckCommand.class,
-            ListCommand.class,
-            ReportCommand.class,
-            ServeCommand.class,
-            ReplayCommand.class,
-            ShrinkCommand.class,
-            NodeCommand.class,
-            KvCommand.class,
-            ClusterCommand.class,
-            FaultCommand.class,
-            BenchCommand.class,
-            WarmUpCommand.class
-        })
+        synopsisSubcommandLabel = "COMMAND")
 public final class Main implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -58,7 +38,7 @@ public final class Main implements Runnable {
 
     /** One command, as the shell would see it; the exit code. */
     static int execute(PrintWriter out, PrintWriter err, String... arguments) {
-        CommandLine line = new CommandLine(new Main())
+        CommandLine line = Subcommands.addTo(new CommandLine(new Main()))
                 .setOut(out)
                 .setErr(err)
                 .setUsageHelpAutoWidth(true)

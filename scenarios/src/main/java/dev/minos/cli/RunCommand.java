@@ -1,7 +1,7 @@
 package dev.minos.cli;
 
 import dev.minos.fault.namespace.NamespaceTestbed;
-import dev.minos.kv.Suggestion;
+import dev.minos.yaml.internal.Suggestion;
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.Scenario;

@@ -37,7 +37,7 @@ final class Resources {
     }
 
     private static String read(String name) {
-        try (InputStream in = Resources.class.getResourceAsStream(name)) {
+        try (InputStream in = Resources.class.getResourceAsStream(name.startsWith("/") ? name : "/dev/minos/report/" + name)) {
             if (in == null) {
                 throw new IllegalStateException("not on the class path: " + name);
             }

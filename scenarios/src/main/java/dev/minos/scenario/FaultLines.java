@@ -6,7 +6,7 @@ import dev.minos.fault.NoSuchNodeException;
 import dev.minos.fault.Scope;
 import dev.minos.fault.Split;
 import dev.minos.fault.Target;
-import dev.minos.kv.Suggestion;
+import dev.minos.yaml.internal.Suggestion;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;

@@ -4,8 +4,8 @@ import dev.minos.fault.Durations;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Schedules;
-import dev.minos.kv.Suggestion;
-import dev.minos.system.MinosOptions;
+import dev.minos.yaml.internal.Suggestion;
+import java.util.ServiceLoader;
 import dev.minos.system.SystemFactory;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
@@ -67,12 +67,11 @@ public final class ScenarioFile {
     /** The same for Minos' own nodes, which do not start with every option. */
     public static Scenario readForMinos(Path file) throws IOException {
         Scenario scenario = read(file);
-        MinosOptions.Mistake mistake = MinosOptions.mistake(scenario.nodeOptions(), scenario.nodes());
-        if (mistake != null) {
-            throw YamlMap.parse(file.toString(), YamlMap.textOf(file))
-                    .map("node-options")
-                    .mistake(mistake.option(), mistake.sentence());
-        }
+        YamlMap yaml = YamlMap.parse(file.toString(), YamlMap.textOf(file));
+        ServiceLoader.load(NodeOptionCheck.class, ScenarioFile.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("Minos' own nodes need dev.minos:scenarios"))
+                .check(scenario.nodeOptions(), scenario.nodes(), yaml);
         return scenario;
     }
 

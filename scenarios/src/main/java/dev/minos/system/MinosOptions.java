@@ -1,7 +1,7 @@
 package dev.minos.system;
 
 import dev.minos.kv.NodeMain;
-import dev.minos.kv.Suggestion;
+import dev.minos.yaml.internal.Suggestion;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

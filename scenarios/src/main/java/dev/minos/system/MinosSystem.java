@@ -120,7 +120,7 @@ public final class MinosSystem extends ProcessSystem {
 
     private NodeCommandLine command(String node) {
         return new NodeCommandLine(
-                node, wiring().httpOf(node), wiring().raftOf(node), wiring().peersOf(node), directory(node));
+                node, wiring().httpOf(node), wiring().raftOf(node), peersOf(node), directory(node));
     }
 
     private Map<String, String> options(String node) {
@@ -189,5 +189,17 @@ public final class MinosSystem extends ProcessSystem {
     @Override
     public NodeStatus status(String node) throws IOException {
         return StatusProbe.ask(node, wiring().httpOf(node));
+    }
+
+    /** The members as this node is told to reach them. */
+    private List<NodeCommandLine.PeerAddress> peersOf(String node) {
+        Wiring wiring = wiring();
+        return wiring.http().entrySet().stream()
+                .map(peer -> new NodeCommandLine.PeerAddress(
+                        peer.getKey(),
+                        wiring.network().address(node, peer.getKey()),
+                        wiring.httpBetween(node, peer.getKey()),
+                        peer.getValue()))
+                .toList();
     }
 }

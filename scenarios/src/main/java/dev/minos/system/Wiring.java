@@ -135,12 +135,4 @@ public record Wiring(
     public InetSocketAddress raftOf(String node) {
         return Objects.requireNonNull(raft.get(node), node);
     }
-
-    /** The members as this node is told to reach them. */
-    List<NodeCommandLine.PeerAddress> peersOf(String node) {
-        List<NodeCommandLine.PeerAddress> peers = new ArrayList<>();
-        http.forEach((peer, address) -> peers.add(
-                new NodeCommandLine.PeerAddress(peer, network.address(node, peer), httpBetween(node, peer), address)));
-        return peers;
-    }
 }

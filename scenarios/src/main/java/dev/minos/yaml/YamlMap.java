@@ -1,7 +1,7 @@
 package dev.minos.yaml;
 
 import dev.minos.fault.Durations;
-import dev.minos.kv.Suggestion;
+import dev.minos.yaml.internal.Suggestion;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.Reader;

@@ -1,5 +1,6 @@
 package dev.minos.fault.namespace;
 
+import dev.minos.fault.internal.support.OuterNetwork;
 import dev.minos.fault.ProcessGuard;
 import dev.minos.fault.Tools;
 import java.io.IOException;
@@ -29,10 +30,8 @@ import org.jspecify.annotations.Nullable;
  * no process namespace, the inner program's own {@link ProcessGuard} kills its nodes.
  */
 public final class NamespaceTestbed {
-    /** Holds the network namespace of the outer program, as the kernel names it: net:[4026531840]. */
-    private static final String OUTER = "MINOS_OUTER_NETWORK";
 
-    private static final Path OWN_NETWORK = Path.of("/proc/self/ns/net");
+
     /** Longer than the inner program takes to heal, stop its nodes and write its verdict. */
     private static final int LINGER_SECONDS = 60;
 
@@ -47,8 +46,7 @@ public final class NamespaceTestbed {
 
     /** Whether this program has been started by {@link #relaunch}. */
     public static boolean inside() {
-        String outer = System.getenv(OUTER);
-        return outer != null && !outer.equals(ownNetwork());
+        return OuterNetwork.isLeft();
     }
 
     /**
@@ -106,7 +104,7 @@ public final class NamespaceTestbed {
 
     static ProcessBuilder builder(Class<?> main, List<String> arguments) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command(main, arguments));
-        builder.environment().put(OUTER, ownNetwork());
+        builder.environment().put(OuterNetwork.VARIABLE, OuterNetwork.current());
         return builder;
     }
 
@@ -178,14 +176,6 @@ public final class NamespaceTestbed {
             return Files.readString(Path.of("/proc/" + pid + "/comm")).startsWith("unshare");
         } catch (IOException gone) {
             return false;
-        }
-    }
-
-    private static String ownNetwork() {
-        try {
-            return Files.readSymbolicLink(OWN_NETWORK).toString();
-        } catch (IOException notLinux) {
-            return "";
         }
     }
 

@@ -19,7 +19,6 @@ import java.util.function.Consumer;
 
 /** Grants, extends, shows and revokes leases. Called on worker threads. */
 final class LeaseHandler {
-    static final String ENDED = "the lease has expired, was revoked, or never existed";
     private static final int LISTED_BYTES = 256 << 10;
     /** For the listed keys: their bytes, and the objects of the most that a lease can have. */
     private static final long LISTING_HEAP = 2L * LISTED_BYTES + 256L * LeaseState.MAX_KEYS;
@@ -113,7 +112,7 @@ final class LeaseHandler {
         LeaseState lease = group.read(store -> store.lease(id));
         replies.mark(exchange, group, index);
         if (lease == null) {
-            return Response.json(404, Replies.errorBody("not_found", ENDED, true));
+            return Response.json(404, Replies.errorBody("not_found", Writes.LEASE_ENDED, true));
         }
         Guard.requireOwner(exchange, lease);
         List<Map<String, Object>> listed = new ArrayList<>();

@@ -154,7 +154,7 @@ final class StatusHandler {
     }
 
     static byte[] openApi() {
-        try (InputStream in = StatusHandler.class.getResourceAsStream("openapi.json")) {
+        try (InputStream in = StatusHandler.class.getResourceAsStream("/dev/minos/kv/http/openapi.json")) {
             return Objects.requireNonNull(in, "openapi.json").readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

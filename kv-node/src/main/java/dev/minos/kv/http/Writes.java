@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * for a moment.
  */
 final class Writes {
+    static final String LEASE_ENDED = "the lease has expired, was revoked, or never existed";
+
     private static final HttpString IDEMPOTENCY_KEY = new HttpString("Idempotency-Key");
     private static final HttpString REPEATED = new HttpString("Minos-Repeated");
 
@@ -169,7 +171,7 @@ final class Writes {
         };
         String message = switch (reason) {
             case QUOTA_EXCEEDED -> "the write would exceed the storage quota; delete keys or raise --quota";
-            case LEASE_NOT_FOUND -> LeaseHandler.ENDED;
+            case LEASE_NOT_FOUND -> LEASE_ENDED;
             case LEASE_FULL -> "a lease has at most " + LeaseState.MAX_KEYS + " keys";
             case VALUE_TOO_LARGE -> "an append would make a value larger than " + limits.valueBytes() + " bytes";
             case TRANSACTION_TOO_LARGE ->

@@ -1,7 +1,7 @@
 package dev.minos.system.described;
 
 import com.fasterxml.jackson.core.JsonPointer;
-import dev.minos.kv.Suggestion;
+import dev.minos.yaml.internal.Suggestion;
 import dev.minos.system.LogRules;
 import dev.minos.system.PemTls;
 import dev.minos.system.SystemFactory;
