@@ -15,6 +15,9 @@
     <module>checker</module>
     <module>fault-injector</module>
     <module>kv-node</module>
+    <module>harness</module>
+    <module>report</module>
+    <module>drivers</module>
     <module>scenarios</module>
     <module>planted-bugs</module>
     <module>junit</module>
@@ -70,6 +73,9 @@
       <dependency><groupId>dev.minos</groupId><artifactId>checker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.minos</groupId><artifactId>fault-injector</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.minos</groupId><artifactId>kv-node</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.minos</groupId><artifactId>harness</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.minos</groupId><artifactId>report</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.minos</groupId><artifactId>drivers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.minos</groupId><artifactId>scenarios</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${ratis.version}</version></dependency>

@@ -52,7 +52,7 @@
                 <param>dev.minos.checker.*Test</param>
                 <param>dev.minos.checker.online.*Test</param>
               </targetTests>
-              <excludedTestClasses><param>dev.minos.checker.ExhaustiveTest</param></excludedTestClasses>
+              <excludedTestClasses><param>dev.minos.checker.internal.search.ExhaustiveTest</param></excludedTestClasses>
               <timeoutConstant>20000</timeoutConstant>
               <timestampedReports>false</timestampedReports>
               <outputFormats><format>HTML</format><format>CSV</format></outputFormats>

@@ -10,24 +10,21 @@
   </parent>
 
   <artifactId>scenarios</artifactId>
-  <description>Workloads, fault schedules, runner and expectations; the system under test; the report; the minos command.</description>
+  <description>The minos command, the built-in scenarios and the adapter for Minos' own nodes.</description>
 
   <dependencies>
     <dependency><groupId>dev.minos</groupId><artifactId>checker</artifactId></dependency>
     <dependency><groupId>dev.minos</groupId><artifactId>fault-injector</artifactId></dependency>
     <dependency><groupId>dev.minos</groupId><artifactId>kv-node</artifactId></dependency>
+    <dependency><groupId>dev.minos</groupId><artifactId>harness</artifactId></dependency>
+    <dependency><groupId>dev.minos</groupId><artifactId>report</artifactId></dependency>
+    <dependency><groupId>dev.minos</groupId><artifactId>drivers</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId></dependency>
-    <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
-    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-text</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
-    <!-- Serves the pages of minos serve. -->
     <dependency><groupId>io.undertow</groupId><artifactId>undertow-core</artifactId></dependency>
-    <!-- Draws the charts of the report; its one script is copied into the page. -->
-    <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>runtime</scope></dependency>
   </dependencies>
 

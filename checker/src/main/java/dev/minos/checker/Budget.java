@@ -1,5 +1,6 @@
 package dev.minos.checker;
 
+import dev.minos.checker.internal.search.Limit;
 import java.util.function.LongSupplier;
 
 /**
@@ -12,7 +13,7 @@ public final class Budget {
     public static final class Exceeded extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        Exceeded(String limit) {
+        public Exceeded(String limit) {
             super(limit, null, false, false);
         }
 
@@ -56,20 +57,20 @@ public final class Budget {
     }
 
     /** A tenth of the time that is left, for what is nice to have. */
-    Budget tenth() {
+    public Budget tenth() {
         long now = nanos.getAsLong();
         return new Budget(nanos, now + (deadline - now) / 10, bytesAllowed - bytesUsed, Long.MAX_VALUE);
     }
 
     /** At least {@code moreNanos} from now, even if the deadline is nearer, and at most {@code steps}: for a last look. */
-    Budget atLeast(long moreNanos, long steps) {
+    public Budget atLeast(long moreNanos, long steps) {
         long soonest = nanos.getAsLong() + moreNanos;
         long later = deadline == Long.MAX_VALUE || deadline - soonest > 0 ? deadline : soonest;
         return new Budget(nanos, later, bytesAllowed - bytesUsed, steps);
     }
 
     /** How many steps were taken. */
-    long steps() {
+    public long steps() {
         return stepsGiven - Math.max(0, stepsLeft);
     }
 
@@ -78,7 +79,7 @@ public final class Budget {
      *
      * @throws Exceeded when nothing is left
      */
-    void spend(long steps) {
+    public void spend(long steps) {
         stepsLeft -= steps;
         if (stepsLeft < 0) {
             throw new Exceeded(Limit.STEPS.reason());
@@ -128,7 +129,7 @@ public final class Budget {
      *
      * @throws Exceeded when there is no room for both, or time is over
      */
-    void reserveDoubling(long bytes) {
+    public void reserveDoubling(long bytes) {
         reserve(2 * bytes);
         bytesUsed -= bytes;
     }

@@ -18,7 +18,7 @@ public record Finding(Answer answer, int[] order, int[] blame, String reason) {
     private static final int[] NONE = {};
 
     /** The reason of a search: it knows no more. */
-    static final String NO_ORDER = "no order of the operations explains what they returned";
+    public static final String NO_ORDER = "no order of the operations explains what they returned";
 
     /** Linearizable, by {@code order}. */
     public static Finding yes(int[] order) {

@@ -1,6 +1,7 @@
 package dev.minos.checker;
 
-import dev.minos.checker.KeyDecider.Effort;
+import dev.minos.checker.internal.dispatch.KeyDecider;
+import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
 
 /** Decides one key in normal form by the cheapest engine that can; for those who make their own normal forms. */
 public final class KeyDecision {

@@ -6,7 +6,10 @@ import static dev.minos.checker.KeyHistory.DIFFERS;
 import static dev.minos.checker.KeyHistory.EQUALS;
 import static dev.minos.checker.KeyHistory.KEEP;
 
+import dev.minos.checker.internal.dispatch.PartCheck;
+import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.InitialValues;
+import dev.minos.checker.internal.order.EventRanks;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -77,8 +80,7 @@ public final class KeyHistories {
     }
 
     /** What the part's key holds before its first operation. */
-    @Nullable
-    Object initialValue(int part) {
+    public @Nullable Object initialValue(int part) {
         return initialValues.of(PartCheck.key(history, partition, part));
     }
 
@@ -188,7 +190,7 @@ public final class KeyHistories {
         }
         int[] invoked = new int[n];
         int[] completed = new int[n];
-        int[] events = Moments.of(history, source, invoked, completed);
+        int[] events = EventRanks.of(history, source, invoked, completed);
         return new KeyHistory(
                 values, begun, guard, guarded, effect, invoked, completed, source, versions(source), events);
     }

@@ -1,5 +1,6 @@
 package dev.minos.checker;
 
+import dev.minos.checker.internal.knossos.Knossos;
 import dev.minos.history.History;
 import dev.minos.history.Partition;
 import java.time.Duration;

@@ -1,5 +1,13 @@
 package dev.minos.checker;
 
+import dev.minos.checker.internal.dispatch.InvariantCheck;
+import dev.minos.checker.internal.dispatch.KnossosCheck;
+import dev.minos.checker.internal.dispatch.ModelCheck;
+import dev.minos.checker.internal.dispatch.RegisterCheck;
+import dev.minos.checker.internal.dispatch.Vacuity;
+import dev.minos.checker.internal.dispatch.Verdicts;
+import dev.minos.checker.internal.model.ConfiguredModel;
+import dev.minos.checker.internal.model.InvariantModel;
 import dev.minos.history.History;
 import java.util.List;
 import java.util.Set;

@@ -24,8 +24,7 @@ public interface Model<S> {
     }
 
     /**
-     * The state that a value of a history stands for. With it the model takes {@code --initial} and {@link
-     * Models#beginningWith}.
+     * The state that a value of a history stands for. With it the model takes {@code --initial} and {@link Models#beginningWith}.
      *
      * @throws IllegalArgumentException if the value is no state of this model
      */

@@ -2,6 +2,15 @@ package dev.minos.checker;
 
 import dev.minos.checker.internal.invariant.CounterBounds;
 import dev.minos.checker.internal.invariant.FinalSet;
+import dev.minos.checker.internal.model.AppendModel;
+import dev.minos.checker.internal.model.ConfiguredModel;
+import dev.minos.checker.internal.model.CounterModel;
+import dev.minos.checker.internal.model.InvariantModel;
+import dev.minos.checker.internal.model.MultiRegisterModel;
+import dev.minos.checker.internal.model.MutexModel;
+import dev.minos.checker.internal.model.QueueModel;
+import dev.minos.checker.internal.model.RegisterModel;
+import dev.minos.checker.internal.model.SetModel;
 import dev.minos.history.Operation;
 import java.util.List;
 import java.util.Map;
@@ -30,12 +39,12 @@ public final class Models {
 
     private Models() {}
 
-    static boolean isBuiltIn(Model<?> model) {
+    public static boolean isBuiltIn(Model<?> model) {
         return ALL.contains(model) || INVARIANTS.contains(model);
     }
 
     /** What a model says of an operation that it does not have. */
-    static IllegalArgumentException unknown(Model<?> model, Operation operation, String known) {
+    public static IllegalArgumentException unknown(Model<?> model, Operation operation, String known) {
         return new IllegalArgumentException("the model " + model.name() + " has no operation \"" + operation.f()
                 + "\" (index " + operation.index() + "); it has " + known);
     }
@@ -44,7 +53,7 @@ public final class Models {
      * Whether an operation was answered that it was not done: {@code tryLock} and {@code offer} return false. An answer that
      * only repeats the argument, as Jepsen's do, says nothing of the kind.
      */
-    static boolean isDeclined(Operation operation) {
+    public static boolean isDeclined(Operation operation) {
         return Boolean.FALSE.equals(operation.result()) && !Boolean.FALSE.equals(operation.argument());
     }
 
@@ -57,7 +66,7 @@ public final class Models {
      * Refuses the result of an operation of which the model says that it returns nothing. One that only repeats the argument,
      * as Jepsen's do, is none.
      */
-    static void requireNoResult(Model<?> model, Operation operation) {
+    public static void requireNoResult(Model<?> model, Operation operation) {
         Object result = operation.result();
         if (result != null && !result.equals(operation.argument())) {
             throw new IllegalArgumentException("the " + operation.f() + " of the model " + model.name()

@@ -1,5 +1,10 @@
 package dev.minos.history;
 
+import dev.minos.history.internal.format.EdnHistoryReader;
+import dev.minos.history.internal.format.JepsenLineReader;
+import dev.minos.history.internal.format.JsonHistoryReader;
+import dev.minos.history.internal.format.JsonlReader;
+import dev.minos.history.internal.format.RowHistory;
 import dev.minos.history.internal.rows.CsvTable;
 import dev.minos.history.internal.text.BadInput;
 import java.io.BufferedInputStream;
@@ -50,7 +55,7 @@ public enum Format {
     }
 
     /** All names, for people. */
-    static String labels() {
+    public static String labels() {
         return Arrays.stream(values()).map(Format::label).collect(Collectors.joining(", "));
     }
 

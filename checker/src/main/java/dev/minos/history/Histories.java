@@ -1,5 +1,8 @@
 package dev.minos.history;
 
+import dev.minos.history.internal.format.EdnWriter;
+import dev.minos.history.internal.format.FormatDetection;
+import dev.minos.history.internal.format.JsonlWriter;
 import dev.minos.history.internal.text.TextInput;
 import java.io.BufferedInputStream;
 import java.io.BufferedWriter;

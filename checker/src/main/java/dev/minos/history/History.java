@@ -1,5 +1,6 @@
 package dev.minos.history;
 
+import dev.minos.history.internal.column.Columns;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -301,7 +302,7 @@ public final class History {
     }
 
     /** Whether the completion of this operation only repeats what its invocation said. */
-    boolean repeatsArgument(int i) {
+    public boolean repeatsArgument(int i) {
         return f(i).equals(Operation.WRITE) || f(i).equals(Operation.CAS);
     }
 

@@ -1,5 +1,9 @@
 package dev.minos.history;
 
+import dev.minos.history.internal.column.Columns;
+import dev.minos.history.internal.column.LongColumn;
+import dev.minos.history.internal.column.Names;
+import dev.minos.history.internal.column.Processes;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,18 +28,18 @@ public final class HistoryBuilder {
 
     private static final int RETIRED = -2;
 
-    final Columns columns = new Columns();
-    final Values values = new Values();
-    final Values keys = new Values();
-    final Names functions = new Names();
-    final Names modes = new Names();
-    final Names nodes = new Names();
-    final Values errors = new Values();
+    public final Columns columns = new Columns();
+    public final Values values = new Values();
+    public final Values keys = new Values();
+    public final Names functions = new Names();
+    public final Names modes = new Names();
+    public final Names nodes = new Names();
+    public final Values errors = new Values();
     private final List<Event> events = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final short read = functions.id(Operation.READ);
     private final short write = functions.id(Operation.WRITE);
-    final short cas = functions.id(Operation.CAS);
+    public final short cas = functions.id(Operation.CAS);
 
     /** Per process the row of its open operation, {@link Processes#IDLE} or {@link #RETIRED}. */
     private final Processes processes = new Processes();
@@ -165,7 +169,7 @@ public final class HistoryBuilder {
     }
 
     /** The outcome is unknown, but the process goes on, as it may in a table of operations. */
-    HistoryBuilder unknown(int process, @Nullable String error) {
+    public HistoryBuilder unknown(int process, @Nullable String error) {
         info(process, error);
         processes.put(process, Processes.IDLE);
         return this;
@@ -177,7 +181,7 @@ public final class HistoryBuilder {
         return this;
     }
 
-    void event(int index, String process, String type, String f, @Nullable Object value) {
+    public void event(int index, String process, String type, String f, @Nullable Object value) {
         events.add(new Event(columns.events++, index, nextNanos, process, type, f, value));
         clearDetails();
     }
@@ -214,12 +218,12 @@ public final class HistoryBuilder {
     }
 
     /** Adds a sentence on how the history was read. */
-    void note(String sentence) {
+    public void note(String sentence) {
         notes.add(sentence);
     }
 
     /** Adds an invocation; what else is known of it goes straight into the row's columns. */
-    int open(int process, short f, int key, int argument) {
+    public int open(int process, short f, int key, int argument) {
         int state = processes.get(process);
         if (state == RETIRED) {
             throw new IllegalArgumentException("an invocation by process " + process
@@ -240,7 +244,7 @@ public final class HistoryBuilder {
     }
 
     /** Adds a completion and gives the row of its operation. */
-    int close(int process, Outcome outcome) {
+    public int close(int process, Outcome outcome) {
         int row = processes.get(process);
         if (row < 0) {
             throw new IllegalArgumentException("a completion by process " + process + ", which has no open invocation");
@@ -252,13 +256,13 @@ public final class HistoryBuilder {
     }
 
     /** Whether an ok completion of this operation says something that its invocation does not. */
-    boolean returnsResult(int row) {
+    public boolean returnsResult(int row) {
         short f = columns.f.get(row);
         return f == read || (f != write && f != cas);
     }
 
     /** The row of the process' open operation, negative when it has none. */
-    int openRow(int process) {
+    public int openRow(int process) {
         return processes.get(process);
     }
 

@@ -1,5 +1,7 @@
 package dev.minos.history;
 
+import dev.minos.history.internal.column.Columns;
+import dev.minos.history.internal.column.ValueCodec;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -85,7 +87,7 @@ public final class Values {
         return ValueCodec.decode(encoded, 0, encoded.length);
     }
 
-    int intern(@Nullable Object value) {
+    public int intern(@Nullable Object value) {
         if (value == null) {
             return NULL;
         }
@@ -98,11 +100,11 @@ public final class Values {
     }
 
     /** Interns the string whose UTF-8 bytes are {@code buffer[from, to)}. */
-    int internString(byte[] buffer, int from, int to) {
+    public int internString(byte[] buffer, int from, int to) {
         return intern(ValueCodec.STRING, buffer, from, to);
     }
 
-    int internLong(long value) {
+    public int internLong(long value) {
         byte[] bytes = new byte[8];
         LONGS.set(bytes, 0, value);
         return intern(ValueCodec.LONG, bytes, 0, 8);

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.Intervals.Update;
+import dev.minos.checker.internal.order.Certificate;
+import dev.minos.checker.internal.search.BruteForce;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,6 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.Generators.Draft;
+import dev.minos.checker.internal.dispatch.KeyDecider;
+import dev.minos.checker.internal.minimize.OldWrites;
+import dev.minos.checker.internal.minimize.ShrinkSteps;
+import dev.minos.checker.internal.minimize.SubHistory;
+import dev.minos.checker.internal.search.BruteForce;
 import java.util.Random;
 import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
@@ -28,11 +33,11 @@ final class CounterexampleProperties {
         KeyDecider decider = new KeyDecider(history, UNLIMITED);
         Finding finding = decider.decide(Engine.AUTO, KeyDecider.Effort.ALL).finding();
         if (finding.is(Finding.Answer.NO)) {
-            Fates minimal = decider.minimize(finding);
+            SubHistory minimal = decider.minimize(finding);
             assertTrue(violated(minimal.history()), history::toString);
             for (int op = 0; op < minimal.whole().size; op++) {
                 if (minimal.kept(op)) {
-                    Fates without = minimal.copy();
+                    SubHistory without = minimal.copy();
                     without.relax(op);
                     assertFalse(violated(without.history()), history::toString);
                 }
@@ -48,12 +53,12 @@ final class CounterexampleProperties {
             return;
         }
         Random random = new Random(seed);
-        Fates fates = Fates.all(history);
+        SubHistory fates = SubHistory.all(history);
         for (int step = 0; step < 4; step++) {
             switch (random.nextInt(4)) {
-                case 0 -> Moves.cut(fates, random.nextInt(history.events.length));
+                case 0 -> ShrinkSteps.cut(fates, random.nextInt(history.events.length));
                 case 1 -> fates.relax(random.nextInt(history.size));
-                case 2 -> Moves.tidy(fates);
+                case 2 -> ShrinkSteps.tidy(fates);
                 default -> OldWrites.drop(fates);
             }
             assertFalse(violated(fates.history()), history::toString);

@@ -22,7 +22,7 @@ public final class Drafts extends DomainContextBase {
     }
 
     /** One of any sort. */
-    static Draft any(Random random) {
+    public static Draft any(Random random) {
         Generators generators = new Generators(random);
         return switch (random.nextInt(5)) {
             case 0 -> generators.bits(MOST + 1);

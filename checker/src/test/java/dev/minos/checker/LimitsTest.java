@@ -8,6 +8,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.Intervals.Update;
+import dev.minos.checker.internal.dispatch.KeyDecider;
+import dev.minos.checker.internal.dispatch.PartCheck;
+import dev.minos.checker.internal.dispatch.Verdicts;
+import dev.minos.checker.internal.explain.Explanation;
+import dev.minos.checker.internal.generic.ModelHistory;
+import dev.minos.checker.internal.generic.ModelMinimizer;
+import dev.minos.checker.internal.minimize.ShrinkSteps;
+import dev.minos.checker.internal.minimize.SubHistory;
+import dev.minos.checker.internal.search.IndeterminateOps;
+import dev.minos.checker.internal.search.LastUse;
+import dev.minos.checker.internal.search.Limit;
+import dev.minos.checker.internal.search.SearchProblem;
+import dev.minos.checker.internal.zones.Zones;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import dev.minos.history.Operation;
@@ -38,7 +51,7 @@ final class LimitsTest {
         assertEquals(Answer.NO, finding.answer());
         long start = System.nanoTime();
         Budget budget = Budget.until(System::nanoTime, start + 2_000_000_000L, Long.MAX_VALUE);
-        Fates minimal = new KeyDecider(history, budget).minimize(finding);
+        SubHistory minimal = new KeyDecider(history, budget).minimize(finding);
         assertEquals(Answer.NO, Zones.decide(minimal.history()).answer());
         assertTrue(System.nanoTime() - start < 20_000_000_000L, "a tenth of two seconds, on a slow machine");
     }
@@ -73,9 +86,9 @@ final class LimitsTest {
         }
         ops.add(Generators.read(length + 1, length, length + 1));
         KeyHistory history = Intervals.history(ABSENT, ops);
-        assertTrue(Optionals.useful(history)[0]);
+        assertTrue(IndeterminateOps.useful(history)[0]);
         new LastUse(new SearchProblem(history));
-        Moves.dropUseless(Fates.all(history));
+        ShrinkSteps.dropUseless(SubHistory.all(history));
     }
 
     @Test

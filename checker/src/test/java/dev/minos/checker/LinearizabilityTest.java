@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.minos.checker.internal.knossos.Knossos;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import java.util.List;

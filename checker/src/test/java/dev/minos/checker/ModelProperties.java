@@ -4,6 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.Finding.Answer;
+import dev.minos.checker.internal.generic.CutPoints;
+import dev.minos.checker.internal.generic.ModelHistory;
+import dev.minos.checker.internal.generic.ModelProof;
+import dev.minos.checker.internal.generic.ModelSearch;
+import dev.minos.checker.internal.generic.ModelStart;
+import dev.minos.checker.internal.generic.ResumedModel;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import dev.minos.history.Operation;
@@ -19,7 +25,7 @@ import net.jqwik.api.lifecycle.AfterContainer;
 import org.jspecify.annotations.Nullable;
 
 /** The search by steps against the definition, for every model, on small random histories. */
-final class ModelProperties {
+public final class ModelProperties {
     private static final Budget UNLIMITED = Budget.unlimited();
     private static final int MOST = 7;
 
@@ -65,7 +71,7 @@ final class ModelProperties {
     }
 
     /** {@code crowd}: in so many of five cases a call begins while others are open. */
-    static History history(String model, int size, int crowd, Random random) {
+    public static History history(String model, int size, int crowd, Random random) {
         HistoryBuilder builder = History.builder();
         List<Integer> open = new ArrayList<>();
         List<Call> calls = new ArrayList<>();
@@ -136,7 +142,7 @@ final class ModelProperties {
         }
         ModelHistory whole = ModelHistory.of(model, operations);
         boolean truth = new ModelProof<>(model, whole, UNLIMITED).linearizable();
-        for (ModelStart<S> start : Past.of(model, whole, UNLIMITED)) {
+        for (ModelStart<S> start : CutPoints.of(model, whole, UNLIMITED)) {
             Model<S> from = new ResumedModel<>(model, start.state());
             ModelHistory rest = start.rest(model, whole);
             starts++;
@@ -174,7 +180,7 @@ final class ModelProperties {
 
     /** A read of any other value at that moment must be impossible, if nothing unanswered came before. */
     private static <S> void certain(Model<S> model, ModelHistory whole) {
-        for (ModelStart<S> start : Past.of(model, whole, UNLIMITED)) {
+        for (ModelStart<S> start : CutPoints.of(model, whole, UNLIMITED)) {
             List<Operation> before = new ArrayList<>();
             for (int op = 0; op < whole.size(); op++) {
                 if (whole.completed[op] <= start.at() || start.gone().contains(op)) {

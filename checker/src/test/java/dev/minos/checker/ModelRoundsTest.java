@@ -1,5 +1,6 @@
 package dev.minos.checker;
 
+import dev.minos.checker.internal.generic.ModelCounterexampleProperties;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.Finding.Answer;
+import dev.minos.checker.internal.search.BruteForce;
+import dev.minos.checker.internal.search.FrontierSearch;
+import dev.minos.checker.internal.search.GuidedSearch;
 import dev.minos.history.History;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * Every history of so many operations: every order of invocations and completions, every kind of operation, every
  * choice of mutators that never completed.
  */
-final class SmallHistories {
+public final class SmallHistories {
     /** Guard, guarded value, effect. */
     private record Kind(byte guard, int guarded, int effect) {}
 
@@ -43,7 +43,7 @@ final class SmallHistories {
     }
 
     /** Visits all histories of {@code size} operations over absent and the values {@code 1 .. values-1}. */
-    static void visit(int size, int initial, int values, Consumer<KeyHistory> visitor) {
+    public static void visit(int size, int initial, int values, Consumer<KeyHistory> visitor) {
         new SmallHistories(size, initial, values, visitor).extend(0, 0);
     }
 

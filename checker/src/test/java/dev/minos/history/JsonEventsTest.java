@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.history.internal.format.HistoryFileFixture;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,6 @@
 package dev.minos.history;
 
+import dev.minos.history.internal.format.BigHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.history.internal.format.HistoryFileFixture;
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;

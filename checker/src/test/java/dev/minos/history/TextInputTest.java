@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.history.internal.format.HistoryFileFixture;
 import dev.minos.history.internal.text.Limits;
 import java.io.BufferedInputStream;
 import java.io.IOException;

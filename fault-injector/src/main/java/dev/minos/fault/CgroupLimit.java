@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.process.Cgroup;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

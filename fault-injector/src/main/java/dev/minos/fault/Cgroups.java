@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.process.Cgroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ public final class Cgroups {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        String limitFile(int version) {
+        public String limitFile(int version) {
             return switch (this) {
                 case CPU -> version == 2 ? "cpu.max" : "cpu.cfs_quota_us";
                 case MEMORY -> version == 2 ? "memory.max" : "memory.limit_in_bytes";
@@ -41,7 +42,7 @@ public final class Cgroups {
      *
      * @param home the group in which nodes are started, and to which they go back
      */
-    record Place(Path parent, Path home, int version) {}
+    public record Place(Path parent, Path home, int version) {}
 
     /** By which the groups of one testbed are known. */
     private static final String MARK = "minos-" + ProcessHandle.current().pid() + "-";

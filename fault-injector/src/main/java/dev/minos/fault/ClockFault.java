@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.effect.ClockEffect;
 import java.util.List;
 import java.util.Set;
 

@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.effect.DiskEffect;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -95,7 +96,7 @@ public record DiskFault(
     }
 
     /** What decides which file of a node and which bytes of it, so that nodes differ. */
-    static long seedAt(String node, @Nullable Long seed) {
+    public static long seedAt(String node, @Nullable Long seed) {
         return (seed == null ? 0 : seed) * 31 + node.hashCode();
     }
 

@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.effect.DiskTroubleEffect;
 import java.util.List;
 import java.util.Set;
 

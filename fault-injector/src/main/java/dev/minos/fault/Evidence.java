@@ -13,7 +13,7 @@ public record Evidence(boolean proven, SortedMap<String, String> facts) {
     }
 
     /** Both; what two say of the same is joined. */
-    Evidence and(Evidence other) {
+    public Evidence and(Evidence other) {
         SortedMap<String, String> all = new TreeMap<>(facts);
         other.facts().forEach((where, fact) -> all.merge(where, fact, (one, more) -> one + "; " + more));
         return new Evidence(proven && other.proven(), all);

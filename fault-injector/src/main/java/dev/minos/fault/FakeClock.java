@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.process.LocalClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,19 +37,19 @@ public final class FakeClock {
 
     /** What a process under this clock reads, in milliseconds since 1970, between two looks at the true clock. */
     public record Reading(long before, long seen, long after) {
-        boolean isCertainlyAhead() {
+        public boolean isCertainlyAhead() {
             return seen > after;
         }
 
-        boolean isCertainlyAheadByLessThan(Duration step) {
+        public boolean isCertainlyAheadByLessThan(Duration step) {
             return seen - before < step.toMillis();
         }
 
-        boolean isCertainlyBehind() {
+        public boolean isCertainlyBehind() {
             return seen < before;
         }
 
-        boolean mayBeAheadBy(Duration offset) {
+        public boolean mayBeAheadBy(Duration offset) {
             return before + offset.toMillis() - 1 <= seen && seen <= after + offset.toMillis() + 1;
         }
 
@@ -101,7 +102,7 @@ public final class FakeClock {
     }
 
     /** Whether the clock is now the caller's alone to set. */
-    synchronized boolean take(Object newOwner) {
+    public synchronized boolean take(Object newOwner) {
         if (owner != null && owner != newOwner) {
             return false;
         }
@@ -109,20 +110,20 @@ public final class FakeClock {
         return true;
     }
 
-    synchronized void release() {
+    public synchronized void release() {
         owner = null;
     }
 
-    void set(Duration ahead) throws IOException {
+    public void set(Duration ahead) throws IOException {
         machine.set(String.format(Locale.ROOT, "%+.6f", ahead.toNanos() / 1e9));
     }
 
-    Reading read() throws IOException {
+    public Reading read() throws IOException {
         return machine.read(environment());
     }
 
     /** Whether the node's process has loaded the library. */
-    boolean rules(long pid) throws IOException {
+    public boolean rules(long pid) throws IOException {
         return machine.rules(pid);
     }
 }

@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.effect.FlakyEffect;
 import java.time.Duration;
 import java.util.List;
 

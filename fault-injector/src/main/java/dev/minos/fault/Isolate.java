@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.effect.LinkEffect;
 import java.util.SortedSet;
 import java.util.TreeSet;
 

@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.process.NiceLimit;
 import dev.minos.fault.internal.support.OuterNetwork;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

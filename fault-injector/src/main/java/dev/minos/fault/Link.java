@@ -1,5 +1,7 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.support.Names;
+
 /** The direction from one node to another; a two-way connection uses two links. Prints as {@code n1>n2}. */
 public record Link(String from, String to) implements Comparable<Link> {
 

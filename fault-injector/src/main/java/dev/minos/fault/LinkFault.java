@@ -1,5 +1,7 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.effect.LinkEffect;
+import dev.minos.fault.internal.effect.PacketEffect;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.process.LocalClock;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +59,7 @@ public final class LocalProcess implements NodeProcess {
     }
 
     /** All threads of the family. */
-    List<Integer> threads() {
+    public List<Integer> threads() {
         return family().stream().flatMap(pid -> Proc.threads(pid).stream()).toList();
     }
 

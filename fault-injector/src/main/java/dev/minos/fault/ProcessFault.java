@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.effect.ProcessEffect;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,5 +1,9 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.proxy.LinkState;
+import dev.minos.fault.internal.proxy.Prober;
+import dev.minos.fault.internal.proxy.Route;
+import dev.minos.fault.internal.proxy.SelectorLoop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -40,13 +44,13 @@ public final class ProxyNetwork implements Network {
     private record Door(String from, String to, InetSocketAddress target) {}
 
     private final Map<String, InetSocketAddress> nodes;
-    private final Loop loop;
+    private final SelectorLoop loop;
     private final Map<Link, LinkState> states = new HashMap<>();
     private final Map<Door, InetSocketAddress> doors = new HashMap<>();
     private final List<Rule> rules = new CopyOnWriteArrayList<>();
     private final Prober prober;
 
-    private ProxyNetwork(Map<String, InetSocketAddress> nodes, Loop loop, long seed) throws IOException {
+    private ProxyNetwork(Map<String, InetSocketAddress> nodes, SelectorLoop loop, long seed) throws IOException {
         this.nodes = new LinkedHashMap<>(nodes);
         this.loop = loop;
         Random random = new Random(seed);
@@ -60,7 +64,7 @@ public final class ProxyNetwork implements Network {
 
     /** Opens proxies between nodes that listen at the given addresses; the seed decides the jitter of slow links. */
     public static ProxyNetwork open(Map<String, InetSocketAddress> nodes, long seed) throws IOException {
-        Loop loop = new Loop("minos-proxy");
+        SelectorLoop loop = new SelectorLoop("minos-proxy");
         try {
             ProxyNetwork network = new ProxyNetwork(nodes, loop, seed);
             network.openDoors();

@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.effect.RaftEffect;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

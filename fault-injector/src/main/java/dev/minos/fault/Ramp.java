@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.effect.RampEffect;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

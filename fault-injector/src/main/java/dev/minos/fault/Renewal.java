@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.effect.RaftEffect;
 import java.io.IOException;
 
 /** Bringing back a node whose files no start can do anything with: it becomes a member anew, with an empty directory. */

@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.effect.ScarcityEffect;
 import java.util.List;
 
 /** Nodes that get too little: {@code nice n3 19}, {@code cpu n3 20%}, {@code memory n3 64MB}. */

@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.support.Names;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -22,7 +22,7 @@ public final class Trees {
     private Trees() {}
 
     /** The regular files that are not empty and whose path below the root matches the glob, in order. */
-    static List<Path> files(Path root, String glob) throws IOException {
+    public static List<Path> files(Path root, String glob) throws IOException {
         PathMatcher matcher = root.getFileSystem().getPathMatcher("glob:" + glob);
         List<Path> found = new ArrayList<>();
         visit(root, file -> {
@@ -34,7 +34,7 @@ public final class Trees {
     }
 
     /** Whether there is nothing below the root. */
-    static boolean isEmpty(Path root) throws IOException {
+    public static boolean isEmpty(Path root) throws IOException {
         if (!Files.isDirectory(root)) {
             return true;
         }
@@ -44,7 +44,7 @@ public final class Trees {
     }
 
     /** Deletes everything below the root; the root itself stays. */
-    static void empty(Path root) throws IOException {
+    public static void empty(Path root) throws IOException {
         if (!Files.isDirectory(root)) {
             return;
         }
@@ -98,7 +98,7 @@ public final class Trees {
     }
 
     /** The checksum of every regular file, by its path below the root. */
-    static SortedMap<String, Long> checksums(Path root) throws IOException {
+    public static SortedMap<String, Long> checksums(Path root) throws IOException {
         SortedMap<String, Long> sums = new TreeMap<>();
         byte[] buffer = new byte[65536];
         visit(root, file -> {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.fault.internal.effect.Damage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

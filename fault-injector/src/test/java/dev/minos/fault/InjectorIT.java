@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.fault.internal.effect.ThrottleEvidence;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,7 +117,7 @@ class InjectorIT {
     void aLinkThatIsNeitherThrottledNorSlowToCloseIsFoundOut() throws IOException {
         Set<Link> links = Set.of(new Link("n1", "n2"));
         for (Trouble untrue : List.of(new Trouble.Throttle(64_000), new Trouble.SlowClose(Duration.ofSeconds(1)))) {
-            Evidence evidence = new BurstLook(cluster.network(), new Network.Rule(links, untrue)).look();
+            Evidence evidence = new ThrottleEvidence(cluster.network(), new Network.Rule(links, untrue)).look();
             assertFalse(evidence.proven(), evidence.toString());
         }
     }

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Nodes that are shells doing nothing, behind a proxy network to echo servers. */
-final class ShellCluster implements Cluster, AutoCloseable {
+public final class ShellCluster implements Cluster, AutoCloseable {
     /** Every process of the cluster has the root here in its environment. */
     static final String ENVIRONMENT = "MINOS_IT";
 
@@ -49,7 +49,7 @@ final class ShellCluster implements Cluster, AutoCloseable {
         this.network = ProxyNetwork.open(addresses, 1);
     }
 
-    static ShellCluster start(Path root, int nodes) throws IOException {
+    public static ShellCluster start(Path root, int nodes) throws IOException {
         return new ShellCluster(
                 root, IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toList());
     }

@@ -7,6 +7,11 @@ import dev.minos.kv.http.IdentityHandler;
 import dev.minos.kv.http.PeerHttp;
 import dev.minos.kv.identity.Identities;
 import dev.minos.kv.internal.cluster.ClusterIdentity;
+import dev.minos.kv.internal.startup.ClusterAdmission;
+import dev.minos.kv.internal.startup.DataDirectory;
+import dev.minos.kv.internal.startup.ExitCode;
+import dev.minos.kv.internal.startup.Introduction;
+import dev.minos.kv.internal.startup.Joining;
 import dev.minos.kv.raft.Ending;
 import dev.minos.kv.raft.Interference;
 import dev.minos.kv.raft.NodeStatus;
@@ -372,7 +377,7 @@ public final class KvNode implements AutoCloseable {
 
         private final ExitCode code;
 
-        StartException(ExitCode code, String message, Throwable cause) {
+        public StartException(ExitCode code, String message, Throwable cause) {
             super(message, cause);
             this.code = code;
         }

@@ -2,6 +2,7 @@ package dev.minos.kv;
 
 import dev.minos.kv.http.Limits;
 import dev.minos.kv.http.OnFollower;
+import dev.minos.kv.internal.startup.Security;
 import dev.minos.kv.raft.ConsistentReads;
 import dev.minos.kv.raft.Peer;
 import dev.minos.kv.raft.RaftSettings;

@@ -2,6 +2,7 @@ package dev.minos.kv;
 
 import dev.minos.kv.internal.backup.BackupReader;
 import dev.minos.kv.internal.backup.InvalidBackupException;
+import dev.minos.kv.internal.startup.DataDirectory;
 import dev.minos.kv.raft.GroupBackups;
 import dev.minos.kv.raft.Peer;
 import java.io.IOException;

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.kv.http.Limits;
 import dev.minos.kv.http.OnFollower;
+import dev.minos.kv.internal.startup.ConfigFile;
 import dev.minos.kv.raft.ConsistentReads;
 import java.io.IOException;
 import java.io.InputStream;

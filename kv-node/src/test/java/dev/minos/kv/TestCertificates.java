@@ -17,12 +17,12 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /** An authority and a node's certificate for 127.0.0.1, made by the JDK's keytool for one test. */
-final class TestCertificates {
+public final class TestCertificates {
     private static final char[] PASSWORD = "changeit".toCharArray();
 
     final Path authority;
     final Path certificate;
-    final Path key;
+    public final Path key;
     private final KeyStore store;
 
     private TestCertificates(Path directory, KeyStore store) throws IOException, GeneralSecurityException {
@@ -41,7 +41,7 @@ final class TestCertificates {
                 store.getKey("node", PASSWORD).getEncoded());
     }
 
-    static TestCertificates make(Path directory) throws Exception {
+    public static TestCertificates make(Path directory) throws Exception {
         Files.createDirectories(directory);
         Path file = directory.resolve("store.p12");
         keytool(file, "-alias", "ca", "-dname", "CN=test authority", "-ext", "bc:c");
@@ -80,18 +80,18 @@ final class TestCertificates {
         return Files.writeString(file, "-----BEGIN " + kind + "-----\n" + body + "\n-----END " + kind + "-----\n");
     }
 
-    List<String> flags() {
+    public List<String> flags() {
         return List.of(
                 "--tls-cert", certificate.toString(), "--tls-key", key.toString(), "--tls-ca", authority.toString());
     }
 
     /** Trusts the authority, and shows nothing. */
-    SSLContext trusting() {
+    public SSLContext trusting() {
         return context(new KeyStore[0]);
     }
 
     /** Trusts the authority of one, and shows the certificate of another. */
-    SSLContext showing(TestCertificates other) {
+    public SSLContext showing(TestCertificates other) {
         return context(new KeyStore[] {other.store});
     }
 
@@ -121,7 +121,7 @@ final class TestCertificates {
     }
 
     /** Whether a server lets somebody in who shows these certificates: the handshake, and that it stays open after it. */
-    static boolean isLetIn(SSLContext context, String hostAndPort) throws IOException {
+    public static boolean isLetIn(SSLContext context, String hostAndPort) throws IOException {
         int colon = hostAndPort.indexOf(':');
         try (SSLSocket socket = (SSLSocket) context.getSocketFactory()
                 .createSocket(hostAndPort.substring(0, colon), Integer.parseInt(hostAndPort.substring(colon + 1)))) {

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Nodes as processes of their own, on ports that were free a moment ago. One test thread starts and stops them; any may ask them. */
-final class TestCluster implements AutoCloseable {
+public final class TestCluster implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Pattern LEADER = Pattern.compile("\"leader\":\"(\\w+)\"");
     private static final Pattern CLUSTER = Pattern.compile("\"cluster\":\"([^\"]+)\"");
@@ -41,10 +41,10 @@ final class TestCluster implements AutoCloseable {
     private final @Nullable String token;
 
     /** One node: its addresses stay, its process comes and goes. */
-    static final class Node {
+    public static final class Node {
         final String id;
-        final String http;
-        final String raft;
+        public final String http;
+        public final String raft;
         final String failpoints;
 
         volatile @Nullable Process process;
@@ -87,8 +87,8 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** The same with certificates; requests carry a token where they say nothing else. */
-    static TestCluster startSecured(Path directory, int size, TestCertificates tls, String token, String... extra)
-            throws Exception {
+    public static TestCluster startSecured(
+            Path directory, int size, TestCertificates tls, String token, String... extra) throws Exception {
         return begin(new TestCluster(directory, List.of(extra), tls, token), size);
     }
 
@@ -123,11 +123,11 @@ final class TestCluster implements AutoCloseable {
         }
     }
 
-    List<String> ids() {
+    public List<String> ids() {
         return List.copyOf(nodes.keySet());
     }
 
-    Node node(String id) {
+    public Node node(String id) {
         return java.util.Objects.requireNonNull(nodes.get(id), id);
     }
 
@@ -150,7 +150,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Starts a new node, or one with its old addresses, that asks another one to be taken in. */
-    void join(String id, String via, String... flags) throws IOException {
+    public void join(String id, String via, String... flags) throws IOException {
         if (!nodes.containsKey(id)) {
             nodes.put(id, new Node(id));
         }
@@ -237,7 +237,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** The same for those who may not throw. */
-    String said(String id) {
+    public String said(String id) {
         try {
             Path log = directory.resolve(id + ".log");
             return Files.exists(log) ? Files.readString(log) : "";
@@ -262,7 +262,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** The leader that a majority of the living nodes name, and that is ready itself. */
-    String leader() throws Exception {
+    public String leader() throws Exception {
         String[] found = new String[1];
         await("a leader", () -> {
             Map<String, Integer> named = new LinkedHashMap<>();
@@ -288,7 +288,7 @@ final class TestCluster implements AutoCloseable {
         return found[0];
     }
 
-    String follower() throws Exception {
+    public String follower() throws Exception {
         String leader = leader();
         return ids().stream()
                 .filter(id -> !id.equals(leader) && alive(id))
@@ -297,7 +297,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** The status of a node, empty when it does not answer. */
-    String status(String id) {
+    public String status(String id) {
         Process process = node(id).process;
         if (process == null || !process.isAlive()) {
             return "";
@@ -314,7 +314,7 @@ final class TestCluster implements AutoCloseable {
         return applied.find() ? Long.parseLong(applied.group(1)) : -2;
     }
 
-    HttpResponse<String> send(String id, String method, String path, @Nullable String body, String... headers)
+    public HttpResponse<String> send(String id, String method, String path, @Nullable String body, String... headers)
             throws IOException {
         return send(uri(id, path), method, body, headers);
     }
@@ -356,12 +356,12 @@ final class TestCluster implements AutoCloseable {
         }
     }
 
-    URI uri(String id, String path) {
+    public URI uri(String id, String path) {
         return URI.create(scheme + node(id).http + path);
     }
 
     /** A consistent read, asked again as a client would while the members elect a leader, which a busy machine makes them do. */
-    HttpResponse<String> read(String id, String path) throws Exception {
+    public HttpResponse<String> read(String id, String path) throws Exception {
         AtomicReference<HttpResponse<String>> answer = new AtomicReference<>();
         await(id + " to answer", () -> {
             HttpResponse<String> got = get(id, path + "?level=consistent");
@@ -371,12 +371,12 @@ final class TestCluster implements AutoCloseable {
         return Objects.requireNonNull(answer.get());
     }
 
-    HttpResponse<String> get(String id, String path) throws IOException {
+    public HttpResponse<String> get(String id, String path) throws IOException {
         return send(id, "GET", path, null);
     }
 
     /** Events of a watch, as "id event data"; they come in as long as the node lives. */
-    BlockingQueue<String> watch(String id, String query, String... headers) throws IOException {
+    public BlockingQueue<String> watch(String id, String query, String... headers) throws IOException {
         HttpRequest.Builder request = HttpRequest.newBuilder(uri(id, "/watch?" + query));
         authorize(request, headers);
         BlockingQueue<String> events = new LinkedBlockingQueue<>();
@@ -417,7 +417,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Tells "open" when a watch is, and "ended" when the node ends it. */
-    BlockingQueue<String> watchUntilItEnds(String id, String query, String... headers) {
+    public BlockingQueue<String> watchUntilItEnds(String id, String query, String... headers) {
         HttpRequest.Builder request = HttpRequest.newBuilder(uri(id, "/watch?" + query));
         authorize(request, headers);
         BlockingQueue<String> told = new LinkedBlockingQueue<>();
@@ -460,11 +460,11 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** What is waited for; a node that does not answer is one that does not fulfil it yet. */
-    interface Condition {
+    public interface Condition {
         boolean holds() throws IOException;
     }
 
-    void await(String what, Condition condition) throws Exception {
+    public void await(String what, Condition condition) throws Exception {
         await(what, PATIENCE, condition);
     }
 

@@ -65,11 +65,13 @@ final class CatalogueTest {
 
     @Test
     void aMethodThatIsNotThereIsAnError() throws IOException {
-        byte[] file = classFile("dev/minos/kv/raft/ReadIndex");
-        Place gone = Place.of("dev.minos.kv.raft.ReadIndex", "noSuchMethod", 1);
+        byte[] file = classFile("dev/minos/kv/raft/internal/read/ReadIndex");
+        Place gone = Place.of("dev.minos.kv.raft.internal.read.ReadIndex", "noSuchMethod", 1);
         String said = assertThrows(IllegalStateException.class, () -> gone.changed(file, Nothing.class))
                 .getMessage();
-        assertEquals("dev.minos.kv.raft.ReadIndex.noSuchMethod with 1 parameter is there 0 times, expected once", said);
+        assertEquals(
+                "dev.minos.kv.raft.internal.read.ReadIndex.noSuchMethod with 1 parameter is there 0 times, expected once",
+                said);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.minos.cli;
 
+import dev.minos.cli.internal.command.Subcommands;
+import dev.minos.cli.internal.support.Failure;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

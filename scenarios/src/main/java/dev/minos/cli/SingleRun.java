@@ -1,6 +1,11 @@
 package dev.minos.cli;
 
 import dev.minos.checker.Counterexample;
+import dev.minos.cli.internal.run.Links;
+import dev.minos.cli.internal.run.PreflightSystems;
+import dev.minos.cli.internal.run.RunCommand;
+import dev.minos.cli.internal.run.SystemChoice;
+import dev.minos.cli.internal.support.OperationPicture;
 import dev.minos.fault.namespace.NamespaceTestbed;
 import dev.minos.report.ReportPage;
 import dev.minos.scenario.Fitting;

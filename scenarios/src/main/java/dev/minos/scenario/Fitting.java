@@ -5,6 +5,8 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
 import dev.minos.fault.ProcessFault;
 import dev.minos.fault.RaftFault;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.run.Nemesis;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -208,7 +210,7 @@ public record Fitting(Set<String> modes, boolean deletes, boolean compares, Set<
                 }
             });
         }
-        return Draft.of(scenario, draft -> {
+        return ScenarioBuilder.of(scenario, draft -> {
             draft.workload = workload;
             draft.plan = plan;
             draft.until = until;

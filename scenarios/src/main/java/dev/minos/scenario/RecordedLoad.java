@@ -5,6 +5,9 @@ import dev.minos.checker.Linearizability;
 import dev.minos.checker.Verdict;
 import dev.minos.history.History;
 import dev.minos.history.Recorder;
+import dev.minos.scenario.internal.client.ClientContext;
+import dev.minos.scenario.internal.client.Clients;
+import dev.minos.scenario.internal.client.RunState;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,7 +53,7 @@ public final class RecordedLoad {
         double rate;
         Duration recording;
         try (Recorder recorder = Recorder.create(file, () -> System.nanoTime() - origin)) {
-            Shift shift = new Shift(workload, system, recorder, state, Set.of(), Timing.SETTLE_WITHIN);
+            ClientContext shift = new ClientContext(workload, system, recorder, state, Set.of(), Timing.SETTLE_WITHIN);
             try (Clients clients =
                     Clients.start(workload.kind().crew(shift), shift, List.of(node), new SplittableRandom(seed))) {
                 Thread.sleep(times.warmUp().toMillis());

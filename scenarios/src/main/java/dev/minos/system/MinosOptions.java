@@ -1,6 +1,7 @@
 package dev.minos.system;
 
 import dev.minos.kv.NodeMain;
+import dev.minos.system.internal.minos.NodeCommandLine;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,6 +2,12 @@ package dev.minos.system;
 
 import dev.minos.fault.RaftControl;
 import dev.minos.kv.store.StoreLimits;
+import dev.minos.system.internal.minos.Memory;
+import dev.minos.system.internal.minos.MinosClient;
+import dev.minos.system.internal.minos.MinosEvents;
+import dev.minos.system.internal.minos.MinosRaft;
+import dev.minos.system.internal.minos.NodeCommandLine;
+import dev.minos.system.internal.minos.StatusProbe;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -119,8 +125,7 @@ public final class MinosSystem extends ProcessSystem {
     }
 
     private NodeCommandLine command(String node) {
-        return new NodeCommandLine(
-                node, wiring().httpOf(node), wiring().raftOf(node), peersOf(node), directory(node));
+        return new NodeCommandLine(node, wiring().httpOf(node), wiring().raftOf(node), peersOf(node), directory(node));
     }
 
     private Map<String, String> options(String node) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.scenario.internal.client.RunState;
 import dev.minos.system.NodeStatus;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -2,6 +2,7 @@ package dev.minos.checker.measure;
 
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.Verdict;
+import dev.minos.checker.measure.internal.metric.ModeMeasurement;
 import dev.minos.history.History;
 import java.util.ArrayList;
 import java.util.List;

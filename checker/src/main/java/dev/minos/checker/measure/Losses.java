@@ -18,10 +18,10 @@ public record Losses(
         @Nullable Evidence resurrectedEvidence,
         int failedButSeen,
         @Nullable Evidence failedEvidence) {
-    static final Losses NONE = new Losses(0, null, 0, null, 0, null);
+    public static final Losses NONE = new Losses(0, null, 0, null, 0, null);
 
     /** Of both keys. */
-    Losses and(Losses other) {
+    public Losses and(Losses other) {
         return new Losses(
                 lost + other.lost,
                 lostEvidence != null ? lostEvidence : other.lostEvidence,

@@ -164,7 +164,7 @@ public final class ReadStaleness {
     }
 
     /** Collects rows. One thread. */
-    static final class Rows {
+    public static final class Rows {
         private final @Nullable String mode;
         private int size;
         private int[] index = new int[16];
@@ -175,12 +175,12 @@ public final class ReadStaleness {
         private int[] newer = new int[16];
         private int[] evidence = new int[16];
 
-        Rows(@Nullable String mode) {
+        public Rows(@Nullable String mode) {
             this.mode = mode;
         }
 
         /** A read that is not stale, or not comparable; gives its row. */
-        int add(int readIndex, long nanos, Kind what) {
+        public int add(int readIndex, long nanos, Kind what) {
             if (size == index.length) {
                 grow(2 * size);
             }
@@ -194,13 +194,13 @@ public final class ReadStaleness {
         }
 
         /** What a stale read in row {@code row} missed. */
-        void stale(int row, long nanos, int newerIndex, int evidenceIndex) {
+        public void stale(int row, long nanos, int newerIndex, int evidenceIndex) {
             staleNanos[row] = nanos;
             newer[row] = newerIndex;
             evidence[row] = evidenceIndex;
         }
 
-        void addAll(Rows other) {
+        public void addAll(Rows other) {
             for (int row = 0; row < other.size; row++) {
                 int own = add(other.index[row], other.invokedNanos[row], KINDS[other.kind[row]]);
                 stale(own, other.staleNanos[row], other.newer[row], other.evidence[row]);
@@ -208,7 +208,7 @@ public final class ReadStaleness {
             }
         }
 
-        void missed(int row, int versions) {
+        public void missed(int row, int versions) {
             missed[row] = versions;
         }
 
@@ -217,7 +217,7 @@ public final class ReadStaleness {
         }
 
         /** The row that missed most versions; {@link #NONE} if none missed any. */
-        int mostMissed() {
+        public int mostMissed() {
             int most = NONE;
             for (int row = 0; row < size; row++) {
                 if (missed[row] > (most == NONE ? 0 : missed[most])) {
@@ -227,16 +227,16 @@ public final class ReadStaleness {
             return most;
         }
 
-        int missedBy(int row) {
+        public int missedBy(int row) {
             return missed[row];
         }
 
-        int indexOf(int row) {
+        public int indexOf(int row) {
             return index[row];
         }
 
         /** The read, what it should have seen and what proves it: each {@code index} once, ascending. */
-        List<Integer> operationsOf(int row) {
+        public List<Integer> operationsOf(int row) {
             return IntStream.of(index[row], newer[row], evidence[row])
                     .distinct()
                     .sorted()
@@ -254,7 +254,7 @@ public final class ReadStaleness {
             evidence = Arrays.copyOf(evidence, capacity);
         }
 
-        ReadStaleness build() {
+        public ReadStaleness build() {
             return new ReadStaleness(this);
         }
     }

@@ -18,11 +18,11 @@ public record Relaxation(
     /** Linearizable as it is. */
     public static final Relaxation NONE = new Relaxation(0, 0, "", null);
 
-    static Relaxation undecided(String reason) {
+    public static Relaxation undecided(String reason) {
         return new Relaxation(0, INFINITE, reason, null);
     }
 
-    static Relaxation hopeless(String reason, @Nullable Evidence evidence) {
+    public static Relaxation hopeless(String reason, @Nullable Evidence evidence) {
         return new Relaxation(INFINITE, INFINITE, reason, evidence);
     }
 
@@ -32,7 +32,7 @@ public record Relaxation(
     }
 
     /** What a history of both keys needs. */
-    Relaxation or(Relaxation other) {
+    public Relaxation or(Relaxation other) {
         Relaxation worse = other.atLeast > atLeast ? other : this;
         Relaxation wider = other.atMost > atMost ? other : this;
         String why = worse.reason.isEmpty() ? wider.reason : worse.reason;

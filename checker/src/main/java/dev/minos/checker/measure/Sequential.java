@@ -19,18 +19,18 @@ public record Sequential(
         UNKNOWN
     }
 
-    static final Sequential YES = new Sequential(Answer.YES, "", null);
+    public static final Sequential YES = new Sequential(Answer.YES, "", null);
 
-    static Sequential unknown(String reason) {
+    public static Sequential unknown(String reason) {
         return new Sequential(Answer.UNKNOWN, reason, null);
     }
 
-    static Sequential no(Evidence evidence) {
+    public static Sequential no(Evidence evidence) {
         return new Sequential(Answer.NO, "", evidence);
     }
 
     /** Of both keys. */
-    Sequential and(Sequential other) {
+    public Sequential and(Sequential other) {
         if (answer == Answer.NO || other.answer == Answer.YES) {
             return this;
         }

@@ -58,25 +58,25 @@ public record Sessions(List<Tally> guarantees) {
     }
 
     /** Counts violations over keys. One thread. */
-    static final class Counter {
+    public static final class Counter {
         private final Map<Guarantee, Set<Integer>> processes = new EnumMap<>(Guarantee.class);
         private final Map<Guarantee, Integer> operations = new EnumMap<>(Guarantee.class);
         private final Map<Guarantee, Evidence> first = new EnumMap<>(Guarantee.class);
 
-        void add(Guarantee guarantee, int process, Evidence evidence) {
+        public void add(Guarantee guarantee, int process, Evidence evidence) {
             processes.computeIfAbsent(guarantee, g -> new HashSet<>()).add(process);
             operations.merge(guarantee, 1, Integer::sum);
             first.putIfAbsent(guarantee, evidence);
         }
 
-        void add(Counter other) {
+        public void add(Counter other) {
             other.processes.forEach((guarantee, ids) ->
                     processes.computeIfAbsent(guarantee, g -> new HashSet<>()).addAll(ids));
             other.operations.forEach((guarantee, count) -> operations.merge(guarantee, count, Integer::sum));
             other.first.forEach(first::putIfAbsent);
         }
 
-        Sessions sessions() {
+        public Sessions sessions() {
             List<Tally> out = new ArrayList<>();
             for (Guarantee guarantee : Guarantee.values()) {
                 out.add(new Tally(

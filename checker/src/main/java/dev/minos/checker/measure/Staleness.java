@@ -3,6 +3,8 @@ package dev.minos.checker.measure;
 import dev.minos.checker.FailedCas;
 import dev.minos.checker.KeyHistories;
 import dev.minos.checker.Models;
+import dev.minos.checker.measure.internal.key.Key;
+import dev.minos.checker.measure.internal.metric.KeyStaleness;
 import dev.minos.history.History;
 import dev.minos.history.Partition;
 import java.util.ArrayList;

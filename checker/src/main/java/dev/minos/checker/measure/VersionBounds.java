@@ -31,7 +31,7 @@ public record VersionBounds(
     }
 
     /** What a history of both keys needs. */
-    VersionBounds or(VersionBounds other) {
+    public VersionBounds or(VersionBounds other) {
         Evidence shown = other.atLeast > atLeast ? other.evidence : evidence;
         return new VersionBounds(Math.max(atLeast, other.atLeast), Math.max(atMost, other.atMost), shown);
     }

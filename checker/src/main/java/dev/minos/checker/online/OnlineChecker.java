@@ -1,6 +1,8 @@
 package dev.minos.checker.online;
 
 import dev.minos.checker.KeyResult.Decision;
+import dev.minos.checker.online.internal.Call;
+import dev.minos.checker.online.internal.KeyWindow;
 import dev.minos.history.Operation;
 import dev.minos.history.Values;
 import java.util.HashMap;

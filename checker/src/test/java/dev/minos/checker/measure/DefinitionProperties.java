@@ -32,7 +32,7 @@ class DefinitionProperties {
         }
     }
 
-    /** A process reads 2 before it writes 2; {@link SessionCheckTest} has the history reduced to six operations. */
+    /** A process reads 2 before it writes 2; {@code SessionCheckTest} has the history reduced to six operations. */
     @Example
     void aReadFromTheFutureIsNoDependencyOfAWrite() {
         sessionsAreWhatTheirDefinitionsSay(1504979);

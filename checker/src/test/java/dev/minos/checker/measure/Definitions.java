@@ -10,14 +10,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What docs/measures.md says of sessions and losses, word by word and in the dumbest way; of one key. */
-final class Definitions {
+public final class Definitions {
     private static final int NEVER = History.NEVER;
     private static final int BEFORE_ALL = -1;
 
     private final List<Operation> all;
     private final List<Operation> failed;
 
-    Definitions(History history) {
+    public Definitions(History history) {
         all = new ArrayList<>(Oracle.operations(history));
         all.removeIf(Oracle::contradictsItself);
         all.removeIf(op -> op.completed() == NEVER && op.f().equals("cas") && idle(op));
@@ -109,7 +109,7 @@ final class Definitions {
         return setters(value).stream().mapToInt(Operation::invoked).min().orElse(NEVER);
     }
 
-    int broken(Guarantee guarantee) {
+    public int broken(Guarantee guarantee) {
         return (int) all.stream()
                 .filter(op -> observes(op) && age(op) != null && breaks(op, guarantee))
                 .count();

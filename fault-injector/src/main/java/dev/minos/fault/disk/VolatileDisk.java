@@ -2,6 +2,13 @@ package dev.minos.fault.disk;
 
 import dev.minos.fault.Disk;
 import dev.minos.fault.DiskTrouble;
+import dev.minos.fault.disk.internal.Content;
+import dev.minos.fault.disk.internal.DiskObserver;
+import dev.minos.fault.disk.internal.Inode;
+import dev.minos.fault.disk.internal.Operations;
+import dev.minos.fault.disk.internal.Session;
+import dev.minos.fault.disk.internal.Tree;
+import dev.minos.fault.disk.internal.Troubles;
 import dev.minos.fault.linux.FuseMount;
 import dev.minos.fault.namespace.NamespaceTestbed;
 import java.io.IOException;
@@ -157,7 +164,7 @@ public final class VolatileDisk implements Disk {
 
     @Override
     public synchronized Look look() throws IOException {
-        return Onlooker.look(directory.resolve(Operations.PROBE_NAME));
+        return DiskObserver.look(directory.resolve(Operations.PROBE_NAME));
     }
 
     @Override
@@ -311,7 +318,7 @@ public final class VolatileDisk implements Disk {
         } finally {
             lock.unlock();
         }
-        return durable.equals(Onlooker.sums(directory));
+        return durable.equals(DiskObserver.sums(directory));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.minos.fault.namespace;
 
-import dev.minos.fault.internal.support.OuterNetwork;
 import dev.minos.fault.ProcessGuard;
 import dev.minos.fault.Tools;
+import dev.minos.fault.internal.support.OuterNetwork;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * no process namespace, the inner program's own {@link ProcessGuard} kills its nodes.
  */
 public final class NamespaceTestbed {
-
 
     /** Longer than the inner program takes to heal, stop its nodes and write its verdict. */
     private static final int LINGER_SECONDS = 60;

@@ -6,6 +6,7 @@ import dev.minos.fault.Trees;
 import dev.minos.fault.disk.DiskServer;
 import dev.minos.fault.disk.RemoteDisk;
 import dev.minos.fault.linux.FuseMount;
+import dev.minos.fault.ssh.internal.RemoteShell;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -54,7 +55,7 @@ public final class HostDisk {
         }
         String quoted = SshConnection.quote(directory.toString());
         ssh.atEnd("umount -l " + quoted);
-        Conversation server = ssh.converse("cd " + SshConnection.quote(programs.toString()) + " && exec " + JAVA
+        RemoteShell server = ssh.converse("cd " + SshConnection.quote(programs.toString()) + " && exec " + JAVA
                 + " -Xmx256m -XX:+UseSerialGC -Djna.tmpdir=. -cp 'classes:*' " + DiskServer.class.getName() + " "
                 + quoted
                 + " " + SshConnection.quote(home.resolve("store").toString()) + " " + seed + " 2>errors");

@@ -4,6 +4,11 @@ import dev.minos.fault.Link;
 import dev.minos.fault.Network;
 import dev.minos.fault.Rules;
 import dev.minos.fault.Trouble;
+import dev.minos.fault.ssh.internal.Filtering;
+import dev.minos.fault.ssh.internal.Firewall;
+import dev.minos.fault.ssh.internal.HostProbes;
+import dev.minos.fault.ssh.internal.Shaper;
+import dev.minos.fault.ssh.internal.Shaping;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -66,7 +71,7 @@ public final class RemoteNetwork implements Network {
         return network;
     }
 
-    SshConnection host(String node) {
+    public SshConnection host(String node) {
         SshConnection ssh = hosts.get(node);
         if (ssh == null) {
             throw new IllegalArgumentException("there is no node " + node + " in this network");
@@ -74,7 +79,7 @@ public final class RemoteNetwork implements Network {
         return ssh;
     }
 
-    Firewall firewall(String node) {
+    public Firewall firewall(String node) {
         Firewall firewall = firewalls.get(node);
         if (firewall == null) {
             throw new IllegalArgumentException("there is no node " + node + " in this network");
@@ -91,7 +96,7 @@ public final class RemoteNetwork implements Network {
     }
 
     /** The place of a node in every host's list of peers. */
-    int number(String node) {
+    public int number(String node) {
         return new ArrayList<>(hosts.keySet()).indexOf(node);
     }
 
@@ -165,7 +170,7 @@ public final class RemoteNetwork implements Network {
         }
     }
 
-    Filtering filtering(Link link) {
+    public Filtering filtering(Link link) {
         return filterings.getOrDefault(link, Filtering.NONE);
     }
 

@@ -8,6 +8,7 @@ import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Scarcity;
 import dev.minos.fault.StrobeLimit;
 import dev.minos.fault.StrobeScript;
+import dev.minos.fault.ssh.internal.HostNiceness;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.minos.fault.ssh;
 
+import dev.minos.fault.ssh.internal.RemoteShell;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -190,8 +191,8 @@ public final class SshConnection implements AutoCloseable {
     }
 
     /** Starts a shell command that answers each line with a line; it ends with the connection. */
-    Conversation converse(String command) throws IOException {
-        return new Conversation(host.node(), channel(command));
+    RemoteShell converse(String command) throws IOException {
+        return new RemoteShell(host.node(), channel(command));
     }
 
     private ChannelExec channel(String command) throws IOException {

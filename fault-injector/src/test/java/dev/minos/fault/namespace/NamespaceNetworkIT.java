@@ -13,6 +13,7 @@ import dev.minos.fault.NodeProcess;
 import dev.minos.fault.ProcessGuard;
 import dev.minos.fault.Tools;
 import dev.minos.fault.Trouble;
+import dev.minos.fault.namespace.internal.PacketSwitchIT;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class NamespaceNetworkIT {
+public class NamespaceNetworkIT {
     private static final Duration SILENCE = Duration.ofMillis(200);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final List<String> NODES = List.of("n1", "n2", "n3");
@@ -62,7 +63,7 @@ class NamespaceNetworkIT {
         Inside.run(OneAfterTheOther.class);
     }
 
-    static NamespaceNetwork open(Carrier carrier) throws IOException {
+    public static NamespaceNetwork open(Carrier carrier) throws IOException {
         return NamespaceNetwork.open(new NamespaceNetwork.Settings(NODES, PORT, carrier, 1, null));
     }
 

@@ -11,6 +11,7 @@ import dev.minos.fault.FakeClock;
 import dev.minos.fault.Tools;
 import dev.minos.fault.Trouble;
 import dev.minos.fault.internal.clock.ClockReader;
+import dev.minos.fault.ssh.internal.Shaper;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Hosts for tests: a network namespace each, joined by a bridge, with a real sshd inside. Needs root. */
-final class Hosts implements AutoCloseable {
+public final class Hosts implements AutoCloseable {
     static final int PORT = 2222;
     private static final String SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
@@ -30,7 +30,7 @@ final class Hosts implements AutoCloseable {
     }
 
     /** Why there can be none here, null when there can. */
-    static @Nullable String obstacle() {
+    public static @Nullable String obstacle() {
         if (!"root".equals(System.getProperty("user.name"))) {
             return "only root makes network namespaces with sshd in them";
         }
@@ -47,7 +47,7 @@ final class Hosts implements AutoCloseable {
         }
     }
 
-    static Hosts start(Path directory, int number) throws IOException {
+    public static Hosts start(Path directory, int number) throws IOException {
         Hosts hosts = new Hosts(directory);
         try {
             hosts.keys();
@@ -131,7 +131,7 @@ final class Hosts implements AutoCloseable {
         Trees.remove(directory.resolve("bin"));
     }
 
-    String address(int number) {
+    public String address(int number) {
         return "10.213." + subnet + "." + (number + 1);
     }
 
@@ -160,7 +160,7 @@ final class Hosts implements AutoCloseable {
     }
 
     /** What becomes of a connection from one host to another's sshd, which greets whoever connects. */
-    enum Talk {
+    public enum Talk {
         GREETED,
         REFUSED,
         /** It is made, and nothing comes. */
@@ -168,7 +168,7 @@ final class Hosts implements AutoCloseable {
         SILENT
     }
 
-    Talk talk(int from, int to) throws IOException {
+    public Talk talk(int from, int to) throws IOException {
         String code = inside(
                 from,
                 "timeout 1.5 bash -c 'exec 3<>/dev/tcp/" + address(to) + "/" + PORT
@@ -181,7 +181,7 @@ final class Hosts implements AutoCloseable {
         };
     }
 
-    String inside(int number, String script) throws IOException {
+    public String inside(int number, String script) throws IOException {
         return Tools.run(List.of("ip", "netns", "exec", namespaces.get(number - 1), "sh", "-c", script));
     }
 

@@ -19,6 +19,7 @@ import dev.minos.fault.Link;
 import dev.minos.fault.Network;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Trouble;
+import dev.minos.fault.ssh.internal.Firewall;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

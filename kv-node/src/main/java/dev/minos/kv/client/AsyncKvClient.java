@@ -1,5 +1,9 @@
 package dev.minos.kv.client;
 
+import dev.minos.kv.client.internal.call.Endpoints;
+import dev.minos.kv.client.internal.call.Json;
+import dev.minos.kv.client.internal.call.Lanes;
+import dev.minos.kv.client.internal.call.Settings;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

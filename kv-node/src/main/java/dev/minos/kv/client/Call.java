@@ -1,5 +1,6 @@
 package dev.minos.kv.client;
 
+import dev.minos.kv.client.internal.call.Endpoints;
 import java.io.EOFException;
 import java.net.ConnectException;
 import java.net.SocketException;

@@ -1,5 +1,8 @@
 package dev.minos.kv.client;
 
+import dev.minos.kv.client.internal.call.Endpoints;
+import dev.minos.kv.client.internal.call.Json;
+import dev.minos.kv.client.internal.call.Settings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

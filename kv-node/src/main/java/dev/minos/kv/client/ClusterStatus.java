@@ -1,5 +1,6 @@
 package dev.minos.kv.client;
 
+import dev.minos.kv.client.internal.call.Json;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,7 @@
 package dev.minos.kv.client;
 
+import dev.minos.kv.client.internal.call.Endpoints;
+import dev.minos.kv.client.internal.call.Settings;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.minos.kv.client;
 
+import dev.minos.kv.client.internal.call.Json;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

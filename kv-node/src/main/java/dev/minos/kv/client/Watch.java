@@ -1,5 +1,6 @@
 package dev.minos.kv.client;
 
+import dev.minos.kv.client.internal.call.Json;
 import dev.minos.kv.client.internal.sse.EventParser;
 import java.io.IOException;
 import java.net.URI;

@@ -1,5 +1,18 @@
 package dev.minos.kv.http;
 
+import dev.minos.kv.http.internal.access.BodyReader;
+import dev.minos.kv.http.internal.access.Guard;
+import dev.minos.kv.http.internal.access.Metrics;
+import dev.minos.kv.http.internal.handler.Routes;
+import dev.minos.kv.http.internal.handler.StoppableHandler;
+import dev.minos.kv.http.internal.request.BadRequestException;
+import dev.minos.kv.http.internal.request.ClientTimeouts;
+import dev.minos.kv.http.internal.request.Framing;
+import dev.minos.kv.http.internal.request.Route;
+import dev.minos.kv.http.internal.request.Target;
+import dev.minos.kv.http.internal.response.Forwarder;
+import dev.minos.kv.http.internal.response.Replies;
+import dev.minos.kv.http.internal.watch.WatchHandler;
 import dev.minos.kv.internal.memory.Heap;
 import dev.minos.kv.internal.server.Listener;
 import dev.minos.kv.raft.GroupClosedException;
@@ -91,7 +104,7 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /** A HEAD is done like the GET whose body it leaves out (RFC 9110, section 9.3.2). */
-    static String method(HttpServerExchange exchange) {
+    public static String method(HttpServerExchange exchange) {
         String method = exchange.getRequestMethod().toString();
         return method.equals("HEAD") ? "GET" : method;
     }
@@ -141,7 +154,7 @@ public final class HttpServer implements AutoCloseable {
                 exchange,
                 settings.limits().batchBytes(),
                 route.body(),
-                Patience.LONGEST,
+                ClientTimeouts.LONGEST,
                 body -> exchange.dispatch(
                         exchange.getConnection().getWorker(), () -> run(exchange, target, route, body, now)));
     }

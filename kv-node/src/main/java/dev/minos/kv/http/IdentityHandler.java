@@ -1,5 +1,9 @@
 package dev.minos.kv.http;
 
+import dev.minos.kv.http.internal.handler.StatusHandler;
+import dev.minos.kv.http.internal.request.BadRequestException;
+import dev.minos.kv.http.internal.request.Json;
+import dev.minos.kv.http.internal.response.Replies;
 import dev.minos.kv.identity.Identities;
 import dev.minos.kv.internal.cluster.ClusterRecord;
 import dev.minos.kv.raft.NodeStatus;
@@ -52,7 +56,7 @@ public final class IdentityHandler {
      * Whether a node has been a member of this cluster: it and we know some member as the same disk. What others are called
      * says nothing, since most clusters begin with {@code n1}.
      */
-    boolean hasMet(PeerHttp.Identity other) {
+    public boolean hasMet(PeerHttp.Identity other) {
         Map<String, String> known = identities.all();
         return other.members().keySet().stream()
                 .anyMatch(id -> known.containsKey(id)
@@ -60,11 +64,11 @@ public final class IdentityHandler {
     }
 
     /** Whether a disk has introduced itself under an id. */
-    boolean knows(String id) {
+    public boolean knows(String id) {
         return identities.all().containsKey(id);
     }
 
-    void get(HttpServerExchange exchange) {
+    public void get(HttpServerExchange exchange) {
         List<Map<String, Object>> list =
                 members.get().stream().map(StatusHandler::member).toList();
         Map<String, Object> body = new LinkedHashMap<>();
@@ -81,7 +85,7 @@ public final class IdentityHandler {
         Replies.sendJson(exchange, 200, body);
     }
 
-    void post(HttpServerExchange exchange, byte[] body) {
+    public void post(HttpServerExchange exchange, byte[] body) {
         Map<String, String> fields = Json.fields(body, List.of("id", "incarnation"));
         String id = fields.get("id");
         String incarnation = fields.get("incarnation");

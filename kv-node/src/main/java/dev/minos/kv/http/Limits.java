@@ -1,5 +1,7 @@
 package dev.minos.kv.http;
 
+import dev.minos.kv.http.internal.request.BadRequestException;
+
 /**
  * What a request may be at most. The log takes entries of 4 MB, so a whole batch must stay below; a key travels in the
  * first line of a request, percent-encoded, and that has 64 KiB.
@@ -34,7 +36,7 @@ public record Limits(int keyBytes, int valueBytes, int batchBytes, int batchKeys
         }
     }
 
-    void checkKey(byte[] key) {
+    public void checkKey(byte[] key) {
         if (key.length == 0) {
             throw new BadRequestException("the key is empty");
         }
@@ -43,7 +45,7 @@ public record Limits(int keyBytes, int valueBytes, int batchBytes, int batchKeys
         }
     }
 
-    void checkValue(byte[] value) {
+    public void checkValue(byte[] value) {
         if (value.length > valueBytes) {
             throw new BadRequestException(
                     413, "the value has " + value.length + " bytes; " + valueBytes + " are allowed");

@@ -1,5 +1,7 @@
 package dev.minos.kv.http;
 
+import dev.minos.kv.http.internal.request.IdentityJson;
+import dev.minos.kv.http.internal.request.Json;
 import dev.minos.kv.security.Tls;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -33,12 +35,12 @@ public final class PeerHttp {
     }
 
     /** Where something stands at a node. */
-    String location(String address, String target) {
+    public String location(String address, String target) {
         return (tls == null ? "http://" : "https://") + address + target;
     }
 
     /** The same for Java, which is stricter about characters than clients are: what it does not allow is encoded. */
-    URI uri(String address, String target) {
+    public URI uri(String address, String target) {
         StringBuilder strict = new StringBuilder(target.length());
         for (byte b : target.getBytes(StandardCharsets.UTF_8)) {
             if (b > ' ' && ALLOWED.indexOf(b) >= 0 || Character.isLetterOrDigit(b & 0xff) && b > 0) {

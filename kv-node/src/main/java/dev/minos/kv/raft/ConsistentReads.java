@@ -2,7 +2,7 @@ package dev.minos.kv.raft;
 
 /** How a {@code consistent} read is confirmed. */
 public enum ConsistentReads {
-    /** A majority confirms the leader after the read arrived: {@link ReadIndex}. */
+    /** A majority confirms the leader after the read arrived: {@code ReadIndex}. */
     READ_INDEX,
     /** An empty entry goes through the log first: slower, and the simplest to trust. */
     LOG,

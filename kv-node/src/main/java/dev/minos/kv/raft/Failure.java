@@ -54,7 +54,7 @@ public record Failure(Effect effect, Reason reason, String message) {
      * says that the command is in no log. After that, a lost leadership says nothing at all: the entry may be on a
      * majority already, and the next leader will keep it.
      *
-     * @param mayBeInLog {@link Proposal#mayBeInLog} at the time of the exception
+     * @param mayBeInLog {@code Proposal.mayBeInLog} at the time of the exception
      */
     public static Failure ofWrite(Throwable failure, boolean mayBeInLog) {
         Throwable cause = unwrap(failure);
@@ -125,7 +125,7 @@ public record Failure(Effect effect, Reason reason, String message) {
         return message == null ? cause.getClass().getSimpleName() : message;
     }
 
-    static Throwable unwrap(Throwable failure) {
+    public static Throwable unwrap(Throwable failure) {
         Throwable cause = failure;
         while ((cause instanceof CompletionException || cause instanceof ExecutionException)
                 && cause.getCause() != null) {

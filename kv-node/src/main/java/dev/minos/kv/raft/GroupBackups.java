@@ -2,6 +2,7 @@ package dev.minos.kv.raft;
 
 import dev.minos.kv.internal.backup.BackupReader;
 import dev.minos.kv.internal.backup.BackupWriter;
+import dev.minos.kv.raft.internal.storage.SnapshotDirectory;
 import dev.minos.kv.store.Position;
 import dev.minos.kv.store.StoreDump;
 import java.io.IOException;

@@ -4,7 +4,7 @@ package dev.minos.kv.raft;
 public final class GroupClosedException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
-    GroupClosedException() {
+    public GroupClosedException() {
         super("this node takes no part any more: it was removed, or is stopping");
     }
 }

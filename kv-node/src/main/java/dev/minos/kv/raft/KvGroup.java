@@ -1,6 +1,15 @@
 package dev.minos.kv.raft;
 
 import dev.minos.kv.internal.cluster.ClusterIdentity;
+import dev.minos.kv.raft.internal.group.AppliedMessage;
+import dev.minos.kv.raft.internal.group.Debounce;
+import dev.minos.kv.raft.internal.group.Join;
+import dev.minos.kv.raft.internal.group.KvStateMachine;
+import dev.minos.kv.raft.internal.group.PeerAddresses;
+import dev.minos.kv.raft.internal.group.Proposal;
+import dev.minos.kv.raft.internal.group.WriteBatcher;
+import dev.minos.kv.raft.internal.read.ReadIndex;
+import dev.minos.kv.raft.internal.storage.Checkpoints;
 import dev.minos.kv.store.Command;
 import dev.minos.kv.store.Result;
 import dev.minos.kv.store.Store;
@@ -56,13 +65,13 @@ public final class KvGroup {
     private final ReadWriteLock handingOver = new ReentrantReadWriteLock();
 
     private final ReadIndex index;
-    private final OwnView addresses;
+    private final PeerAddresses addresses;
     private final ClusterIdentity identity;
     private final Membership membership;
     private final Snapshots snapshots;
     private final SharedRounds confirmations;
     private final ExecutorService proposals;
-    private final SharedEntries entries;
+    private final WriteBatcher entries;
     private final Debounce commits;
     private final AtomicLong callIds = new AtomicLong();
 
@@ -103,7 +112,7 @@ public final class KvGroup {
             thread.setDaemon(true);
             return thread;
         });
-        this.entries = new SharedEntries(this::propose, LONGEST_WAIT, settings.writeTimeout(), proposals);
+        this.entries = new WriteBatcher(this::propose, LONGEST_WAIT, settings.writeTimeout(), proposals);
         this.commits = new Debounce(LULL, () -> index.announceCommit(division));
     }
 
@@ -209,11 +218,11 @@ public final class KvGroup {
     }
 
     /** On the leader: contacts every follower now. */
-    void sendHeartbeats() {
+    public void sendHeartbeats() {
         index.announceCommit(division);
     }
 
-    boolean isReadyLeader() {
+    public boolean isReadyLeader() {
         DivisionInfo info = division.getInfo();
         return info.isAlive() && info.isLeader() && info.isLeaderReady();
     }
@@ -252,8 +261,7 @@ public final class KvGroup {
     }
 
     /** Where this node reaches a member's Raft; null when unknown. */
-    @Nullable
-    InetSocketAddress raftAddress(RaftPeerId member) {
+    public @Nullable InetSocketAddress raftAddress(RaftPeerId member) {
         return addresses.raft(member, division.getRaftConf());
     }
 
@@ -265,7 +273,7 @@ public final class KvGroup {
         return membership;
     }
 
-    RaftServer.Division division() {
+    public RaftServer.Division division() {
         return division;
     }
 
@@ -310,7 +318,7 @@ public final class KvGroup {
     }
 
     /** Whether the group has members, as far as this node's log says, and this node is none of them. */
-    boolean isRemoved() {
+    public boolean isRemoved() {
         return !division.getRaftConf().getCurrentPeers().isEmpty() && !isMember();
     }
 
@@ -322,7 +330,7 @@ public final class KvGroup {
     }
 
     /** On the leader: whether a follower could lead at once. Until it can, Ratis would refuse every write. */
-    boolean isUpToDate(String follower) {
+    public boolean isUpToDate(String follower) {
         long last = division.getRaftLog().getNextIndex() - 1;
         return index.matchIndex(RaftPeerId.valueOf(follower)) >= last - Checkpoints.NEAR_ENTRIES;
     }
@@ -339,7 +347,7 @@ public final class KvGroup {
                 .toList();
     }
 
-    List<NodeStatus.Member> members() {
+    public List<NodeStatus.Member> members() {
         List<NodeStatus.Member> members = new ArrayList<>();
         for (RaftPeerRole role : List.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)) {
             for (RaftPeer peer : division.getRaftConf().getAllPeers(role)) {

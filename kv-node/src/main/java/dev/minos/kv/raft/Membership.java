@@ -3,6 +3,7 @@ package dev.minos.kv.raft;
 import dev.minos.kv.internal.cluster.ChangeRejectedException;
 import dev.minos.kv.internal.cluster.JoinStatus;
 import dev.minos.kv.internal.cluster.Removal;
+import dev.minos.kv.raft.internal.group.Join;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -77,12 +78,12 @@ public final class Membership {
     public static final class RefusedException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        RefusedException(String message) {
+        public RefusedException(String message) {
             super(message);
         }
     }
 
-    static String ofAnotherCluster(String id) {
+    public static String ofAnotherCluster(String id) {
         return id + " has data of another cluster, which would be mixed with this one's; start it anew with an empty"
                 + " directory and --join";
     }
@@ -223,7 +224,7 @@ public final class Membership {
     }
 
     /** On the leader: the followers that it has heard of within a second. */
-    List<String> nearFollowers() {
+    public List<String> nearFollowers() {
         return followers().stream()
                 .filter(follower -> follower.getLastRpcElapsedTimeMs() < 1000)
                 .map(follower -> RaftPeerId.valueOf(follower.getId().getId()).toString())

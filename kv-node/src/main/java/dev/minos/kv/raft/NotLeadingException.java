@@ -4,7 +4,7 @@ package dev.minos.kv.raft;
 public final class NotLeadingException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    NotLeadingException(String message) {
+    public NotLeadingException(String message) {
         super(message);
     }
 }

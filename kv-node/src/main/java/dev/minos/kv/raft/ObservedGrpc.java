@@ -3,6 +3,13 @@ package dev.minos.kv.raft;
 import dev.minos.kv.internal.cluster.ClusterCheck;
 import dev.minos.kv.internal.cluster.NodeProbe;
 import dev.minos.kv.internal.cluster.StampingRpc;
+import dev.minos.kv.raft.internal.read.ReadIndex;
+import dev.minos.kv.raft.internal.transport.BeforeSnapshots;
+import dev.minos.kv.raft.internal.transport.FlushBeforeAck;
+import dev.minos.kv.raft.internal.transport.NodeAppender;
+import dev.minos.kv.raft.internal.transport.Observers;
+import dev.minos.kv.raft.internal.transport.RecipientCheck;
+import dev.minos.kv.raft.internal.transport.SerializingInterceptor;
 import dev.minos.kv.security.Tls;
 import java.util.List;
 import java.util.function.Consumer;
@@ -25,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Ratis' gRPC transport, with every append reply shown to the {@link ReadIndex} of its group, and every snapshot
- * that is sent to its {@link Transfers} and through {@link ChunkBuffers}. What comes from other members passes guards against
- * other clusters and against what Ratis gets wrong: {@link ClusterCheck}, {@link Addressee}, {@link InTurn}, {@link SyncedReplies}, {@link BeforeSnapshots}, {@link OvertakenEntries}. Ratis makes
+ * that is sent to its {@code Transfers} and through {@code ChunkBuffers}. What comes from other members passes guards against
+ * other clusters and against what Ratis gets wrong: {@link ClusterCheck}, {@link RecipientCheck}, {@link SerializingInterceptor}, {@link FlushBeforeAck}, {@link BeforeSnapshots}, {@code OvertakenEntries}. Ratis makes
  * this object itself, from the class name in its configuration; what it must know comes in the {@link Parameters}.
  */
 public final class ObservedGrpc implements RpcType {
@@ -40,9 +47,9 @@ public final class ObservedGrpc implements RpcType {
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, types) -> {
             // What is added last sees a message first.
             NettyServerBuilder guarded = builder.intercept(new BeforeSnapshots(observers::temporary))
-                    .intercept(new InTurn(id -> observers.of(id).turn()))
-                    .intercept(new SyncedReplies(observers::log))
-                    .intercept(new Addressee(observers::self));
+                    .intercept(new SerializingInterceptor(id -> observers.of(id).turn()))
+                    .intercept(new FlushBeforeAck(observers::log))
+                    .intercept(new RecipientCheck(observers::self));
             return (interfering == null ? guarded : interfering.customize(guarded, types))
                     .addService(NodeProbe.service(observers.identity()))
                     .intercept(new ClusterCheck(observers.identity(), observers::address));
@@ -77,7 +84,7 @@ public final class ObservedGrpc implements RpcType {
     }
 
     /** The leader's state as Ratis made it; only replies are looked at, after Ratis has handled them. */
-    record Observed(LeaderState leader, ReadIndex index, Consumer<AppendEntriesReplyProto> replies)
+    public record Observed(LeaderState leader, ReadIndex index, Consumer<AppendEntriesReplyProto> replies)
             implements LeaderState {
         Observed(LeaderState leader, ReadIndex index) {
             this(leader, index, reply -> {});

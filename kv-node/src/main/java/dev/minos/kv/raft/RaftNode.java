@@ -1,6 +1,17 @@
 package dev.minos.kv.raft;
 
 import dev.minos.kv.internal.cluster.ClusterIdentity;
+import dev.minos.kv.raft.internal.group.Join;
+import dev.minos.kv.raft.internal.group.KvStateMachine;
+import dev.minos.kv.raft.internal.group.PeerAddresses;
+import dev.minos.kv.raft.internal.group.RatisKeys;
+import dev.minos.kv.raft.internal.storage.LogCheck;
+import dev.minos.kv.raft.internal.task.Balancer;
+import dev.minos.kv.raft.internal.task.Expirer;
+import dev.minos.kv.raft.internal.task.FastFailover;
+import dev.minos.kv.raft.internal.task.IdentityAgreement;
+import dev.minos.kv.raft.internal.task.Watchdog;
+import dev.minos.kv.raft.internal.transport.Observers;
 import dev.minos.kv.store.StoreMemory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -114,7 +125,7 @@ public final class RaftNode implements AutoCloseable {
                                 identity,
                                 observers.gate(),
                                 observers.of(entry.getKey()).joining(),
-                                new OwnView(self, peers, identity),
+                                new PeerAddresses(self, peers, identity),
                                 settings.tls()),
                         executor));
             }
@@ -249,7 +260,7 @@ public final class RaftNode implements AutoCloseable {
         this.chores = List.of(
                 agreement,
                 new Watchdog(server, this.groups, settings.electionMax(), ending),
-                new Succession(server, this.groups, id -> observers.of(id).turn(), settings.electionMin()),
+                new FastFailover(server, this.groups, id -> observers.of(id).turn(), settings.electionMin()),
                 new Expirer(this.groups, settings.clock()),
                 new Balancer(this.groups));
         chores.forEach(Chore::start);

@@ -1,5 +1,6 @@
 package dev.minos.kv.raft;
 
+import dev.minos.kv.raft.internal.storage.Checkpoints;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -6,7 +6,7 @@ public final class WriteFailedException extends RuntimeException {
 
     private final transient Failure failure;
 
-    WriteFailedException(Failure failure, Throwable cause) {
+    public WriteFailedException(Failure failure, Throwable cause) {
         super(failure.message(), cause);
         this.failure = failure;
     }

@@ -25,11 +25,11 @@ public record Change(byte[] key, byte @Nullable [] value, long expiresMillis, lo
     }
 
     /** Records and log entries hold both in one number: a time, or a negated lease id. */
-    static Change withLifetime(byte[] key, byte @Nullable [] value, long lifetime) {
+    public static Change withLifetime(byte[] key, byte @Nullable [] value, long lifetime) {
         return new Change(key, value, Math.max(0, lifetime), Math.max(0, -lifetime));
     }
 
-    long lifetime() {
+    public long lifetime() {
         return lease == NO_LEASE ? expiresMillis : -lease;
     }
 

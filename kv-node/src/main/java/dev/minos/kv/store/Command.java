@@ -1,6 +1,6 @@
 package dev.minos.kv.store;
 
-import dev.minos.kv.internal.txn.Transaction;
+import dev.minos.kv.store.internal.txn.Transaction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +78,7 @@ public sealed interface Command {
 
     /** Removes keys and leases whose time is over at this moment, about {@link #AT_ONCE} keys of each kind at most. */
     record Expire(long nowMillis) implements Command {
-        static final int AT_ONCE = 1000;
+        public static final int AT_ONCE = 1000;
     }
 
     /** Records a fact about the cluster, for {@link Store#meta}. The first value for a name stays. */

@@ -1,15 +1,15 @@
 package dev.minos.kv.store;
 
-import static dev.minos.kv.store.Fields.readChange;
-import static dev.minos.kv.store.Fields.readCondition;
-import static dev.minos.kv.store.Fields.readSession;
-import static dev.minos.kv.store.Fields.readTransaction;
-import static dev.minos.kv.store.Fields.requiredBytes;
-import static dev.minos.kv.store.Fields.writeBytes;
-import static dev.minos.kv.store.Fields.writeChange;
-import static dev.minos.kv.store.Fields.writeCondition;
-import static dev.minos.kv.store.Fields.writeSession;
-import static dev.minos.kv.store.Fields.writeTransaction;
+import static dev.minos.kv.store.internal.Fields.readChange;
+import static dev.minos.kv.store.internal.Fields.readCondition;
+import static dev.minos.kv.store.internal.Fields.readSession;
+import static dev.minos.kv.store.internal.Fields.readTransaction;
+import static dev.minos.kv.store.internal.Fields.requiredBytes;
+import static dev.minos.kv.store.internal.Fields.writeBytes;
+import static dev.minos.kv.store.internal.Fields.writeChange;
+import static dev.minos.kv.store.internal.Fields.writeCondition;
+import static dev.minos.kv.store.internal.Fields.writeSession;
+import static dev.minos.kv.store.internal.Fields.writeTransaction;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -32,7 +32,7 @@ public record Entry(byte[] value, long version, long expiresMillis, long lease) 
     }
 
     /** As the store holds it: version, {@link Change#lifetime}, value. */
-    byte[] encode() {
+    public byte[] encode() {
         return ByteBuffer.allocate(HEADER_BYTES + value.length)
                 .putLong(version)
                 .putLong(lease == Change.NO_LEASE ? expiresMillis : -lease)
@@ -40,7 +40,7 @@ public record Entry(byte[] value, long version, long expiresMillis, long lease) 
                 .array();
     }
 
-    static Entry decode(byte[] record) {
+    public static Entry decode(byte[] record) {
         ByteBuffer in = ByteBuffer.wrap(record);
         long version = in.getLong();
         long lifetime = in.getLong();

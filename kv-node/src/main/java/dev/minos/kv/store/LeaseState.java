@@ -19,11 +19,11 @@ public record LeaseState(long id, long ttlMillis, long expiresMillis, int keys, 
         return index * groups + group;
     }
 
-    LeaseState with(long newExpiresMillis, int newKeys) {
+    public LeaseState with(long newExpiresMillis, int newKeys) {
         return new LeaseState(id, ttlMillis, newExpiresMillis, newKeys, owner);
     }
 
-    byte[] encode() {
+    public byte[] encode() {
         byte[] name = owner.getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES + name.length)
                 .putLong(ttlMillis)
@@ -33,7 +33,7 @@ public record LeaseState(long id, long ttlMillis, long expiresMillis, int keys, 
                 .array();
     }
 
-    static LeaseState decode(long id, byte[] record) {
+    public static LeaseState decode(long id, byte[] record) {
         ByteBuffer in = ByteBuffer.wrap(record);
         return new LeaseState(
                 id,

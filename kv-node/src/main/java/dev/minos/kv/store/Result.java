@@ -1,6 +1,6 @@
 package dev.minos.kv.store;
 
-import dev.minos.kv.internal.txn.OperationResult;
+import dev.minos.kv.store.internal.txn.OperationResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

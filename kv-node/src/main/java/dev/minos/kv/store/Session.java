@@ -10,7 +10,7 @@ import java.util.UUID;
  * @param sequence grows with every write of the client; the last {@link #WINDOW} may be under way at once
  */
 public record Session(String client, long sequence) {
-    static final int WINDOW = 64;
+    public static final int WINDOW = 64;
 
     public Session {
         if (!client.matches("[A-Za-z0-9_.-]{1,64}") || sequence < 1) {

@@ -1,6 +1,14 @@
 package dev.minos.kv.store;
 
-import dev.minos.kv.internal.txn.OperationResult;
+import dev.minos.kv.store.internal.Commands;
+import dev.minos.kv.store.internal.EventLog;
+import dev.minos.kv.store.internal.Keys;
+import dev.minos.kv.store.internal.Leases;
+import dev.minos.kv.store.internal.Quota;
+import dev.minos.kv.store.internal.Receipts;
+import dev.minos.kv.store.internal.Sessions;
+import dev.minos.kv.store.internal.Spaces;
+import dev.minos.kv.store.internal.txn.OperationResult;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

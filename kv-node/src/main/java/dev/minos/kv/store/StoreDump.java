@@ -2,6 +2,8 @@ package dev.minos.kv.store;
 
 import dev.minos.kv.internal.backup.BackupReader;
 import dev.minos.kv.internal.backup.BackupWriter;
+import dev.minos.kv.store.internal.NativeLibrary;
+import dev.minos.kv.store.internal.Spaces;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.minos.kv.store;
 
+import dev.minos.kv.store.internal.NativeLibrary;
 import java.io.IOException;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;

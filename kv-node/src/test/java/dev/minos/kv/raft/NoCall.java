@@ -6,7 +6,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /** A call that nobody has made; tests override what they look at. */
-class NoCall<Q, A> extends ServerCall<Q, A> {
+public class NoCall<Q, A> extends ServerCall<Q, A> {
     @Override
     public void request(int messages) {}
 

@@ -2,6 +2,7 @@ package dev.minos.kv.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.minos.kv.raft.internal.read.ReadIndex;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;

@@ -37,10 +37,10 @@ import org.apache.ratis.util.TimeDuration;
  * Servers of Ratis in this JVM, with none of the settings and guards of Minos' nodes. The one named {@value #FIRST} is
  * elected, and no election timeout passes after that: what happens is what the test brings about. Belongs to one thread.
  */
-final class PlainRatis implements AutoCloseable {
+public final class PlainRatis implements AutoCloseable {
     static final String FIRST = "a";
-    static final RaftGroupId GROUP = RaftGroupId.randomId();
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    public static final RaftGroupId GROUP = RaftGroupId.randomId();
+    public static final Duration PATIENCE = Duration.ofSeconds(60);
     /** Several times the first election timeout: a member that is a follower after this has lost its election. */
     private static final Duration FIRST_ELECTION = Duration.ofSeconds(5);
 
@@ -50,13 +50,13 @@ final class PlainRatis implements AutoCloseable {
     private final Map<String, RaftServer> servers = new HashMap<>();
     private volatile Predicate<Object> arrives = message -> true;
 
-    PlainRatis(Path directory, RaftProperties settings) {
+    public PlainRatis(Path directory, RaftProperties settings) {
         this.directory = directory;
         this.settings = settings;
     }
 
     /** Starts these members, on what their directories hold, and returns the one that leads. */
-    RaftServer.Division start(String... members) throws Exception {
+    public RaftServer.Division start(String... members) throws Exception {
         List<RaftPeer> peers = Stream.of(members).map(this::peer).toList();
         for (String id : members) {
             if (!id.equals(FIRST)) {
@@ -87,13 +87,13 @@ final class PlainRatis implements AutoCloseable {
     }
 
     /** Starts a server that waits to be added. */
-    RaftPeer spare(String id) throws IOException {
+    public RaftPeer spare(String id) throws IOException {
         launch(id, List.of());
         return peer(id);
     }
 
     /** Waits until it is one. */
-    RaftServer.Division leader(String id) throws Exception {
+    public RaftServer.Division leader(String id) throws Exception {
         RaftServer.Division member = Objects.requireNonNull(servers.get(id)).getDivision(GROUP);
         await(id + " is the leader", () -> member.getInfo().isLeader());
         await(id + " has committed its first entry", () -> member.getInfo().isLeaderReady());
@@ -101,11 +101,11 @@ final class PlainRatis implements AutoCloseable {
     }
 
     /** From now on a request is lost unless this says yes, and late by as long as it takes to say so. */
-    void deliver(Predicate<Object> requests) {
+    public void deliver(Predicate<Object> requests) {
         arrives = requests;
     }
 
-    static void await(String what, Callable<Boolean> condition) throws Exception {
+    public static void await(String what, Callable<Boolean> condition) throws Exception {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.call()) {
             assertFalse(passed(deadline), "timed out waiting until " + what);

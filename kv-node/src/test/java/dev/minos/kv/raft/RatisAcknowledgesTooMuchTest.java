@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.junit.jupiter.api.Test;
 
-/** Why {@link RatisKeys} does not let Ratis compose appends. Should this fail with a newer Ratis, it may. */
+/** Why {@code RatisKeys} does not let Ratis compose appends. Should this fail with a newer Ratis, it may. */
 final class RatisAcknowledgesTooMuchTest {
     /** What a follower asks before it appends, and whose answer it acknowledges. Package-private in Ratis. */
     private static final String APPENDS = "org.apache.ratis.server.impl.ServerImplUtils$NavigableIndices";

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import dev.minos.kv.internal.txn.OperationResult;
-import dev.minos.kv.internal.txn.Transaction;
-import dev.minos.kv.internal.txn.Transaction.Kind;
-import dev.minos.kv.internal.txn.Transaction.Operation;
+import dev.minos.kv.store.internal.txn.OperationResult;
+import dev.minos.kv.store.internal.txn.Transaction;
+import dev.minos.kv.store.internal.txn.Transaction.Kind;
+import dev.minos.kv.store.internal.txn.Transaction.Operation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

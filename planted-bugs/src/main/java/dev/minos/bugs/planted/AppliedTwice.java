@@ -13,7 +13,7 @@ public final class AppliedTwice extends PlantedBug {
     public AppliedTwice() {
         super(
                 "A write that is repeated with its Idempotency-Key happens again",
-                Place.of("dev.minos.kv.store.Sessions", "recall", 3),
+                Place.of("dev.minos.kv.store.internal.Sessions", "recall", 3),
                 Flaw.class,
                 Hunt.by("healthy").asking(new Twice()));
     }

@@ -16,7 +16,7 @@ public final class DirtyRead extends PlantedBug {
     public DirtyRead() {
         super(
                 "The leader puts a write into its store before it is committed",
-                Place.of("dev.minos.kv.raft.KvStateMachine", "preAppendTransaction", 1),
+                Place.of("dev.minos.kv.raft.internal.group.KvStateMachine", "preAppendTransaction", 1),
                 Flaw.class,
                 Hunt.by("cut-leader.yaml").within(5));
     }

@@ -12,7 +12,7 @@ public final class LogTailDropped extends PlantedBug {
     public LogTailDropped() {
         super(
                 "A node that starts again has lost the last records of its log and tells nobody",
-                Place.of("dev.minos.kv.raft.LogCheck", "run", 1),
+                Place.of("dev.minos.kv.raft.internal.storage.LogCheck", "run", 1),
                 Flaw.class,
                 Hunt.by("restarts.yaml"));
     }

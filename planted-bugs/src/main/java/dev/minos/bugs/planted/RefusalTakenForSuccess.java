@@ -11,7 +11,7 @@ public final class RefusalTakenForSuccess extends PlantedBug {
     public RefusalTakenForSuccess() {
         super(
                 "A compare-and-set that was refused is answered with 200",
-                Place.of("dev.minos.kv.http.KeyHandler", "written", 4),
+                Place.of("dev.minos.kv.http.internal.handler.KeyHandler", "written", 4),
                 Flaw.class,
                 Hunt.by("healthy"));
     }

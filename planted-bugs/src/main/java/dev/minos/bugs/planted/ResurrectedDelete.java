@@ -12,7 +12,7 @@ public final class ResurrectedDelete extends PlantedBug {
     public ResurrectedDelete() {
         super(
                 "A snapshot is put into the store beside what was there, so that deleted keys come back",
-                Place.of("dev.minos.kv.raft.LiveStore", "copy", 2),
+                Place.of("dev.minos.kv.raft.internal.storage.LiveStore", "copy", 2),
                 Flaw.class,
                 Hunt.by("catching-up.yaml").within(5));
     }

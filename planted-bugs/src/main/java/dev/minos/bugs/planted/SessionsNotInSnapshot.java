@@ -14,7 +14,7 @@ public final class SessionsNotInSnapshot extends PlantedBug {
         super(
                 "A snapshot has the keys and not which writes were made already, so that a late repetition happens"
                         + " again",
-                Place.of("dev.minos.kv.raft.LiveStore", "copy", 2),
+                Place.of("dev.minos.kv.raft.internal.storage.LiveStore", "copy", 2),
                 Flaw.class,
                 Hunt.by("catching-up.yaml").within(5).asking(new Twice()).orAnyFailure());
     }

@@ -11,7 +11,7 @@ public final class SharedPlace extends PlantedBug {
     public SharedPlace() {
         super(
                 "Keys are told apart by their first two bytes",
-                Place.of("dev.minos.kv.store.Spaces", "data", 1),
+                Place.of("dev.minos.kv.store.internal.Spaces", "data", 1),
                 Flaw.class,
                 Hunt.by("healthy"));
     }

@@ -12,7 +12,7 @@ public final class SnapshotLosesKeys extends PlantedBug {
     public SnapshotLosesKeys() {
         super(
                 "A snapshot that is put in place has lost every tenth key",
-                Place.of("dev.minos.kv.raft.LiveStore", "copy", 2),
+                Place.of("dev.minos.kv.raft.internal.storage.LiveStore", "copy", 2),
                 Flaw.class,
                 Hunt.by("catching-up.yaml"));
     }

@@ -11,7 +11,7 @@ public final class StaleRead extends PlantedBug {
     public StaleRead() {
         super(
                 "A consistent read is answered from what the node has, and nobody is asked",
-                Place.of("dev.minos.kv.http.Reads", "confirmed", 1),
+                Place.of("dev.minos.kv.http.internal.access.Reads", "confirmed", 1),
                 Flaw.class,
                 Hunt.by("isolated-leader"));
     }

@@ -10,7 +10,7 @@ public final class UnconfirmedReadIndex extends PlantedBug {
     public UnconfirmedReadIndex() {
         super(
                 "The leader answers consistent reads without having heard of a majority that it still leads",
-                Place.of("dev.minos.kv.raft.ReadIndex", "hasMajorities", 1),
+                Place.of("dev.minos.kv.raft.internal.read.ReadIndex", "hasMajorities", 1),
                 Flaw.class,
                 Hunt.by("cut-leader.yaml"));
     }

@@ -11,7 +11,7 @@ public final class WatchLosesEvents extends PlantedBug {
     public WatchLosesEvents() {
         super(
                 "A watch that goes on begins some log entries behind the one that its client saw last",
-                Place.of("dev.minos.kv.http.WatchCursor", "place", 2),
+                Place.of("dev.minos.kv.http.internal.watch.WatchCursor", "place", 2),
                 Flaw.class,
                 Hunt.by("watch").orAnyFailure());
     }

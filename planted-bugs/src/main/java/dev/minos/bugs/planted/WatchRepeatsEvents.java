@@ -11,7 +11,7 @@ public final class WatchRepeatsEvents extends PlantedBug {
     public WatchRepeatsEvents() {
         super(
                 "A watch that goes on tells some events again that its client has seen",
-                Place.of("dev.minos.kv.http.WatchCursor", "place", 2),
+                Place.of("dev.minos.kv.http.internal.watch.WatchCursor", "place", 2),
                 Flaw.class,
                 Hunt.by("watch").orAnyFailure());
     }

@@ -135,7 +135,7 @@ public final class FaultCommand implements Callable<Integer> {
         return ExitCode.AS_EXPECTED;
     }
 
-    static void list(JsonNode faults, PrintWriter out) {
+    public static void list(JsonNode faults, PrintWriter out) {
         faults.forEach(fault -> out.println(
                 "fault " + fault.path("id").asInt() + ": " + fault.path("fault").asText()));
     }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.system.described.MockStore.Quirk;
+import dev.minos.system.described.internal.DescribedClient;
+import dev.minos.system.described.internal.DescribedTarget;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.preflight.Preflight;
 import dev.minos.yaml.FileMistakeException;

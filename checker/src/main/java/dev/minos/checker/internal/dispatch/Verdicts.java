@@ -1,0 +1,57 @@
+package dev.minos.checker.internal.dispatch;
+
+import dev.minos.checker.KeyResult;
+import dev.minos.checker.KeyResult.Decision;
+import dev.minos.checker.Verdict;
+import dev.minos.checker.internal.knossos.Knossos;
+import dev.minos.checker.internal.search.Limit;
+import java.util.List;
+
+/** Puts the results of the keys together. */
+public final class Verdicts {
+    private Verdicts() {}
+
+    public static Verdict of(List<KeyResult> keys, long nanos) {
+        return of(keys, nanos, "linearizable");
+    }
+
+    /** {@code good} is the word for a key without a violation. */
+    public static Verdict of(List<KeyResult> keys, long nanos, String good) {
+        if (keys.stream().anyMatch(key -> key.decision() == Decision.VIOLATED)) {
+            return new Verdict.Violated(keys, nanos);
+        }
+        List<KeyResult> unknown =
+                keys.stream().filter(key -> key.decision() == Decision.UNKNOWN).toList();
+        return unknown.isEmpty()
+                ? new Verdict.Linearizable(keys, nanos)
+                : new Verdict.Unknown(reason(keys, unknown, good), keys, nanos);
+    }
+
+    private static String reason(List<KeyResult> keys, List<KeyResult> unknown, String good) {
+        long operations = keys.stream().mapToLong(KeyResult::operations).sum();
+        long undecided = unknown.stream().mapToLong(KeyResult::operations).sum();
+        KeyResult first = unknown.get(0);
+        if (first.reason().equals(Knossos.HOW_TO_GET_IT)) {
+            return first.reason();
+        }
+        String which = keys.size() == 1
+                ? String.format("%s (%s)", first.reason(), undecided(operations))
+                : String.format(
+                        "%d of %d keys (%d of %d operations) are decided and %s; key %s is not, because %s",
+                        keys.size() - unknown.size(),
+                        keys.size(),
+                        operations - undecided,
+                        operations,
+                        good,
+                        first.key(),
+                        first.reason());
+        String help = Limit.help(first.reason());
+        return help.isEmpty() ? which : which + "; " + help;
+    }
+
+    private static String undecided(long operations) {
+        return operations == 1
+                ? "its one operation is not decided"
+                : "none of its " + operations + " operations is decided";
+    }
+}

@@ -1,0 +1,62 @@
+package dev.minos.checker.internal.model;
+
+import dev.minos.checker.Model;
+import dev.minos.checker.Models;
+import dev.minos.checker.internal.text.Phrases;
+import dev.minos.history.Operation;
+import java.util.Collection;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A string per key that can be read, written and appended to, empty at first. */
+public final class AppendModel implements Model<String> {
+    @Override
+    public String name() {
+        return "kv-append";
+    }
+
+    @Override
+    public String initial() {
+        return "";
+    }
+
+    @Override
+    public String state(Object value) {
+        if (value instanceof Collection<?> || value instanceof Map<?, ?>) {
+            throw new IllegalArgumentException("a kv-append begins as a text, not as " + Phrases.value(value));
+        }
+        return text(value);
+    }
+
+    @Override
+    public String describe(String state) {
+        return Phrases.value(state);
+    }
+
+    @Override
+    public boolean anonymous() {
+        return true;
+    }
+
+    @Override
+    public @Nullable String step(String state, Operation operation) {
+        return switch (operation.f()) {
+            case Operation.READ -> state.equals(text(operation.result())) ? state : null;
+            case Operation.WRITE -> text(operation.argument());
+            case "append" -> {
+                Models.requireNoResult(this, operation);
+                yield state + text(operation.argument());
+            }
+            default -> throw Models.unknown(this, operation, "read, write and append");
+        };
+    }
+
+    private static String text(@Nullable Object value) {
+        return value == null ? "" : value.toString();
+    }
+
+    @Override
+    public boolean observes(Operation operation) {
+        return operation.f().equals(Operation.READ);
+    }
+}

@@ -1,0 +1,100 @@
+package dev.minos.checker.internal.model;
+
+import dev.minos.checker.Model;
+import dev.minos.checker.NilRead;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A model with the settings that apply to every model. The engines ask this class for them.
+ *
+ * @param base the model without settings
+ * @param perKey whether each key is an object of its own
+ */
+public record ConfiguredModel<S>(Model<S> base, InitialValues values, NilRead nilRead, boolean perKey)
+        implements Model<S> {
+    /** The model itself if it has settings, otherwise with the default ones. */
+    public static <S> ConfiguredModel<S> of(Model<S> model) {
+        return model instanceof ConfiguredModel<S> configured
+                ? configured
+                : new ConfiguredModel<>(model, InitialValues.NONE, NilRead.ABSENT, model.perKey());
+    }
+
+    /** @throws IllegalArgumentException if one of the values is no state of the model */
+    public ConfiguredModel<?> with(InitialValues otherValues, NilRead otherNilRead) {
+        if (base instanceof MultiRegisterModel) {
+            // Its registers and reads are inside its operations, where only the model can see them.
+            return new ConfiguredModel<>(
+                    new MultiRegisterModel(otherValues, otherNilRead), otherValues, otherNilRead, perKey);
+        }
+        for (Object value : otherValues.all()) {
+            S unused = base.state(value);
+        }
+        return new ConfiguredModel<>(base, otherValues, otherNilRead, perKey);
+    }
+
+    public ConfiguredModel<S> independent() {
+        return new ConfiguredModel<>(base, values, nilRead, true);
+    }
+
+    /** True for a read that says nothing of the state because it returned nil. */
+    public boolean ignores(Operation operation) {
+        return nilRead == NilRead.ANY
+                && operation.outcome() == Outcome.OK
+                && operation.result() == null
+                && operation.f().equals(Operation.READ);
+    }
+
+    @Override
+    public String name() {
+        return base.name();
+    }
+
+    @Override
+    public S initial() {
+        return initialOf(null);
+    }
+
+    @Override
+    public S initialOf(@Nullable Object key) {
+        Object value = base instanceof MultiRegisterModel ? null : values.of(key);
+        return value == null ? base.initialOf(key) : base.state(value);
+    }
+
+    @Override
+    public S state(Object value) {
+        return base.state(value);
+    }
+
+    @Override
+    public @Nullable S step(S state, Operation operation) {
+        S next = base.step(state, operation);
+        return ignores(operation) ? state : next;
+    }
+
+    @Override
+    public boolean observes(Operation operation) {
+        return base.observes(operation);
+    }
+
+    @Override
+    public boolean anonymous() {
+        return base.anonymous();
+    }
+
+    @Override
+    public boolean constrains(Operation failed) {
+        return base.constrains(failed);
+    }
+
+    @Override
+    public String describe(S state) {
+        return base.describe(state);
+    }
+
+    @Override
+    public long bytes(S state) {
+        return base.bytes(state);
+    }
+}

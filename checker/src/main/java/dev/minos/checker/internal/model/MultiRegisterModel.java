@@ -1,0 +1,163 @@
+package dev.minos.checker.internal.model;
+
+import dev.minos.checker.Model;
+import dev.minos.checker.Models;
+import dev.minos.checker.NilRead;
+import dev.minos.checker.internal.text.Phrases;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Several registers that one operation reads and writes together: {@code txn} of a list of {@code [f register value]},
+ * f being {@code read} or {@code write} ({@code :r} and {@code :w} as Jepsen writes them); the result is the same list with
+ * what was read, and may be missing where nothing was. A state has the registers that differ from their initial value.
+ */
+public final class MultiRegisterModel implements Model<Map<Object, @Nullable Object>> {
+    private final InitialValues initial;
+    private final NilRead nilRead;
+
+    public MultiRegisterModel() {
+        this(InitialValues.NONE, NilRead.ABSENT);
+    }
+
+    MultiRegisterModel(InitialValues initial, NilRead nilRead) {
+        this.initial = initial;
+        this.nilRead = nilRead;
+    }
+
+    @Override
+    public String name() {
+        return "multi-register";
+    }
+
+    @Override
+    public Map<Object, @Nullable Object> initial() {
+        return Map.of();
+    }
+
+    @Override
+    public boolean anonymous() {
+        return true;
+    }
+
+    @Override
+    public @Nullable Map<Object, @Nullable Object> step(Map<Object, @Nullable Object> state, Operation operation) {
+        if (!operation.f().equals("txn")) {
+            throw Models.unknown(this, operation, "txn");
+        }
+        List<Step> asked = steps(operation.argument(), operation);
+        boolean isAnswered = operation.outcome() == Outcome.OK;
+        List<Step> answered = isAnswered ? answered(asked, operation) : asked;
+        Map<Object, @Nullable Object> registers = new HashMap<>(state);
+        for (Step step : answered) {
+            if (step.reads()) {
+                Object held = registers.getOrDefault(step.register(), initial.of(step.register()));
+                if (isAnswered && tells(step) && !Objects.equals(held, step.value())) {
+                    return null;
+                }
+            } else if (Objects.equals(step.value(), initial.of(step.register()))) {
+                registers.remove(step.register());
+            } else {
+                registers.put(step.register(), step.value());
+            }
+        }
+        return registers;
+    }
+
+    private boolean tells(Step step) {
+        return step.reads() && (step.value() != null || nilRead == NilRead.ABSENT);
+    }
+
+    /** True if the operation succeeded and says what some register held. */
+    public boolean readsAnything(Operation operation) {
+        return operation.outcome() == Outcome.OK
+                && answered(steps(operation.argument(), operation), operation).stream()
+                        .anyMatch(this::tells);
+    }
+
+    @Override
+    public String describe(Map<Object, @Nullable Object> state) {
+        Map<Object, @Nullable Object> named = new TreeMap<>(Comparator.comparing(Object::toString));
+        named.putAll(initial.byKey());
+        state.forEach((register, value) -> {
+            named.remove(register.toString().replaceFirst("^:", ""));
+            named.put(register, value);
+        });
+        StringJoiner text = new StringJoiner(", ", "{", "}");
+        named.forEach((register, value) -> text.add(register + "=" + Phrases.value(value)));
+        if (initial.common() != null) {
+            text.add((named.isEmpty() ? "every register " : "every other register ") + Phrases.value(initial.common()));
+        }
+        return named.isEmpty() && initial.common() == null ? "empty" : text.toString();
+    }
+
+    private record Step(
+            boolean reads, Object register, @Nullable Object value) {
+        /** Whether this is the answer to what was asked: the same but for the value read. */
+        boolean answers(Step asked) {
+            return reads == asked.reads
+                    && register.equals(asked.register)
+                    && (reads || Objects.equals(value, asked.value));
+        }
+    }
+
+    /** The steps with what they read. An answer that leaves any out, or tells of others, would hide what was done. */
+    private static List<Step> answered(List<Step> asked, Operation operation) {
+        if (operation.result() == null && asked.stream().noneMatch(Step::reads)) {
+            return asked;
+        }
+        List<Step> answered = steps(operation.result(), operation);
+        boolean fits = answered.size() == asked.size();
+        for (int i = 0; i < asked.size() && fits; i++) {
+            fits = answered.get(i).answers(asked.get(i));
+        }
+        if (!fits) {
+            throw new IllegalArgumentException("the answer to a txn is the same list with what was read, not "
+                    + operation.result() + " to " + operation.argument() + " (index " + operation.index() + ")");
+        }
+        return answered;
+    }
+
+    private static List<Step> steps(@Nullable Object value, Operation operation) {
+        List<Step> steps = new ArrayList<>();
+        for (Object one : list(value, operation)) {
+            List<?> step = list(one, operation);
+            if (step.size() != 3 || step.get(1) == null) {
+                throw malformed(operation);
+            }
+            String f = String.valueOf(step.get(0)).replaceFirst("^:", "");
+            boolean reads = f.equals(Operation.READ) || f.equals("r");
+            if (!reads && !f.equals(Operation.WRITE) && !f.equals("w")) {
+                throw malformed(operation);
+            }
+            steps.add(new Step(reads, Objects.requireNonNull(step.get(1)), step.get(2)));
+        }
+        return steps;
+    }
+
+    private static List<?> list(@Nullable Object value, Operation operation) {
+        if (value instanceof List<?> list) {
+            return list;
+        }
+        throw malformed(operation);
+    }
+
+    private static IllegalArgumentException malformed(Operation operation) {
+        return new IllegalArgumentException("a txn is a list of [f register value] with f read or write, not "
+                + operation.argument() + " (index " + operation.index() + ")");
+    }
+
+    @Override
+    public boolean perKey() {
+        return false;
+    }
+}

@@ -1,0 +1,71 @@
+package dev.minos.checker.internal.model;
+
+import dev.minos.checker.Model;
+import dev.minos.checker.Models;
+import dev.minos.checker.internal.invariant.FinalSet;
+import dev.minos.checker.internal.text.Phrases;
+import dev.minos.history.Operation;
+import java.util.Collection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A set that only grows: {@code add} an element, {@code read} all of them. An add may return whether the element was new, as
+ * Java's does.
+ */
+public final class SetModel implements Model<GrowingSet> {
+    @Override
+    public String name() {
+        return "set";
+    }
+
+    @Override
+    public GrowingSet initial() {
+        return GrowingSet.EMPTY;
+    }
+
+    @Override
+    public GrowingSet state(Object value) {
+        if (!(value instanceof Collection<?>)) {
+            throw new IllegalArgumentException("a set begins as a list of elements, not as " + Phrases.value(value));
+        }
+        return GrowingSet.of(FinalSet.elements(value));
+    }
+
+    @Override
+    public boolean anonymous() {
+        return true;
+    }
+
+    @Override
+    public @Nullable GrowingSet step(GrowingSet state, Operation operation) {
+        return switch (operation.f()) {
+            case "add" -> added(state, operation);
+            case Operation.READ -> isReadAs(state, operation.result()) ? state : null;
+            default -> throw Models.unknown(this, operation, "add and read");
+        };
+    }
+
+    private static @Nullable GrowingSet added(GrowingSet state, Operation operation) {
+        boolean isNew = !state.contains(operation.argument());
+        boolean told = operation.result() instanceof Boolean && !(operation.argument() instanceof Boolean);
+        if (told && !Boolean.valueOf(isNew).equals(operation.result())) {
+            return null;
+        }
+        return isNew ? state.withNew(operation.argument()) : state;
+    }
+
+    private static boolean isReadAs(GrowingSet state, @Nullable Object read) {
+        boolean tooShort = read instanceof Collection<?> elements && elements.size() < state.size();
+        return !tooShort && state.elements().equals(FinalSet.elements(read));
+    }
+
+    @Override
+    public boolean observes(Operation operation) {
+        return operation.f().equals(Operation.READ);
+    }
+
+    @Override
+    public String describe(GrowingSet state) {
+        return Phrases.value(state.elements());
+    }
+}

@@ -1,0 +1,5 @@
+/** Checks of a given order, and the linear-time facts that the engines share. Not API. */
+@NullMarked
+package dev.minos.checker.internal.order;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,113 @@
+package dev.minos.history.internal.column;
+
+import dev.minos.history.History;
+import dev.minos.history.Outcome;
+import dev.minos.history.Values;
+
+/** The columns of a history, one row an operation in the order of invocation. Written by one builder. */
+public final class Columns {
+    public int size;
+    /** One past the position of the last event. */
+    public int events;
+
+    public final IntColumn invoked;
+    /** Position of the completion event, {@code info} included. */
+    public final IntColumn ended;
+
+    public final IntColumn process;
+    public final ShortColumn f;
+    public final IntColumn key;
+    public final IntColumn argument;
+    public final IntColumn expected;
+    public final IntColumn result;
+    public final IntColumn actual;
+    public final ShortColumn outcome;
+    public final ShortColumn mode;
+    public final ShortColumn node;
+    public final LongColumn version;
+    public final IntColumn error;
+    public final LongColumn invokedNanos;
+    public final LongColumn completedNanos;
+    /** The file's {@code index} of the invocation less its position: nothing to store for dense files. */
+    public final IntColumn invokedIndexShift;
+
+    public Columns() {
+        invoked = new IntColumn(0);
+        ended = new IntColumn(History.NEVER);
+        process = new IntColumn(0);
+        f = new ShortColumn((short) 0);
+        key = new IntColumn(History.NONE);
+        argument = new IntColumn(Values.NULL);
+        expected = new IntColumn(History.NONE);
+        result = new IntColumn(Values.NULL);
+        actual = new IntColumn(History.NONE);
+        outcome = new ShortColumn((short) Outcome.INFO.ordinal());
+        mode = new ShortColumn((short) History.NONE);
+        node = new ShortColumn((short) History.NONE);
+        version = new LongColumn(-1);
+        error = new IntColumn(History.NONE);
+        invokedNanos = new LongColumn(-1);
+        completedNanos = new LongColumn(-1);
+        invokedIndexShift = new IntColumn(0);
+    }
+
+    private Columns(Columns from) {
+        int n = from.size;
+        size = n;
+        events = from.events;
+        invoked = from.invoked.copy(n);
+        ended = from.ended.copy(n);
+        process = from.process.copy(n);
+        f = from.f.copy(n);
+        key = from.key.copy(n);
+        argument = from.argument.copy(n);
+        expected = from.expected.copy(n);
+        result = from.result.copy(n);
+        actual = from.actual.copy(n);
+        outcome = from.outcome.copy(n);
+        mode = from.mode.copy(n);
+        node = from.node.copy(n);
+        version = from.version.copy(n);
+        error = from.error.copy(n);
+        invokedNanos = from.invokedNanos.copy(n);
+        completedNanos = from.completedNanos.copy(n);
+        invokedIndexShift = from.invokedIndexShift.copy(n);
+    }
+
+    public Columns copy() {
+        return new Columns(this);
+    }
+
+    /** The rows of {@code from} that {@code rows} names. */
+    public static Columns of(Columns from, int[] rows) {
+        Columns c = new Columns();
+        c.size = rows.length;
+        c.events = from.events;
+        for (int i = 0; i < rows.length; i++) {
+            int row = rows[i];
+            c.invoked.set(i, from.invoked.get(row));
+            c.ended.set(i, from.ended.get(row));
+            c.process.set(i, from.process.get(row));
+            c.f.set(i, from.f.get(row));
+            c.key.set(i, from.key.get(row));
+            c.argument.set(i, from.argument.get(row));
+            c.expected.set(i, from.expected.get(row));
+            c.result.set(i, from.result.get(row));
+            c.actual.set(i, from.actual.get(row));
+            c.outcome.set(i, from.outcome.get(row));
+            c.mode.set(i, from.mode.get(row));
+            c.node.set(i, from.node.get(row));
+            c.version.set(i, from.version.get(row));
+            c.error.set(i, from.error.get(row));
+            c.invokedNanos.set(i, from.invokedNanos.get(row));
+            c.completedNanos.set(i, from.completedNanos.get(row));
+            c.invokedIndexShift.set(i, from.invokedIndexShift.get(row));
+        }
+        return c;
+    }
+
+    public static int capacity(int needed) {
+        long grown = Math.max(64L, needed + ((long) needed >> 1));
+        return (int) Math.min(grown, Integer.MAX_VALUE - 8);
+    }
+}

@@ -1,0 +1,112 @@
+package dev.minos.history.internal.format;
+
+import dev.minos.history.EdnText;
+import dev.minos.history.History;
+import dev.minos.history.Operation;
+import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.text.BadInput;
+import dev.minos.history.internal.text.RecordReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reads histories that are EDN maps: Jepsen's {@code history.edn} and Porcupine's logs. One thread, one file. */
+public final class EdnHistoryReader {
+    private static final int NO_CLOSER = -2;
+    private static final EdnText VALID = new EdnText(":valid?");
+    private static final EdnText TYPE = new EdnText(":type");
+
+    private final RecordReader text;
+    private final EdnReader edn;
+    private final JepsenEvents events;
+    private final Dialect dialect;
+
+    /** Whose maps they are. */
+    public enum Dialect {
+        JEPSEN,
+        /** {@code get}, {@code put} and {@code append} on a {@code :key}. */
+        PORCUPINE
+    }
+
+    public EdnHistoryReader(InputStream in, ReadOptions.Keys keys, Dialect dialect) {
+        this.dialect = dialect;
+        text = new RecordReader(in);
+        edn = new EdnReader(text);
+        events = new JepsenEvents(
+                keys,
+                dialect == Dialect.PORCUPINE
+                        ? JepsenEvents.KeyField.ALWAYS_THE_KEY
+                        : JepsenEvents.KeyField.MAYBE_THE_TESTS_OWN);
+    }
+
+    public History read() throws IOException {
+        long line = 1;
+        try {
+            int closer = enterOuter();
+            while (true) {
+                int c = edn.skipToForm();
+                line = edn.line();
+                text.startRecord(line);
+                if (c == closer) {
+                    edn.enter();
+                    closer = NO_CLOSER;
+                } else if (c < 0) {
+                    break;
+                } else {
+                    add(line, edn.next());
+                }
+            }
+            if (closer != NO_CLOSER) {
+                throw new IllegalArgumentException("expected " + (char) closer + " before the end of the file");
+            }
+        } catch (IllegalArgumentException e) {
+            String problem = String.valueOf(e.getMessage());
+            throw new BadInput(
+                    edn.line(),
+                    edn.line() == line ? problem : problem + " (in the event that starts on line " + line + ")");
+        }
+        return events.build();
+    }
+
+    /** Enters the outer vector or list, if there is one, and gives the bracket that ends it. */
+    private int enterOuter() throws IOException {
+        int first = edn.skipToForm();
+        if (first != '[' && first != '(') {
+            return NO_CLOSER;
+        }
+        edn.enter();
+        return first == '[' ? ']' : ')';
+    }
+
+    private void add(long line, @Nullable Object form) {
+        if (form == EdnReader.END) {
+            return; // a comment or a discarded form was the last
+        }
+        if (!(form instanceof Map<?, ?> map)) {
+            throw new IllegalArgumentException(
+                    "expected a map with :process, :type, :f and :value, found " + BadInput.brief(Edn.print(form)));
+        }
+        if (map.containsKey(VALID) && !map.containsKey(TYPE)) {
+            throw new BadInput(line, "this is Jepsen's results.edn, not a history; check the history.edn beside it");
+        }
+        JepsenEvents.Raw raw = new JepsenEvents.Raw(line);
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+            if (entry.getKey() instanceof EdnText field && field.text().startsWith(":")) {
+                raw.put(field.text().substring(1), entry.getValue());
+            }
+        }
+        if (dialect == Dialect.PORCUPINE) {
+            raw.f = translated(raw.f);
+        }
+        events.add(raw);
+    }
+
+    private static @Nullable Object translated(@Nullable Object f) {
+        return switch (JepsenEvents.name(f)) {
+            case "get" -> Operation.READ;
+            case "put" -> Operation.WRITE;
+            default -> f;
+        };
+    }
+}

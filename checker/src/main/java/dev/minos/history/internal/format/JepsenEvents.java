@@ -1,0 +1,297 @@
+package dev.minos.history.internal.format;
+
+import dev.minos.history.EdnText;
+import dev.minos.history.History;
+import dev.minos.history.HistoryBuilder;
+import dev.minos.history.Operation;
+import dev.minos.history.ReadOptions;
+import dev.minos.history.Values;
+import dev.minos.history.internal.rows.IsoTime;
+import dev.minos.history.internal.text.BadInput;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the events of Jepsen's formats, old and new, into operations. One thread, one file.
+ *
+ * <ul>
+ *   <li>The argument is taken from the invocation: old logs overwrite it in the completion ({@code :info :write
+ *       :timed-out}).
+ *   <li>{@code :fail} means that the operation did not happen, whatever its error says.
+ * </ul>
+ *
+ * Events that break the contract are refused with an {@link IllegalArgumentException}.
+ */
+final class JepsenEvents {
+    private static final String TIMED_OUT = "timed-out";
+    private static final Set<String> TYPES = Set.of("invoke", "ok", "fail", "info");
+
+    private final HistoryBuilder to = History.builder();
+    private final ReadOptions.Keys keys;
+    private final @Nullable KeyFields keyFields;
+    /** The operations whose invocation was {@code [key value]}. */
+    private final BitSet keyInValue = new BitSet();
+
+    private int indexed;
+
+    /** What an event's field {@code key} means in a format. */
+    enum KeyField {
+        ALWAYS_THE_KEY,
+        MAYBE_THE_TESTS_OWN
+    }
+
+    /** One event; what its map or line holds. */
+    static final class Raw {
+        @Nullable
+        Object process;
+
+        @Nullable
+        Object type;
+
+        @Nullable
+        Object f;
+
+        @Nullable
+        Object key;
+
+        @Nullable
+        Object value;
+
+        @Nullable
+        Object error;
+
+        @Nullable
+        Object node;
+
+        @Nullable
+        Object mode;
+
+        @Nullable
+        Object actual;
+
+        boolean actualKnown;
+        /** Whether a cas that failed without an error observed that the value differed. */
+        boolean failedCasObserves;
+
+        long timeNanos = -1;
+        long version = -1;
+        int index = -1;
+        final long line;
+
+        Raw(long line) {
+            this.line = line;
+        }
+
+        /** Unknown fields are the test's own, and so are optional ones with an unexpected type. */
+        void put(String field, @Nullable Object content) {
+            switch (field) {
+                case "process" -> process = content;
+                case "type" -> type = content;
+                case "f" -> f = content;
+                case "value" -> value = content;
+                case "key" -> key = content;
+                case "error" -> error = content;
+                case "node" -> node = content instanceof Map || content instanceof Collection ? null : content;
+                case "mode" -> mode = content instanceof Map || content instanceof Collection ? null : content;
+                case "time" -> timeNanos = nanos(content, "a number as :time");
+                case "index" -> index = content instanceof Long n && n == n.intValue() ? n.intValue() : -1;
+                case "version" -> version = content instanceof Long n ? n : -1;
+                case "actual" -> {
+                    actual = content;
+                    actualKnown = true;
+                }
+                default -> {}
+            }
+        }
+    }
+
+    JepsenEvents(ReadOptions.Keys keys, KeyField keyField) {
+        this.keys = keys;
+        keyFields = keyField == KeyField.MAYBE_THE_TESTS_OWN ? new KeyFields(to) : null;
+    }
+
+    History build() {
+        if (keyFields != null && keys == ReadOptions.Keys.NONE) {
+            keyFields.settle();
+        }
+        if (indexed > 0 && indexed < to.size()) {
+            Indexes.renumber(to, "some invocations have no index");
+        } else {
+            Indexes.repair(to);
+        }
+        return to.build();
+    }
+
+    /** The time of an event: whole nanoseconds or ISO 8601. A fraction has some other unit, so it gives -1 (unknown). */
+    static long nanos(@Nullable Object time, String expected) {
+        if (time == null || time instanceof Number) {
+            return time instanceof Long nanos ? nanos : -1;
+        }
+        String text = name(time);
+        IsoTime parsed = IsoTime.parse(text.startsWith("#inst \"") ? text.substring(7, text.length() - 1) : text);
+        if (parsed == null) {
+            throw new IllegalArgumentException(
+                    "expected " + expected + " (nanoseconds) or an ISO 8601 time, not " + brief(time));
+        }
+        return parsed.nanos();
+    }
+
+    void add(Raw raw) {
+        String type = name(raw.type);
+        String f = raw.f == null ? null : name(raw.f);
+        if (!TYPES.contains(type)) {
+            throw new IllegalArgumentException(
+                    "expected :type to be :invoke, :ok, :fail or :info, not " + brief(raw.type));
+        }
+        if (raw.process == null) {
+            throw new IllegalArgumentException("expected a :process");
+        }
+        if (!(raw.process instanceof Long process)) {
+            if (f != null && Operation.isOfClient(f, type)) {
+                throw new IllegalArgumentException(
+                        "a :" + f + " by the process " + brief(raw.process) + "; clients have numbers");
+            }
+            int index = raw.index < 0 ? to.events() : raw.index;
+            to.at(raw.timeNanos).event(index, name(raw.process), type, f == null ? "" : f, raw.value);
+            return;
+        }
+        if (process < 0 || process > Integer.MAX_VALUE) {
+            throw new IllegalArgumentException("expected :process between 0 and 2^31-1, not " + process);
+        }
+        if (f == null) {
+            throw new IllegalArgumentException("expected an :f that says what was done");
+        }
+        if (type.equals("invoke")) {
+            invoke(process.intValue(), f, raw);
+        } else {
+            complete(process.intValue(), f, type, raw);
+        }
+    }
+
+    private void invoke(int process, String f, Raw raw) {
+        Object key = keys == ReadOptions.Keys.SINGLE ? null : raw.key;
+        Object value = raw.value;
+        if (isKeyInValue(raw)) {
+            IndependentValue pair = IndependentValue.ofInvocation(f, value);
+            key = pair.key();
+            value = pair.value();
+        } else if (key == null || keyFields != null) {
+            IndependentValue.refuse(f, value);
+        }
+        int position = to.events();
+        to.at(raw.timeNanos).in(text(raw.mode)).on(text(raw.node));
+        to.invoke(process, f, key, f.equals(Operation.READ) ? null : value);
+        if (raw.index >= 0) {
+            indexed++;
+            to.columns.invokedIndexShift.set(to.size() - 1, raw.index - position);
+        }
+        if (isKeyInValue(raw)) {
+            keyInValue.set(to.size() - 1);
+        }
+    }
+
+    private boolean isKeyInValue(Raw raw) {
+        return keys == ReadOptions.Keys.INDEPENDENT && (raw.key == null || keyFields != null);
+    }
+
+    private void complete(int process, String f, String type, Raw raw) {
+        int open = to.openRow(process);
+        if (open >= 0 && to.columns.f.get(open) != to.functions.id(f)) {
+            throw new IllegalArgumentException("a completion of :" + f + " by process " + process
+                    + ", whose open operation is a :" + to.functions.all().get(to.columns.f.get(open)));
+        }
+        Object value = raw.value;
+        if (open >= 0 && keyInValue.get(open)) {
+            value = unwrap(open, f, type, raw);
+        } else if (open >= 0 && raw.key != null && keys != ReadOptions.Keys.SINGLE) {
+            compareKeyField(open, raw);
+        }
+        String error = raw.error == null ? isTimedOut(value) ? TIMED_OUT : null : name(raw.error);
+        to.at(raw.timeNanos).in(text(raw.mode)).on(text(raw.node)).version(raw.version);
+        if (type.equals("ok")) {
+            to.ok(process, value);
+        } else if (type.equals("info")) {
+            to.info(process, error);
+        } else if (raw.failedCasObserves && error == null && f.equals(Operation.CAS) && value instanceof List<?>) {
+            to.refuse(process);
+        } else {
+            to.fail(process, error);
+        }
+        if (raw.actualKnown && !type.equals("ok")) {
+            to.columns.actual.set(open, to.values.intern(raw.actual));
+        }
+    }
+
+    /** A completion repeats the key of its invocation, or has a bare value. */
+    private @Nullable Object unwrap(int open, String f, String type, Raw raw) {
+        IndependentValue pair = IndependentValue.of(f, raw.value);
+        if (pair == null) {
+            return raw.value;
+        }
+        if (Objects.equals(Values.canonical(pair.key()), key(open))) {
+            return pair.value();
+        }
+        Object argument = argument(open);
+        boolean bareArgument = Objects.equals(Values.canonical(raw.value), argument);
+        // A failure may have its reason in place of the value: [:timeout "after 5 s"].
+        boolean bareReason = !type.equals("ok") && !Objects.equals(Values.canonical(pair.value()), argument);
+        if (bareArgument || bareReason) {
+            return raw.value;
+        }
+        throw new IllegalArgumentException(
+                otherKey(open, pair.key()) + "; with independent keys, the value of a response is [key value]");
+    }
+
+    private void compareKeyField(int open, Raw raw) {
+        if (Objects.equals(Values.canonical(raw.key), key(open))) {
+            return;
+        }
+        BadInput error = new BadInput(raw.line, otherKey(open, raw.key));
+        if (keyFields == null) {
+            throw error;
+        }
+        keyFields.differ(error);
+    }
+
+    private String otherKey(int open, @Nullable Object key) {
+        return "a response for key " + brief(key) + ", but process " + to.columns.process.get(open) + " requested key "
+                + brief(key(open));
+    }
+
+    private @Nullable Object key(int row) {
+        return to.columns.key.get(row) == History.NONE ? null : to.keys.get(to.columns.key.get(row));
+    }
+
+    private @Nullable Object argument(int row) {
+        Object argument = to.values.get(to.columns.argument.get(row));
+        int expected = to.columns.expected.get(row);
+        return expected == History.NONE ? argument : Arrays.asList(to.values.get(expected), argument);
+    }
+
+    private static String brief(@Nullable Object value) {
+        return BadInput.brief(Edn.print(value));
+    }
+
+    private static boolean isTimedOut(@Nullable Object value) {
+        return value instanceof EdnText text && text.text().equals(":" + TIMED_OUT);
+    }
+
+    private static @Nullable String text(@Nullable Object value) {
+        return value == null ? null : name(value);
+    }
+
+    /** A keyword without its colon, a string, or else the printed form. */
+    static String name(@Nullable Object value) {
+        if (value instanceof String text) {
+            return text;
+        }
+        String printed = Edn.print(value);
+        return value instanceof EdnText && printed.startsWith(":") ? printed.substring(1) : printed;
+    }
+}

@@ -1,0 +1,163 @@
+package dev.minos.history.internal.format;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import dev.minos.history.History;
+import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.rows.Column;
+import dev.minos.history.internal.rows.Header;
+import dev.minos.history.internal.rows.Row;
+import dev.minos.history.internal.rows.Table;
+import dev.minos.history.internal.text.BadInput;
+import dev.minos.history.internal.text.JsonErrors;
+import dev.minos.history.internal.text.RecordReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads JSON objects, in an array or one after the other, however they are laid out in lines. The first object decides
+ * whether they are events or whole operations. One thread, one file.
+ */
+public final class JsonHistoryReader {
+    /** An object with an array under one of these names, and no {@code f} before it, wraps the history. */
+    static final Set<String> WRAPPERS = Set.of("history", "events", "operations", "ops", "rows");
+
+    private final RecordReader text;
+    private final JsonParser parser;
+    private final ReadOptions.Keys keys;
+    private final JepsenEvents events;
+    private final Table table = new Table('.');
+    private final Map<List<String>, Header> headers = new HashMap<>();
+    private boolean started;
+    private boolean ofRows;
+
+    public JsonHistoryReader(InputStream in, ReadOptions.Keys keys) throws IOException {
+        this.keys = keys;
+        text = new RecordReader(in);
+        parser = Json.lenientParser(text);
+        events = new JepsenEvents(keys, JepsenEvents.KeyField.ALWAYS_THE_KEY);
+    }
+
+    /** Whether an object is a whole operation: it has a start time, and is neither an invocation nor a nemesis event. */
+    static boolean isRow(Map<String, ?> fields) {
+        boolean event = "invoke".equals(fields.get("type"))
+                || ("info".equals(fields.get("type")) && "nemesis".equals(fields.get("process")));
+        Header header = new Header(List.copyOf(fields.keySet()));
+        return !event && (header.has(Column.START) || (header.has(Column.END) && !fields.containsKey("type")));
+    }
+
+    /** Whether an object also says what was done, so that it is more than some record with a start. */
+    static boolean isWholeRow(Map<String, ?> fields) {
+        Header header = new Header(List.copyOf(fields.keySet()));
+        boolean saysWho = header.has(Column.PROCESS) || header.has(Column.KEY);
+        return (header.has(Column.START) && header.has(Column.F) && saysWho)
+                || (header.isOfOperations() && header.has(Column.VALUE));
+    }
+
+    public History read() throws IOException {
+        try (parser) {
+            try {
+                while (parser.nextToken() != null) {
+                    if (parser.currentToken() == JsonToken.START_ARRAY) {
+                        array();
+                    } else {
+                        object();
+                    }
+                }
+            } catch (JsonProcessingException e) {
+                throw new BadInput(parser.currentLocation().getLineNr(), JsonErrors.describe(e));
+            }
+        }
+        return ofRows ? RowHistory.of(table, RowHistory.Cells.JSON, keys) : events.build();
+    }
+
+    private void array() throws IOException {
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+            object();
+        }
+    }
+
+    private void object() throws IOException {
+        long line = parser.currentTokenLocation().getLineNr();
+        text.startRecord(line);
+        if (parser.currentToken() != JsonToken.START_OBJECT) {
+            throw new BadInput(
+                    line,
+                    "expected a JSON object (an event or an operation), found " + BadInput.brief(parser.getText()));
+        }
+        try {
+            Json values = new Json(parser);
+            Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+            boolean mayWrap = parser.getParsingContext().getParent().inRoot();
+            boolean wraps = false;
+            while (parser.nextToken() == JsonToken.FIELD_NAME) {
+                String name = parser.currentName();
+                boolean list = parser.nextToken() == JsonToken.START_ARRAY;
+                if (list && mayWrap && !started && WRAPPERS.contains(name) && !fields.containsKey("f")) {
+                    wraps = true;
+                    array();
+                } else {
+                    fields.put(name, values.value());
+                }
+            }
+            if (!wraps) {
+                add(line, fields);
+            }
+        } catch (IllegalArgumentException e) {
+            throw new BadInput(line, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void add(long line, Map<String, @Nullable Object> fields) {
+        if (!started) {
+            started = true;
+            ofRows = isRow(fields);
+        }
+        if (ofRows) {
+            addRow(line, fields);
+        } else {
+            JepsenEvents.Raw raw = new JepsenEvents.Raw(line);
+            fields.forEach((name, value) -> raw.put(name, tidied(name, value)));
+            if (raw.type == null) {
+                throw new IllegalArgumentException(
+                        "expected a field \"type\" (an event), or \"start\" and \"end\" (a whole operation)");
+            }
+            events.add(raw);
+        }
+    }
+
+    /** Home-made recorders print the names of an enum as they are, and 64-bit numbers as text. Values stay as they are. */
+    private static @Nullable Object tidied(String name, @Nullable Object value) {
+        boolean scalar = value instanceof String || value instanceof Double;
+        String text = scalar ? String.valueOf(value).strip() : "";
+        return switch (name) {
+            case "type" -> scalar ? text.toLowerCase(Locale.ROOT) : value;
+            case "process", "index" ->
+                text.matches("\\d{1,19}(\\.0)?") ? EdnReader.whole(text.replace(".0", "")) : value;
+            case "time" -> text.matches("\\d{1,19}") ? EdnReader.whole(text) : value;
+            default -> value;
+        };
+    }
+
+    private void addRow(long line, Map<String, @Nullable Object> fields) {
+        Header header = headers.computeIfAbsent(List.copyOf(fields.keySet()), Header::new);
+        List<@Nullable Object> cells = new ArrayList<>(fields.values());
+        for (Column time : List.of(Column.START, Column.END)) {
+            // A printed BigDecimal has an exponent that would pass for a spreadsheet's rounding.
+            if (header.has(time) && cells.get(header.position(time)) instanceof BigDecimal exact) {
+                cells.set(header.position(time), exact.unscaledValue() + "e" + -exact.scale());
+            }
+        }
+        table.add(new Row(line, header, cells));
+    }
+}

@@ -1,0 +1,221 @@
+package dev.minos.history.internal.format;
+
+import dev.minos.history.History;
+import dev.minos.history.HistoryBuilder;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
+import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.rows.Column;
+import dev.minos.history.internal.rows.ProcessNumbers;
+import dev.minos.history.internal.rows.Row;
+import dev.minos.history.internal.rows.Table;
+import dev.minos.history.internal.rows.Timeline;
+import dev.minos.history.internal.text.BadInput;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns operations with start and end times into a history of events. One thread, one file.
+ *
+ * <p>Unlike in a file of events, a process may go on after an indeterminate operation, and its operations may overlap (they
+ * do whenever one starts at the time at which the last ended). So the builder sees each operation on a lane that is free,
+ * and the process is filled in afterwards.
+ */
+public final class RowHistory {
+    /** The value of these is what they returned; that of all others is their argument. */
+    private static final Set<String> QUERIES = Set.of(Operation.READ, "dequeue", "drain");
+
+    /** What people write in a column of errors when there was none. */
+    private static final Set<String> NO_ERROR =
+            Set.of("0", "-", "--", "[]", "none", "null", "nil", "na", "n/a", "nan", "no", "false", "ok", "success");
+
+    private static final Set<String> ON_ONE_KEY =
+            Set.of(Operation.READ, Operation.WRITE, Operation.DELETE, Operation.CAS);
+
+    /** Whether cells have types. */
+    public enum Cells {
+        JSON,
+        CSV
+    }
+
+    private final HistoryBuilder to = History.builder();
+    private final List<Row> rows;
+    private final Cells cells;
+    private final ReadOptions.Keys keys;
+    private final Timeline timeline;
+    private final ProcessNumbers processes;
+    private final boolean rowPerLine;
+    private final boolean keyed;
+    private final int[] laneOfRow;
+    private final Deque<Integer> freeLanes = new ArrayDeque<>();
+    private int lanes;
+
+    private RowHistory(Table table, Cells cells, ReadOptions.Keys keys) {
+        this.cells = cells;
+        this.keys = keys;
+        rows = table.rows();
+        timeline = new Timeline(table);
+        processes = new ProcessNumbers(rows);
+        rowPerLine = IntStream.range(1, rows.size())
+                .allMatch(r -> rows.get(r - 1).line() < rows.get(r).line());
+        keyed = keys != ReadOptions.Keys.SINGLE && rows.stream().anyMatch(row -> cell(row, Column.KEY) != null);
+        laneOfRow = new int[rows.size()];
+    }
+
+    public static History of(Table table, Cells cells, ReadOptions.Keys keys) {
+        table.requireColumns();
+        OutcomeWords.refuseIgnoredColumn(table.rows());
+        RowHistory history = new RowHistory(table, cells, keys);
+        table.notes().forEach(history.to::note);
+        return history.build();
+    }
+
+    private History build() {
+        timeline.events().forEach(this::add);
+        IntStream.range(0, rows.size())
+                .filter(r -> !timeline.hasEnd(r) && outcome(rows.get(r)) == Outcome.FAIL)
+                .forEach(r -> add(2 * r + 1));
+        long unstated = rows.stream()
+                .filter(row -> row.text(Column.OUTCOME) == null && error(row) != null)
+                .count();
+        if (unstated > 0) {
+            to.note("rows with an error and no outcome are indeterminate: " + unstated + " of " + rows.size());
+        }
+        String numbering = processes.note();
+        if (numbering != null) {
+            to.note(numbering);
+        }
+        return to.build();
+    }
+
+    private void add(int event) {
+        Row row = rows.get(event / 2);
+        if (row.word(Column.PROCESS).equals("nemesis")) {
+            return;
+        }
+        try {
+            to.at(timeline.nanos(event));
+            if (event % 2 == 0) {
+                invoke(event / 2, row);
+            } else {
+                complete(laneOfRow[event / 2], row);
+            }
+        } catch (IllegalArgumentException e) {
+            throw new BadInput(row.line(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void invoke(int r, Row row) {
+        int lane = freeLanes.isEmpty() ? lanes++ : freeLanes.pop();
+        laneOfRow[r] = lane;
+        String f = f(row);
+        Object key = key(row);
+        Object value = value(row, f);
+        if (key == null && keyed && ON_ONE_KEY.contains(f)) {
+            throw row.bad(Column.KEY, "other rows have a key, so this one needs one too");
+        }
+        int position = to.events();
+        to.in(row.text(Column.MODE)).on(row.text(Column.NODE));
+        if (!f.equals(Operation.CAS)) {
+            to.invoke(lane, f, key, QUERIES.contains(f) ? null : value);
+        } else if (row.header().has(Column.EXPECTED)) {
+            to.invokeCas(lane, key, cell(row, Column.EXPECTED), value);
+        } else {
+            Object pair = cells == Cells.CSV && value instanceof String text ? CsvCells.elements(text) : value;
+            if (!(pair instanceof List<?> list) || list.size() != 2) {
+                throw row.bad(Column.VALUE, "a cas needs [expected, new], or a column \"expected\"");
+            }
+            to.invoke(lane, f, key, pair);
+        }
+        to.columns.process.set(to.size() - 1, processes.of(row, r));
+        to.columns.invokedIndexShift.set(to.size() - 1, (int) (rowPerLine ? row.line() : r) - position);
+    }
+
+    private void complete(int lane, Row row) {
+        int open = to.openRow(lane);
+        Outcome outcome = outcome(row);
+        String error = row.word(Column.OUTCOME).equals(Operation.MISMATCH) ? Operation.MISMATCH : error(row);
+        switch (outcome) {
+            case OK -> {
+                Object result = cell(row, Column.RESULT);
+                // The value of a cas is its argument, and false as its result would mean that it was refused.
+                String f = f(row);
+                to.ok(lane, result != null || f.equals(Operation.CAS) ? result : value(row, f));
+            }
+            case FAIL -> {
+                to.fail(lane, error);
+                Object actual = cell(row, Column.ACTUAL);
+                if (actual != null) {
+                    to.columns.actual.set(open, to.values.intern(actual));
+                }
+            }
+            case INFO -> to.unknown(lane, error);
+        }
+        freeLanes.push(lane);
+    }
+
+    private static String f(Row row) {
+        String text = row.text(Column.F);
+        if (text == null) {
+            throw row.bad(Column.F, "expected what was done: read, write, cas, …");
+        }
+        String f = text.toLowerCase(Locale.ROOT).substring(text.startsWith(":") ? 1 : 0);
+        return switch (f) {
+            case "get" -> Operation.READ;
+            case "put", "set" -> Operation.WRITE;
+            case "del" -> Operation.DELETE;
+            default -> f;
+        };
+    }
+
+    private Outcome outcome(Row row) {
+        String word = row.word(Column.OUTCOME);
+        if (row.text(Column.OUTCOME) == null || word.equals("null")) {
+            // An error without an outcome does not say whether the operation took effect.
+            return error(row) == null ? Outcome.OK : Outcome.INFO;
+        }
+        Outcome outcome = OutcomeWords.of(word);
+        if (outcome == null) {
+            throw row.bad(Column.OUTCOME, "expected ok, fail (certainly no effect) or info (may have an effect)");
+        }
+        return outcome;
+    }
+
+    private @Nullable String error(Row row) {
+        Object error = cell(row, Column.ERROR);
+        boolean none =
+                error == null || NO_ERROR.contains(error.toString().strip().toLowerCase(Locale.ROOT));
+        return none ? null : row.text(Column.ERROR);
+    }
+
+    private @Nullable Object key(Row row) {
+        if (keys == ReadOptions.Keys.SINGLE) {
+            return null;
+        }
+        return isKeyInValue(row) ? independent(row, f(row)).key() : cell(row, Column.KEY);
+    }
+
+    private @Nullable Object value(Row row, String f) {
+        Object value = isKeyInValue(row) ? independent(row, f).value() : cell(row, Column.VALUE);
+        Object replacement = QUERIES.contains(f) ? null : cell(row, Column.NEW);
+        boolean isCasInColumns = f.equals(Operation.CAS) && row.header().has(Column.EXPECTED);
+        return replacement != null && (value == null || isCasInColumns) ? replacement : value;
+    }
+
+    private boolean isKeyInValue(Row row) {
+        return keys == ReadOptions.Keys.INDEPENDENT && !row.header().has(Column.KEY);
+    }
+
+    private IndependentValue independent(Row row, String f) {
+        return IndependentValue.ofInvocation(f, cell(row, Column.VALUE));
+    }
+
+    private @Nullable Object cell(Row row, Column column) {
+        return cells == Cells.CSV ? CsvCells.value(row, column) : row.get(column);
+    }
+}

@@ -1,0 +1,105 @@
+package dev.minos.system.described.internal;
+
+import dev.minos.system.HttpExchange;
+import dev.minos.system.internal.preflight.Excerpt;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How one thing is asked over HTTP, and what the answers mean: the first rule that fits decides.
+ *
+ * @param path with its query, beginning with a slash
+ * @param location file and line
+ */
+public record RequestTemplate(
+        String method,
+        Template path,
+        Map<String, Template> headers,
+        @Nullable Template body,
+        List<ResponseRule> answers,
+        String location) {
+    private static final Pattern SECRET_HEADER =
+            Pattern.compile("auth|token|secret|password|cookie|api-?key", Pattern.CASE_INSENSITIVE);
+
+    public RequestTemplate {
+        headers = Map.copyOf(new LinkedHashMap<>(headers));
+        answers = List.copyOf(answers);
+    }
+
+    /** What is said of the request itself: the names in its path, headers and body. */
+    public Set<String> names() {
+        return Stream.concat(Stream.of(path), Stream.concat(headers.values().stream(), Stream.ofNullable(body)))
+                .flatMap(template -> template.names().stream())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Whether an answer says that it was done; success does, unless a rule says otherwise. */
+    public boolean isDone(HttpExchange.Answer answer, Map<String, String> values) {
+        ResponseRule rule = ruleFor(answer, Body.of(answer, values));
+        return rule == null ? answer.status() / 100 == 2 : rule.means() == ResponseRule.Meaning.OK;
+    }
+
+    /** The first rule that fits; null when none does. */
+    @Nullable
+    ResponseRule ruleFor(HttpExchange.Answer answer, Body body) {
+        return answers.stream()
+                .filter(rule -> rule.fits(answer, body))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Query, headers and body: the places where a request selects a read mode and a store may ignore a typo. */
+    String parameters() {
+        StringBuilder text = new StringBuilder(path.text().replaceFirst("^[^?]*", ""));
+        headers.forEach((name, value) -> {
+            if (!SECRET_HEADER.matcher(name).find()) {
+                text.append(' ').append(name).append(' ').append(value.text());
+            }
+        });
+        return body == null ? text.toString() : text + " " + body.text();
+    }
+
+    boolean sendsTheSameAs(RequestTemplate other) {
+        return method.equals(other.method)
+                && path.equals(other.path)
+                && headers.equals(other.headers)
+                && Objects.equals(body, other.body);
+    }
+
+    /** The request to this URL on one line, without the values of headers that hold credentials. */
+    public String shown(String url, Map<String, String> values) {
+        StringBuilder text = new StringBuilder(method + " " + url);
+        new TreeMap<>(headers)
+                .forEach((name, value) -> text.append(
+                        " [" + name + ": " + (SECRET_HEADER.matcher(name).find() ? "***" : value.fill(values)) + "]"));
+        return Excerpt.of(body == null ? text.toString() : text + " " + body.fill(values));
+    }
+
+    ClassicHttpRequest request(Map<String, String> values) {
+        return request(path.fill(values), values);
+    }
+
+    /** The same, to where a redirect has pointed. */
+    public ClassicHttpRequest request(String target, Map<String, String> values) {
+        ClassicHttpRequest request = new BasicClassicHttpRequest(method, target);
+        headers.forEach((name, value) -> request.setHeader(name, value.fill(values)));
+        if (body != null) {
+            byte[] bytes = body.fill(values).getBytes(StandardCharsets.UTF_8);
+            request.setEntity(new ByteArrayEntity(bytes, ContentType.APPLICATION_OCTET_STREAM));
+        }
+        return request;
+    }
+}

@@ -1,0 +1,30 @@
+package dev.minos.system.described.internal;
+
+import dev.minos.system.UnexplainedResponses;
+import dev.minos.system.internal.preflight.Excerpt;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Counts the responses that no rule explains, by request and status code. Thread-safe. */
+public final class UnexplainedTally {
+    private final Map<String, UnexplainedResponses> counts = new ConcurrentHashMap<>();
+
+    void add(String request, int status, String body) {
+        counts.compute(
+                request + " " + status,
+                (key, old) -> old == null
+                        ? new UnexplainedResponses(request, status, 1, Excerpt.of(body.strip()))
+                        : new UnexplainedResponses(request, status, old.count() + 1, old.example()));
+    }
+
+    /** The most frequent first. */
+    public List<UnexplainedResponses> list() {
+        return counts.values().stream()
+                .sorted(Comparator.comparingLong(UnexplainedResponses::count)
+                        .reversed()
+                        .thenComparing(UnexplainedResponses::text))
+                .toList();
+    }
+}

@@ -1,0 +1,149 @@
+package dev.minos.system.described;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.system.LogRules;
+import dev.minos.system.SystemFactory;
+import dev.minos.system.described.internal.ResponseRule;
+import dev.minos.yaml.FileMistakeException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class SystemFileTest {
+    private static final Path SYSTEMS = Path.of("..", "systems");
+    private static final String GOOD = """
+            name: mine
+            description: A store.
+            command: [mine, '--id={id}', '--peers={peers}']
+            peers: {each: '{id}={raft}'}
+            status: {get: /status, leader: /leader}
+            requests:
+              read:
+                stale:
+                  get: '/kv/{key|url}'
+                  answers:
+                    - {status: 200, means: ok, value: /value}
+              write:
+                put: '/kv/{key|url}'
+                body: '{value}'
+                answers: [{status: 2xx, means: ok}]
+            """;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"etcd", "consul", "rqlite", "raftdb"})
+    void shippedFilesAreRead(String name) throws IOException {
+        SystemDescription description = SystemFile.read(SYSTEMS.resolve(name + ".yaml"));
+        assertEquals(name, description.name());
+        assertTrue(description.modes().contains("consistent"));
+        assertTrue(description.needsNamespaces());
+        assertFalse(description.isOnlyDriven());
+    }
+
+    @Test
+    void whatASystemCannotDoIsKnown() {
+        SystemDescription description = SystemFile.parse("mine.yaml", GOOD);
+        assertEquals(Set.of("stale"), description.modes());
+        assertFalse(description.deletes());
+        assertFalse(description.compares());
+        assertFalse(description.needsNamespaces());
+        assertEquals("mine", description.program());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '^',
+            value = {
+                "description: A store.  ^ descripton: A store.  ^ 2 ^ There is no 'descripton' here. Did you mean 'description'?",
+                "'{id}={raft}'          ^ '{id}={raff}'         ^ 4 ^ '{raff}' has no meaning here. Did you mean 'raft'?",
+                "stale:                 ^ linearizable:         ^ 8 ^ There is no 'linearizable' here.",
+                "{key|url}              ^ {key|ulr}             ^ 9 ^ There is no form 'ulr'. Did you mean 'url'?",
+                "value: /value          ^ value: value          ^ 11 ^ 'value' is no place in an answer",
+                "means: ok, value       ^ means: okay, value    ^ 11 ^ 'okay' is not known here. Did you mean 'ok'?",
+                "status: 2xx            ^ status: 2             ^ 15 ^ '2' is no status",
+                "command: [             ^ endpoints: [          ^ 3 ^ 'endpoints' must be a map.",
+                "put: '/kv              ^ put: 'kv             ^ 13 ^ A path begins with '/'.",
+                "put: '/kv/{key|url}'   ^ headers: {}           ^ 15 ^ Give one of get, put, post or delete, with the path.",
+                "put: '/kv/{key|url}'   ^ put: '/kv/{Key}'      ^ 13 ^ This request does not say its key: write {key} in it.",
+                "body: '{value}'        ^ body: '{ value }'     ^ 13 ^ This request does not say its value",
+                "'{id}={raft}'          ^ '{id}={first-raft}'   ^ 4 ^ '{first-raft}' has no meaning here.",
+                "command: [mine         ^ command: [./mine      ^ 3 ^ there is no './mine'; '{here}' is the directory",
+                "name: mine             ^ name: My Store        ^ 1 ^ 'My Store' is no name",
+            })
+    void mistakesAreToldWithTheirLine(String right, String wrong, int line, String sentence) {
+        String text = GOOD.replace(right, wrong);
+        FileMistakeException mistake =
+                assertThrows(FileMistakeException.class, () -> SystemFile.parse("mine.yaml", text));
+        String message = String.valueOf(mistake.getMessage());
+        assertTrue(message.startsWith("mine.yaml:" + line + ": "), message);
+        assertTrue(message.contains(sentence), message);
+    }
+
+    @Test
+    void theProgramMayLieWhereMinosWasStarted() {
+        SystemDescription description = SystemFile.parse("mine.yaml", GOOD.replace("[mine", "['{here}/mine'"));
+        assertEquals(Path.of("").toAbsolutePath().resolve("mine").toString(), description.program());
+    }
+
+    @Test
+    void whatTellsOfACrashIsAPattern() {
+        String rules = "log: {crash: [dead], allow: [{line: 'dead code', because: it is only a name}]}\n";
+        LogRules log = SystemFile.parse("mine.yaml", GOOD + rules).log();
+        assertTrue(log.isCrash("node is dead", Set.of(), Set.of()));
+        assertTrue(log.isCrash("panic: no memory", Set.of(), Set.of()));
+        assertFalse(log.isCrash("removed dead code", Set.of(), Set.of()));
+        FileMistakeException mistake = assertThrows(
+                FileMistakeException.class, () -> SystemFile.parse("mine.yaml", GOOD + "log: {crash: '('}\n"));
+        assertTrue(String.valueOf(mistake.getMessage()).contains("'(' is no regular expression"), mistake::getMessage);
+    }
+
+    /** The published schema and the reader know the same words. */
+    @Test
+    void schemaNamesWhatTheReaderReads() throws IOException {
+        JsonNode schema = new ObjectMapper()
+                .readTree(SYSTEMS.resolve("system.schema.json").toFile());
+        JsonNode terms = schema.path("$defs");
+        assertEquals(Set.copyOf(SystemFile.KEYS), names(schema));
+        assertEquals(Set.copyOf(SystemFile.ASK_STATUS), names(terms.path("request")));
+        Set<String> ask = new HashSet<>(names(terms.path("request")));
+        ask.addAll(names(terms.path("ask")));
+        assertEquals(Set.copyOf(SystemFile.ASK), ask);
+        assertEquals(Set.copyOf(SystemFile.STATUS), names(schema.at("/properties/status")));
+        assertEquals(Set.copyOf(SystemFile.RULE), names(terms.path("rule")));
+        assertEquals(Set.copyOf(SystemFactory.READ_MODES), names(schema.at("/properties/requests/properties/read")));
+        for (ResponseRule.Meaning meaning : ResponseRule.Meaning.values()) {
+            assertTrue(terms.at("/rule/properties/means/enum").toString().contains('"' + meaning.text() + '"'));
+        }
+    }
+
+    private static Set<String> names(JsonNode term) {
+        return term.path("properties").properties().stream()
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    @Test
+    void nodesAreStartedOrThereAndNotBoth() {
+        String both = GOOD + "endpoints: {n1: 127.0.0.1:80}\n";
+        assertThrows(FileMistakeException.class, () -> SystemFile.parse("mine.yaml", both));
+        String driven = both.replaceFirst("command: .*\n", "").replaceFirst("peers: .*\n", "");
+        assertTrue(SystemFile.parse("mine.yaml", driven).isOnlyDriven());
+        FileMistakeException mistake = assertThrows(
+                FileMistakeException.class, () -> SystemFile.parse("mine.yaml", driven + "again: [--rejoin]\n"));
+        assertTrue(String.valueOf(mistake.getMessage()).contains("'again' is for nodes that are started"));
+        String noPort = driven.replace("127.0.0.1:80", "127.0.0.1");
+        assertThrows(FileMistakeException.class, () -> SystemFile.parse("mine.yaml", noPort));
+    }
+}

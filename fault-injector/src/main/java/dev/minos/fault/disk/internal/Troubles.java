@@ -1,0 +1,115 @@
+package dev.minos.fault.disk.internal;
+
+import dev.minos.fault.DiskTrouble;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+
+/** What is wrong with a disk, and how often it has shown. The disk's lock guards it. */
+public final class Troubles {
+    private final List<DiskTrouble> inForce = new ArrayList<>();
+    private final Random random;
+
+    long reads;
+    long writes;
+    long fsyncs;
+    /** How many requests of others than the testbed's own looks have met each, by its line. */
+    private final Map<String, Long> met = new HashMap<>();
+
+    private long errors;
+    private long full;
+    private long slowed;
+
+    public Troubles(long seed) {
+        random = new Random(seed);
+    }
+
+    public void add(DiskTrouble trouble) {
+        inForce.add(trouble);
+    }
+
+    public void remove(DiskTrouble trouble) {
+        inForce.remove(trouble);
+    }
+
+    public List<DiskTrouble> inForce() {
+        return List.copyOf(inForce);
+    }
+
+    boolean any() {
+        return !inForce.isEmpty();
+    }
+
+    /**
+     * Whether the request is to fail with EIO; then it has met, too, what would have struck it otherwise. The path is null for
+     * the file that every trouble applies to.
+     */
+    boolean fails(DiskTrouble.Operation operation, @Nullable String path) {
+        boolean fails = false;
+        for (DiskTrouble trouble : inForce) {
+            if (trouble instanceof DiskTrouble.Faulty error
+                    && error.strikes(operation, path)
+                    && random.nextInt(100) < error.percent()) {
+                fails = true;
+                isMetBy(trouble, path == null);
+            }
+        }
+        for (DiskTrouble trouble : fails ? inForce : List.<DiskTrouble>of()) {
+            if (trouble instanceof DiskTrouble.Full && operation == DiskTrouble.Operation.WRITE
+                    || trouble instanceof DiskTrouble.SlowFsync && operation == DiskTrouble.Operation.FSYNC) {
+                isMetBy(trouble, path == null);
+            }
+        }
+        errors += fails ? 1 : 0;
+        return fails;
+    }
+
+    /** @param looking whether the testbed itself asks */
+    void needRoom(boolean looking) throws Refusal {
+        if (isFull()) {
+            full++;
+            isMetBy(new DiskTrouble.Full(), looking);
+            throw new Refusal(Refusal.ENOSPC);
+        }
+    }
+
+    boolean isFull() {
+        return inForce.stream().anyMatch(DiskTrouble.Full.class::isInstance);
+    }
+
+    /**
+     * How much longer an fsync is to take; counts it.
+     *
+     * @param looking whether the testbed itself asks
+     */
+    public Duration fsyncDelay(boolean looking) {
+        Duration delay = Duration.ZERO;
+        for (DiskTrouble trouble : inForce) {
+            if (trouble instanceof DiskTrouble.SlowFsync slow) {
+                delay = delay.plus(slow.delay());
+                isMetBy(trouble, looking);
+            }
+        }
+        slowed += delay.isZero() ? 0 : 1;
+        return delay;
+    }
+
+    private void isMetBy(DiskTrouble trouble, boolean looking) {
+        if (!looking) {
+            met.merge(trouble.line(), 1L, Long::sum);
+        }
+    }
+
+    public long met(DiskTrouble trouble) {
+        return met.getOrDefault(trouble.line(), 0L);
+    }
+
+    public String counters() {
+        return reads + " reads, " + writes + " writes, " + fsyncs + " fsyncs so far; " + errors + " answered EIO, "
+                + full + " ENOSPC, " + slowed + " fsyncs slowed";
+    }
+}

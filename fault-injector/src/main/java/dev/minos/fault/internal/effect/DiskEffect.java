@@ -1,0 +1,207 @@
+package dev.minos.fault.internal.effect;
+
+import dev.minos.fault.CannotInjectException;
+import dev.minos.fault.Cluster;
+import dev.minos.fault.Disk;
+import dev.minos.fault.DiskFault;
+import dev.minos.fault.Effect;
+import dev.minos.fault.Evidence;
+import dev.minos.fault.NodeProcess;
+import dev.minos.fault.Renewal;
+import dev.minos.fault.Trees;
+import dev.minos.fault.Waiting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Damage to the files of nodes that are down, proven by reading the files again. Healing starts the nodes that were
+ * killed for it; whether a node accepts its damaged files or refuses to run is told, not judged. Who refuses becomes a member
+ * anew, or, where Raft cannot be asked for that, has his files back as they were.
+ */
+public final class DiskEffect implements Effect {
+    private static final Duration BACK = Duration.ofSeconds(60);
+    /** What starts it again must find what it has left. */
+    private static final String DOWN = "left alone, was down already";
+
+    private final Cluster cluster;
+    private final DiskFault fault;
+    private final List<String> aimedAt;
+    private final KilledNodes killed;
+    private final SortedMap<String, Damage> damages = new TreeMap<>();
+    private final SortedMap<String, SortedMap<String, Long>> expected = new TreeMap<>();
+    private final SortedMap<String, String> notes = new TreeMap<>();
+    /** Whose copy holds the damage of an earlier fault. */
+    private final Set<String> wereDamaged = new HashSet<>();
+
+    private Evidence told = new Evidence(true, new TreeMap<>());
+
+    public DiskEffect(Cluster cluster, DiskFault fault, List<String> nodes) {
+        this.cluster = cluster;
+        this.fault = fault;
+        this.aimedAt = List.copyOf(nodes);
+        this.killed = new KilledNodes(cluster);
+    }
+
+    @Override
+    public List<String> nodes() {
+        return aimedAt;
+    }
+
+    @Override
+    public void install() throws IOException, CannotInjectException {
+        for (String node : aimedAt) {
+            switch (fault.verb()) {
+                case SAVE -> save(node);
+                case RESTORE -> restore(node);
+                default -> damage(node);
+            }
+        }
+        if (notes.size() == aimedAt.size()) {
+            throw new CannotInjectException(notes.toString());
+        }
+    }
+
+    /** A copy of a node that runs is taken while it stands still: what a power failure would leave. */
+    private void save(String node) throws IOException, CannotInjectException {
+        NodeProcess process = cluster.process(node);
+        if (process.isStrobed()) {
+            throw new CannotInjectException(node + " is paused over and over, and would not be any more afterwards");
+        }
+        boolean stopForIt = process.isAlive() && !process.isPaused();
+        if (stopForIt) {
+            process.pause();
+        }
+        try {
+            Trees.copy(cluster.directory(node), saved(node));
+            expected.put(node, Trees.checksums(cluster.directory(node)));
+        } finally {
+            if (stopForIt) {
+                process.resume();
+            }
+        }
+    }
+
+    private void restore(String node) throws IOException {
+        if (!Files.isDirectory(saved(node))) {
+            notes.put(node, "no copy has been saved");
+            return;
+        }
+        if (!cluster.process(node).isAlive()) {
+            notes.put(node, DOWN);
+            return;
+        }
+        killed.kill(node);
+        keep(node);
+        cluster.process(node).damaged(true);
+        Trees.copy(saved(node), cluster.directory(node));
+        sync(node);
+        expected.put(node, Trees.checksums(saved(node)));
+    }
+
+    /** What was copied has been there for long: a power failure must not take it. */
+    private void sync(String node) throws IOException {
+        Disk disk = cluster.disk(node);
+        if (disk != null) {
+            disk.sync();
+        }
+    }
+
+    private void damage(String node) throws IOException {
+        Path directory = cluster.directory(node);
+        if (Trees.files(directory, fault.glob()).isEmpty()) {
+            notes.put(node, "no file matches " + fault.glob());
+            return;
+        }
+        if (!cluster.process(node).isAlive()) {
+            notes.put(node, DOWN);
+            return;
+        }
+        killed.kill(node);
+        keep(node);
+        cluster.process(node).damaged(true);
+        List<Path> files = Trees.files(directory, fault.glob());
+        Random random = new Random(DiskFault.seedAt(node, fault.seed()));
+        Path file = files.get(random.nextInt(files.size()));
+        damages.put(node + "/" + directory.relativize(file), Damage.to(file, fault.verb(), random));
+    }
+
+    private void keep(String node) throws IOException {
+        if (!Renewal.isPossible(cluster)) {
+            Trees.copy(cluster.directory(node), beside(node, ".whole"));
+            if (cluster.process(node).isDamaged()) {
+                wereDamaged.add(node);
+            }
+        }
+    }
+
+    private Path saved(String node) {
+        return beside(node, ".saved");
+    }
+
+    /** Beside the node's directory, so that nothing the node does touches it. */
+    private Path beside(String node, String suffix) {
+        Path directory = cluster.directory(node).toAbsolutePath();
+        return directory.resolveSibling(directory.getFileName() + suffix);
+    }
+
+    @Override
+    public Evidence installed() throws IOException {
+        boolean proven = true;
+        SortedMap<String, String> facts = new TreeMap<>(notes);
+        for (var entry : damages.entrySet()) {
+            boolean there = entry.getValue().isThere();
+            proven &= there;
+            facts.put(entry.getKey(), entry.getValue().description() + (there ? "" : ": not to be seen"));
+        }
+        for (var entry : expected.entrySet()) {
+            Path compared =
+                    fault.verb() == DiskFault.Verb.SAVE ? saved(entry.getKey()) : cluster.directory(entry.getKey());
+            boolean same = Trees.checksums(compared).equals(entry.getValue());
+            proven &= same;
+            String what = entry.getValue().size() + " files as they were when the copy was taken";
+            facts.put(entry.getKey(), (same ? "" : "not as expected: ") + what);
+        }
+        return new Evidence(proven, facts);
+    }
+
+    @Override
+    public void undo() throws IOException {
+        killed.startAgain();
+        told = killed.told();
+        SortedMap<String, String> facts = new TreeMap<>(told.facts());
+        for (String node : killed.nodes()) {
+            NodeProcess process = cluster.process(node);
+            // One that has served since knows more than its old files do.
+            if (process.endedByItself() && (Renewal.isPossible(cluster) || !killed.hasServed(node))) {
+                bringBack(node);
+                boolean ignored = Waiting.until(() -> Renewal.isDone(cluster, node) || !process.isAlive(), BACK);
+                facts.put(node, "refused its files; without them: " + process.describe());
+            }
+        }
+        told = new Evidence(true, facts);
+    }
+
+    @Override
+    public Evidence undone() {
+        return told;
+    }
+
+    private void bringBack(String node) throws IOException {
+        if (Renewal.isPossible(cluster)) {
+            Renewal.of(cluster, node);
+        } else {
+            Trees.copy(beside(node, ".whole"), cluster.directory(node));
+            sync(node);
+            cluster.process(node).damaged(wereDamaged.contains(node));
+            cluster.process(node).start();
+        }
+    }
+}

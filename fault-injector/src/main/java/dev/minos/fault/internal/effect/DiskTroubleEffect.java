@@ -1,0 +1,165 @@
+package dev.minos.fault.internal.effect;
+
+import dev.minos.fault.CannotInjectException;
+import dev.minos.fault.Cluster;
+import dev.minos.fault.Disk;
+import dev.minos.fault.DiskTrouble;
+import dev.minos.fault.Effect;
+import dev.minos.fault.Evidence;
+import dev.minos.fault.NodeProcess;
+import dev.minos.fault.internal.support.ForEach;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Trouble with disks, proven by a file of their own that is written, read and synced through the kernel. */
+public final class DiskTroubleEffect implements Effect {
+    private static final int EIO = 5;
+    private static final int ENOSPC = 28;
+    /** An error of one in a hundred does not show in so many looks once in 25,000 cases. */
+    private static final int MOST_LOOKS = 1_000;
+
+    private static final int MOST_LOOKS_AFTERWARDS = 20;
+
+    private final Cluster cluster;
+    private final DiskTrouble trouble;
+    private final List<String> aimedAt;
+    private final Set<String> mayEnd = new TreeSet<>();
+    private final KilledNodes ended;
+    /** Whose disk has this trouble of this fault; another one may have imposed the same. */
+    private final Set<String> imposed = new TreeSet<>();
+
+    private final SortedMap<String, Long> metBefore = new TreeMap<>();
+    private long met;
+
+    public DiskTroubleEffect(Cluster cluster, DiskTrouble trouble, List<String> nodes) throws CannotInjectException {
+        this.cluster = cluster;
+        this.trouble = trouble;
+        this.aimedAt = List.copyOf(nodes);
+        this.ended = new KilledNodes(cluster);
+        for (String node : nodes) {
+            Disks.of(cluster, node);
+        }
+    }
+
+    @Override
+    public List<String> nodes() {
+        return aimedAt;
+    }
+
+    @Override
+    public void install() throws IOException, CannotInjectException {
+        for (String node : aimedAt) {
+            foreseeEnd(node);
+            Disk disk = Disks.of(cluster, node);
+            metBefore.put(node, disk.met(trouble));
+            disk.impose(trouble);
+            imposed.add(node);
+        }
+    }
+
+    /** A store that cannot write does well to end, and may need a while for it. */
+    private void foreseeEnd(String node) {
+        NodeProcess process = cluster.process(node);
+        if (process.isAlive() && trouble.endsStores()) {
+            process.foreseeEnd();
+            mayEnd.add(node);
+        }
+    }
+
+    @Override
+    public Evidence installed() throws IOException {
+        return look(MOST_LOOKS, this::shows, true);
+    }
+
+    @Override
+    public void undo() throws IOException {
+        // Another fault may have started a new process meanwhile.
+        aimedAt.forEach(this::foreseeEnd);
+        ForEach.forEach(List.copyOf(imposed), node -> {
+            Disk disk = cluster.disk(node);
+            if (disk != null) {
+                disk.lift(trouble);
+                met += disk.met(trouble) - metBefore.getOrDefault(node, 0L);
+            }
+            imposed.remove(node);
+        });
+        mayEnd.forEach(ended::adoptIfEnded);
+        ended.startAgain();
+    }
+
+    @Override
+    public Evidence undone() throws IOException {
+        return look(MOST_LOOKS_AFTERWARDS, (disk, look) -> !disk.troubles().isEmpty() || !shows(disk, look), false)
+                .and(ended.told());
+    }
+
+    @Override
+    public @Nullable String fruitless() {
+        return met > 0 ? null : "the disk was in trouble, and nothing that the node did met it";
+    }
+
+    private interface Sign {
+        boolean in(Disk disk, Disk.Look look);
+    }
+
+    private boolean shows(Disk disk, Disk.Look look) {
+        if (trouble instanceof DiskTrouble.SlowFsync slow) {
+            return look.fsyncTook().compareTo(slow.delay()) >= 0;
+        }
+        if (trouble instanceof DiskTrouble.Full) {
+            return look.write() == ENOSPC;
+        }
+        return List.of(look.read(), look.write(), look.fsync()).contains(EIO);
+    }
+
+    private Evidence look(int most, Sign sign, boolean inForce) throws IOException {
+        boolean proven = true;
+        SortedMap<String, String> facts = new TreeMap<>();
+        for (String node : aimedAt) {
+            Disk disk = cluster.disk(node);
+            if (disk == null) {
+                return new Evidence(false, facts);
+            }
+            Disk.Look look = disk.look();
+            int looks = 1;
+            while (!sign.in(disk, look) && looks++ < most) {
+                look = disk.look();
+            }
+            proven &= sign.in(disk, look);
+            facts.put(node, describe(look) + (inForce ? "" : "; " + disk.counters()));
+        }
+        return new Evidence(proven, facts);
+    }
+
+    private static String describe(Disk.Look look) {
+        return "write: " + answer(look.write()) + ", read: " + answer(look.read()) + ", fsync: " + answer(look.fsync())
+                + " after " + look.fsyncTook().toMillis() + " ms";
+    }
+
+    private static String answer(int errno) {
+        return switch (errno) {
+            case 0 -> "ok";
+            case EIO -> "EIO";
+            case ENOSPC -> "ENOSPC";
+            default -> "errno " + errno;
+        };
+    }
+
+    /** The disks of a cluster. */
+    static final class Disks {
+        private Disks() {}
+
+        static Disk of(Cluster cluster, String node) throws CannotInjectException {
+            Disk disk = cluster.disk(node);
+            if (disk == null) {
+                throw new CannotInjectException(cluster.diskObstacle(node));
+            }
+            return disk;
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package dev.minos.fault.internal.effect;
+
+import dev.minos.fault.CannotInjectException;
+import dev.minos.fault.Cluster;
+import dev.minos.fault.Disk;
+import dev.minos.fault.DiskFault;
+import dev.minos.fault.Effect;
+import dev.minos.fault.Evidence;
+import dev.minos.fault.PowerFault;
+import dev.minos.fault.internal.support.ForEach;
+import dev.minos.fault.internal.support.InParallel;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Power failures, proven by reading the files again through the kernel: nothing is seen but what was durable. A power
+ * failure of all is one of all at once: first no fsync ends any more, on no disk, then all nodes are killed, then the disks
+ * forget. What a node has acknowledged since the disks stand still without waiting for them is lost for certain.
+ */
+public final class PowerEffect implements Effect {
+    private static final Duration FSYNC_PATIENCE = Duration.ofSeconds(15);
+    /** So long at most the disks stand still before the power fails. */
+    private static final Duration STANDSTILL = Duration.ofSeconds(1);
+
+    private final Cluster cluster;
+    private final PowerFault fault;
+    private final List<String> aimedAt;
+    private final KilledNodes killed;
+    private final SortedMap<String, Disk.Loss> losses = new TreeMap<>();
+
+    public PowerEffect(Cluster cluster, PowerFault fault, List<String> nodes) {
+        this.cluster = cluster;
+        this.fault = fault;
+        this.aimedAt = List.copyOf(nodes);
+        this.killed = new KilledNodes(cluster);
+    }
+
+    @Override
+    public List<String> nodes() {
+        return aimedAt;
+    }
+
+    @Override
+    public void install() throws IOException, CannotInjectException {
+        requireDisksInUse();
+        holdFsyncs(fault.verb() == PowerFault.Verb.TORN_WRITE);
+        killed.killAtOnce(aimedAt);
+        for (String node : aimedAt) {
+            Disk disk = DiskTroubleEffect.Disks.of(cluster, node);
+            long seed = DiskFault.seedAt(node, fault.seed());
+            losses.put(
+                    node,
+                    fault.verb() == PowerFault.Verb.TORN_WRITE ? disk.tornPowerFailure(seed) : disk.powerFailure());
+        }
+    }
+
+    private void requireDisksInUse() throws IOException, CannotInjectException {
+        for (String node : aimedAt) {
+            if (!DiskTroubleEffect.Disks.of(cluster, node).isUsed()) {
+                throw new CannotInjectException(
+                        "there is nothing on the disk of " + node + ": its data lies elsewhere");
+            }
+            if (fault.verb() == PowerFault.Verb.TORN_WRITE
+                    && !cluster.process(node).isAlive()) {
+                throw new CannotInjectException(node + " is down and writes nothing");
+            }
+        }
+    }
+
+    /** @param wanted whether there must be one at each node */
+    private void holdFsyncs(boolean wanted) throws IOException, CannotInjectException {
+        List<String> alive =
+                aimedAt.stream().filter(node -> cluster.process(node).isAlive()).toList();
+        Set<String> idle = ConcurrentHashMap.newKeySet();
+        InParallel.forEach(alive, node -> {
+            Disk disk = cluster.disk(node);
+            if (disk != null && !disk.holdFsync(fault.glob(), wanted ? FSYNC_PATIENCE : STANDSTILL)) {
+                idle.add(node);
+            }
+        });
+        if (wanted && !idle.isEmpty()) {
+            throw new CannotInjectException("no fsync of " + fault.glob() + " that writes anything came from "
+                    + String.join(", ", new TreeSet<>(idle)) + " within " + FSYNC_PATIENCE.toSeconds() + " s");
+        }
+    }
+
+    @Override
+    public Evidence installed() throws IOException {
+        boolean proven = losses.size() == aimedAt.size();
+        SortedMap<String, String> facts = new TreeMap<>();
+        for (var entry : losses.entrySet()) {
+            Disk disk = cluster.disk(entry.getKey());
+            boolean seen = disk != null && disk.showsOnlyWhatIsDurable();
+            boolean torn = fault.verb() != PowerFault.Verb.TORN_WRITE
+                    || entry.getValue().torn() != null;
+            proven &= seen && torn;
+            facts.put(
+                    entry.getKey(),
+                    entry.getValue()
+                            + (seen ? "" : "; but files show more than what was durable")
+                            + (torn ? "" : "; but nothing is torn"));
+        }
+        return new Evidence(proven, facts);
+    }
+
+    @Override
+    public void undo() throws IOException {
+        try {
+            ForEach.forEach(aimedAt, node -> {
+                Disk disk = cluster.disk(node);
+                if (disk != null) {
+                    disk.releaseFsync();
+                }
+            });
+        } finally {
+            killed.startAgain();
+        }
+    }
+
+    @Override
+    public Evidence undone() {
+        return killed.told();
+    }
+}

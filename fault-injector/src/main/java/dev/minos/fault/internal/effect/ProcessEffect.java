@@ -1,0 +1,275 @@
+package dev.minos.fault.internal.effect;
+
+import dev.minos.fault.CannotInjectException;
+import dev.minos.fault.Cluster;
+import dev.minos.fault.Effect;
+import dev.minos.fault.Evidence;
+import dev.minos.fault.Link;
+import dev.minos.fault.Network;
+import dev.minos.fault.NodeProcess;
+import dev.minos.fault.ProcessFault;
+import dev.minos.fault.RaftControl;
+import dev.minos.fault.Renewal;
+import dev.minos.fault.Trees;
+import dev.minos.fault.Trouble;
+import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.support.ForEach;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Something done to processes, proven by what the kernel says of them. */
+public final class ProcessEffect implements Effect {
+    private static final Duration GRACE = Duration.ofSeconds(10);
+    /** Where two suites share two cores, a JVM was seen to need more than 30 s. */
+    private static final Duration UP = Duration.ofSeconds(60);
+
+    private static final Duration TELLING = Duration.ofMillis(300);
+    /** A member that joins anew is sent everything first. */
+    private static final Duration JOINED = Duration.ofSeconds(60);
+
+    private final Cluster cluster;
+    private final ProcessFault.Verb verb;
+    private final List<String> aimedAt;
+    private final List<String> hit = new ArrayList<>();
+    private boolean hasHit;
+    private final Set<String> cameUp = new HashSet<>();
+    private final Set<String> hadData = new HashSet<>();
+    private final SortedMap<String, Long> pidBefore = new TreeMap<>();
+    private final SortedMap<String, String> notes = new TreeMap<>();
+
+    public ProcessEffect(Cluster cluster, ProcessFault.Verb verb, List<String> nodes) {
+        this.cluster = cluster;
+        this.verb = verb;
+        this.aimedAt = List.copyOf(nodes);
+    }
+
+    /** Who was left alone is another fault's, and comes back with that. */
+    @Override
+    public List<String> nodes() {
+        return hasHit ? List.copyOf(hit) : aimedAt;
+    }
+
+    @Override
+    public void install() throws IOException, CannotInjectException {
+        for (String node : aimedAt) {
+            NodeProcess process = cluster.process(node);
+            if (!startsItself() && !process.isAlive()) {
+                notes.put(node, "left alone, was down already");
+            } else if (startsItself() && !process.isAlive() && Trees.isEmpty(cluster.directory(node))) {
+                notes.put(node, "left alone, has lost everything and is to join first");
+            } else if (verb == ProcessFault.Verb.PAUSE && (process.isPaused() || process.isStrobed())) {
+                notes.put(node, "left alone, was paused already");
+            } else {
+                pidBefore.put(node, process.isAlive() ? process.pid() : -1);
+                if (verb != ProcessFault.Verb.WIPE && !Trees.isEmpty(cluster.directory(node))) {
+                    hadData.add(node);
+                }
+                hit.add(node);
+                hit(process, node);
+            }
+        }
+        if (hit.isEmpty()) {
+            throw new CannotInjectException(notes.toString());
+        }
+        hasHit = true;
+    }
+
+    private void hit(NodeProcess process, String node) throws IOException {
+        switch (verb) {
+            case KILL -> process.kill();
+            case PAUSE -> process.pause();
+            case STOP -> notes.put(node, "ended with exit code " + process.stop(GRACE));
+            case WIPE -> wipe(cluster, node);
+            case RESTART -> {
+                process.restart();
+                awaitUp(node, UP);
+            }
+            case ROLL -> {
+                if (process.isAlive()) {
+                    notes.put(node, "ended with exit code " + process.stop(GRACE));
+                }
+                process.start();
+                awaitUp(node, UP);
+            }
+        }
+    }
+
+    /** Kills a node and empties its directory, also when somebody starts it meanwhile. */
+    static void wipe(Cluster cluster, String node) throws IOException {
+        NodeProcess process = cluster.process(node);
+        do {
+            process.kill();
+            Trees.empty(cluster.directory(node));
+        } while (process.isAlive());
+        process.damaged(false);
+    }
+
+    @Override
+    public Evidence installed() throws IOException {
+        return look(node -> {
+            NodeProcess process = cluster.process(node);
+            return switch (verb) {
+                case KILL, STOP -> !process.isAlive();
+                case PAUSE -> isOvertaken(process, node) || process.isStopped();
+                case WIPE -> !process.isAlive() && Trees.isEmpty(cluster.directory(node));
+                case RESTART, ROLL -> isOvertaken(process, node) && cameUp.contains(node);
+            };
+        });
+    }
+
+    @Override
+    public void undo() throws IOException {
+        notes.clear();
+        ForEach.forEach(hit, node -> {
+            NodeProcess process = cluster.process(node);
+            if (verb == ProcessFault.Verb.PAUSE) {
+                resume(process, node);
+            } else if (!startsItself() && !process.isAlive() && !wasEmptiedMeanwhile(node)) {
+                start(process, node);
+            }
+        });
+        if (verb == ProcessFault.Verb.WIPE && cluster.raft() != null) {
+            // Until it has joined anew it is no voter: the fault lasts as long.
+            hit.forEach(node -> awaitUp(node, JOINED));
+        }
+    }
+
+    /** It is another fault's to bring back who has lost everything. */
+    private boolean wasEmptiedMeanwhile(String node) throws IOException {
+        return hadData.contains(node) && Trees.isEmpty(cluster.directory(node));
+    }
+
+    /** Members of a Raft group that have lost everything are no members any more, whatever the others think. */
+    private void start(NodeProcess process, String node) throws IOException {
+        if (verb == ProcessFault.Verb.WIPE && Renewal.isPossible(cluster)) {
+            Renewal.of(cluster, node);
+        } else {
+            process.start();
+        }
+    }
+
+    private void resume(NodeProcess process, String node) throws IOException {
+        if (isNew(process, node)) {
+            notes.put(node, "was started anew meanwhile");
+        } else if (process.isAlive()) {
+            process.resume();
+        } else {
+            notes.put(node, "was killed meanwhile");
+        }
+    }
+
+    @Override
+    public Evidence undone() throws IOException {
+        if (verb == ProcessFault.Verb.PAUSE) {
+            return look(node -> {
+                NodeProcess process = cluster.process(node);
+                return notes.containsKey(node)
+                        || isOvertaken(process, node)
+                        || process.isPaused()
+                        || process.isStrobed()
+                        || process.mayRun();
+            });
+        }
+        long deadline = System.nanoTime() + UP.toNanos();
+        for (String node : hit) {
+            awaitUp(node, Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
+        }
+        return look(node -> cameUp.contains(node)
+                && (cluster.process(node).isAlive() || cluster.process(node).wasEnded()));
+    }
+
+    private boolean startsItself() {
+        return verb == ProcessFault.Verb.RESTART || verb == ProcessFault.Verb.ROLL;
+    }
+
+    private boolean isNew(NodeProcess process, String node) {
+        @Nullable Long before = pidBefore.get(node);
+        return process.isAlive() && before != null && process.pid() != before;
+    }
+
+    /** Whether the process that was hit is no more: something else has ended it, or started another one. */
+    private boolean isOvertaken(NodeProcess process, String node) {
+        return isNew(process, node) || (!process.isAlive() && process.wasEnded());
+    }
+
+    /**
+     * Having been up once counts. Faults overlap: a node that another one holds still, cuts off or has ended again cannot
+     * be asked for more, nor can one whose cluster is broken otherwise all the time.
+     */
+    private void awaitUp(String node, Duration patience) {
+        NodeProcess process = cluster.process(node);
+        boolean settled = Waiting.until(
+                () -> !process.isAlive()
+                        || process.isPaused()
+                        || process.isStrobed()
+                        || isCutOff(node)
+                        || takesPart(node),
+                patience);
+        // That an end was foreseen is known a moment later.
+        if (!process.isAlive() && Waiting.until(process::wasEnded, TELLING)) {
+            notes.put(node, "was ended again meanwhile");
+            cameUp.add(node);
+        } else if (process.isAlive() && (settled || isBrokenBeside(cluster, node))) {
+            if (!process.isPaused() && !process.isStrobed() && !takesPart(node)) {
+                notes.put(node, "cannot take part while other faults are in force");
+            }
+            cameUp.add(node);
+        }
+    }
+
+    /** One that was removed and joins anew serves before the others know it for a member. */
+    private boolean takesPart(String node) {
+        RaftControl raft = cluster.raft();
+        return cluster.isUp(node) && (verb != ProcessFault.Verb.WIPE || raft == null || RaftEffect.isIn(raft, node));
+    }
+
+    /** Whether it and those that it hears, and that hear it, are no majority. */
+    private boolean isCutOff(String node) {
+        Set<Link> silent = new HashSet<>();
+        cluster.network().rules().stream().filter(ProcessEffect::silences).forEach(rule -> silent.addAll(rule.links()));
+        long together = cluster.nodes().stream()
+                .filter(other -> other.equals(node)
+                        || (!silent.contains(new Link(node, other)) && !silent.contains(new Link(other, node))))
+                .count();
+        return 2 * together <= cluster.nodes().size();
+    }
+
+    private static boolean silences(Network.Rule rule) {
+        return rule.trouble() instanceof Trouble.Cut
+                || rule.trouble() instanceof Trouble.Stall
+                || rule.trouble() instanceof Trouble.Reset;
+    }
+
+    /** Whether links are cut, or other nodes than this one do not run. */
+    static boolean isBrokenBeside(Cluster cluster, String node) {
+        return cluster.network().rules().stream().anyMatch(ProcessEffect::silences)
+                || cluster.nodes().stream()
+                        .filter(other -> !other.equals(node))
+                        .map(cluster::process)
+                        .anyMatch(other -> !other.isAlive() || other.isPaused() || other.isStrobed());
+    }
+
+    private Evidence look(Look asExpected) throws IOException {
+        SortedMap<String, String> facts = new TreeMap<>(notes);
+        boolean proven = true;
+        for (String node : hit) {
+            boolean good = asExpected.at(node);
+            proven &= good;
+            String described = cluster.process(node).describe();
+            String note = notes.get(node);
+            facts.put(node, (good ? "" : "not as expected: ") + described + (note == null ? "" : "; " + note));
+        }
+        return new Evidence(proven, facts);
+    }
+
+    private interface Look {
+        boolean at(String node) throws IOException;
+    }
+}

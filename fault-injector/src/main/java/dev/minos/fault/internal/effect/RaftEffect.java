@@ -1,0 +1,215 @@
+package dev.minos.fault.internal.effect;
+
+import dev.minos.fault.CannotInjectException;
+import dev.minos.fault.Cluster;
+import dev.minos.fault.Effect;
+import dev.minos.fault.Evidence;
+import dev.minos.fault.NodeProcess;
+import dev.minos.fault.RaftControl;
+import dev.minos.fault.RaftFault;
+import dev.minos.fault.Trees;
+import dev.minos.fault.Waiting;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Something that Raft was asked to do, proven by what the members say then. */
+public final class RaftEffect implements Effect {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    /** A member that joins is sent everything first. */
+    private static final Duration JOIN_PATIENCE = Duration.ofSeconds(60);
+
+    private final Cluster cluster;
+    private final RaftControl raft;
+    private final RaftFault.Verb verb;
+    private final List<String> nodes;
+    /** Whose removal was asked for. */
+    private final List<String> removed = new ArrayList<>();
+    /** Those of them of whom it is certain. */
+    private final Set<String> left = new HashSet<>();
+    /** Those who were members again; another fault may have ended them since. */
+    private final Set<String> back = new HashSet<>();
+
+    private final SortedMap<String, String> facts = new TreeMap<>();
+    private boolean done = true;
+
+    public RaftEffect(Cluster cluster, RaftControl raft, RaftFault.Verb verb, List<String> nodes) {
+        this.cluster = cluster;
+        this.raft = raft;
+        this.verb = verb;
+        this.nodes = List.copyOf(nodes);
+    }
+
+    @Override
+    public List<String> nodes() {
+        return nodes;
+    }
+
+    @Override
+    public void install() throws IOException, CannotInjectException {
+        for (String node : nodes) {
+            try {
+                install(node);
+            } catch (IOException e) {
+                if (cluster.leader() != null && cluster.isUp(node) && !ProcessEffect.isBrokenBeside(cluster, node)) {
+                    throw e;
+                }
+                throw new CannotInjectException("while others are broken, too, it is refused: " + e.getMessage());
+            }
+        }
+    }
+
+    private void install(String node) throws IOException, CannotInjectException {
+        switch (verb) {
+            case TRANSFER -> transfer(node);
+            case ADD -> add(node);
+            case REMOVE -> remove(node);
+            case REPLACE -> {
+                remove(node);
+                join(node);
+            }
+            case SNAPSHOT -> {
+                RaftControl.Snapshot taken = some(node, raft.snapshot(node));
+                see(node, true, "has a snapshot up to " + taken.index());
+            }
+            case PURGE -> {
+                RaftControl.Snapshot taken = some(node, raft.purge(node));
+                see(
+                        node,
+                        taken.logStart() > 0,
+                        "has a snapshot up to " + taken.index() + ", its log begins at " + taken.logStart());
+            }
+        }
+    }
+
+    private static RaftControl.Snapshot some(String node, RaftControl.Snapshot taken) throws IOException {
+        if (taken.index() < 0) {
+            throw new IOException(node + " takes no snapshot");
+        }
+        return taken;
+    }
+
+    private void transfer(String node) throws IOException {
+        @Nullable String before = cluster.leader();
+        if (!node.equals(before)) {
+            raft.transfer(node);
+        }
+        boolean leads = Waiting.until(() -> Objects.equals(cluster.leader(), node), PATIENCE);
+        see(node, leads, (leads ? "leads" : "does not lead") + "; before: " + before);
+    }
+
+    private void add(String node) throws IOException, CannotInjectException {
+        if (raft.members().contains(node)) {
+            throw new CannotInjectException(node + " is a member already");
+        }
+        join(node);
+    }
+
+    private void remove(String node) throws IOException {
+        NodeProcess process = cluster.process(node);
+        process.foreseeEnd();
+        removed.add(node);
+        leave(node);
+        boolean gone = Waiting.until(() -> !isMember(node), PATIENCE);
+        see(node, gone, gone ? "is no member, and " + process.describe() : "is still a member");
+    }
+
+    /** From then on whoever starts the node, after another fault perhaps, starts one that joins with an empty directory. */
+    private void leave(String node) throws IOException {
+        raft.remove(node);
+        raft.joinAtNextStart(node);
+        ProcessEffect.wipe(cluster, node);
+        left.add(node);
+    }
+
+    private void join(String node) throws IOException {
+        join(cluster, raft, node);
+        removed.remove(node);
+        boolean in = Waiting.until(() -> isMember(node) && cluster.isUp(node), JOIN_PATIENCE);
+        see(node, in, in ? "has joined, " + cluster.process(node).describe() : "has not joined");
+    }
+
+    /** Starts a node that is no member, on an empty directory, so that it becomes one. */
+    public static void join(Cluster cluster, RaftControl raft, String node) throws IOException {
+        NodeProcess process = cluster.process(node);
+        if (!process.isAlive()) {
+            Trees.empty(cluster.directory(node));
+            process.damaged(false);
+            raft.joinAtNextStart(node);
+            process.start();
+        }
+    }
+
+    private boolean isMember(String node) {
+        try {
+            return raft.members().contains(node);
+        } catch (IOException nobodyLeads) {
+            // Not known: a membership is proven by a leader that tells of it, and so is its end.
+            return verb == RaftFault.Verb.REMOVE && removed.contains(node);
+        }
+    }
+
+    private void see(String node, boolean good, String fact) {
+        done &= good;
+        facts.put(node, fact);
+    }
+
+    @Override
+    public Evidence installed() {
+        return new Evidence(done, facts);
+    }
+
+    @Override
+    public void undo() throws IOException {
+        for (String node : List.copyOf(removed)) {
+            if (!left.contains(node)) {
+                // It may still happen; once it has, there is something to heal.
+                leave(node);
+            }
+            NodeProcess process = cluster.process(node);
+            if (!process.isAlive() && !Trees.isEmpty(cluster.directory(node)) && isIn(raft, node)) {
+                // Another fault's end has let it join, and yet another fault has ended it.
+                process.start();
+            } else {
+                join(cluster, raft, node);
+            }
+        }
+        // Until it has joined it is no voter: the fault lasts as long.
+        for (String node : removed) {
+            if (Waiting.until(() -> isBack(node), JOIN_PATIENCE)) {
+                back.add(node);
+            }
+        }
+    }
+
+    private boolean isBack(String node) {
+        return isIn(raft, node) && cluster.isUp(node);
+    }
+
+    @Override
+    public Evidence undone() {
+        done = true;
+        facts.clear();
+        for (String node : removed) {
+            boolean in = back.contains(node) || isBack(node);
+            see(node, in, in ? "has joined, " + cluster.process(node).describe() : "has not joined");
+        }
+        return new Evidence(done, facts);
+    }
+
+    /** Whether a leader tells that the node is a member. */
+    public static boolean isIn(RaftControl raft, String node) {
+        try {
+            return raft.members().contains(node);
+        } catch (IOException nobodyLeads) {
+            return false;
+        }
+    }
+}

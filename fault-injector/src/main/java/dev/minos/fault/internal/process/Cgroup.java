@@ -1,0 +1,89 @@
+package dev.minos.fault.internal.process;
+
+import dev.minos.fault.Cgroups;
+import dev.minos.fault.Waiting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** A control group for one process and what it has started. One thread at a time uses it. */
+public final class Cgroup {
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    private final Cgroups.Place place;
+    private final Path directory;
+
+    public Cgroup(Cgroups.Place place, Path directory) {
+        this.place = place;
+        this.directory = directory;
+    }
+
+    /** At most so much CPU time in each tenth of a second. */
+    public void limitCpu(int percent) throws IOException {
+        long period = 100_000;
+        long quota = period * percent / 100;
+        if (place.version() == 2) {
+            set("cpu.max", quota + " " + period);
+        } else {
+            set("cpu.cfs_period_us", String.valueOf(period));
+            set("cpu.cfs_quota_us", String.valueOf(quota));
+        }
+    }
+
+    /** At most so much memory that is taken from now on. */
+    public void limitMemory(long bytes) throws IOException {
+        set(Cgroups.Controller.MEMORY.limitFile(place.version()), String.valueOf(bytes));
+    }
+
+    private void set(String file, String value) throws IOException {
+        Files.writeString(directory.resolve(file), value);
+    }
+
+    public void take(long pid) throws IOException {
+        set("cgroup.procs", String.valueOf(pid));
+    }
+
+    public boolean holds(long pid) throws IOException {
+        return Files.readAllLines(directory.resolve("cgroup.procs")).contains(String.valueOf(pid));
+    }
+
+    public String describe(Cgroups.Controller controller) throws IOException {
+        String file = controller.limitFile(place.version());
+        return "control group of version " + place.version() + ", " + file + " "
+                + Files.readString(directory.resolve(file)).strip();
+    }
+
+    /** Gives back all processes and removes the group. */
+    public void remove() throws IOException {
+        IOException[] last = new IOException[1];
+        boolean removed = Waiting.until(
+                () -> {
+                    try {
+                        giveBack();
+                        Files.deleteIfExists(directory);
+                        return true;
+                    } catch (IOException busy) {
+                        last[0] = busy;
+                        return false;
+                    }
+                },
+                PATIENCE);
+        if (!removed) {
+            throw new IOException("the control group " + directory + " cannot be removed", last[0]);
+        }
+    }
+
+    /** Also those that were born since the last time. */
+    private void giveBack() throws IOException {
+        Path members = directory.resolve("cgroup.procs");
+        for (String pid : Files.exists(members) ? Files.readAllLines(members) : List.<String>of()) {
+            try {
+                Files.writeString(place.home().resolve("cgroup.procs"), pid);
+            } catch (IOException gone) {
+                // It has ended meanwhile; if not, the group cannot be removed, and that is told.
+            }
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package dev.minos.fault.internal.process;
+
+import dev.minos.fault.FakeClock;
+import dev.minos.fault.Tools;
+import dev.minos.fault.internal.clock.ClockReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Clocks of processes of this machine. */
+public record LocalClock(String library, String file, ClockReader reader) implements FakeClock.Machine {
+    private static final String LIBRARY = "libfaketimeMT.so.1";
+
+    static final Path SHARED_MEMORY = Path.of("/dev/shm");
+
+    public static LocalClock at(Path file) throws IOException {
+        Path library = find();
+        if (library == null) {
+            throw new IOException("libfaketime is missing: apt-get install libfaketime");
+        }
+        ClockReader reader = ClockReader.find(LocalClock::output, library.toString());
+        if (reader == null) {
+            throw new IOException(ClockReader.NONE_WORKS);
+        }
+        return new LocalClock(library.toString(), file.toAbsolutePath().toString(), reader);
+    }
+
+    public static @Nullable String obstacle() {
+        try {
+            LocalClock unused = at(Path.of("unused"));
+            return null;
+        } catch (IOException missing) {
+            return missing.getMessage();
+        }
+    }
+
+    private static String output(List<String> command) throws IOException {
+        List<String> whateverItsExitCode = new ArrayList<>(List.of("/bin/sh", "-c", "\"$@\"; :", "sh"));
+        whateverItsExitCode.addAll(command);
+        return Tools.run(whateverItsExitCode);
+    }
+
+    private static @Nullable Path find() {
+        String machine = System.getProperty("os.arch").equals("aarch64") ? "aarch64" : "x86_64";
+        for (String directory :
+                List.of("/usr/lib/" + machine + "-linux-gnu", "/usr/lib64", "/usr/lib", "/usr/local/lib")) {
+            Path candidate = Path.of(directory, "faketime", LIBRARY);
+            if (Files.isReadable(candidate)) {
+                return candidate;
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public void set(String ahead) throws IOException {
+        Path next = Path.of(file + ".next");
+        Files.writeString(next, ahead + "\n");
+        Files.move(next, Path.of(file), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    @Override
+    public FakeClock.Reading read(Map<String, String> environment) throws IOException {
+        List<String> command = reader.command(environment);
+        long before = System.currentTimeMillis();
+        String output = Tools.run(command);
+        long after = System.currentTimeMillis();
+        List<Long> seen = ClockReader.millis(output);
+        if (seen.size() != 1) {
+            throw new IOException("the faked clock cannot be read: " + output);
+        }
+        return new FakeClock.Reading(before, seen.get(0), after);
+    }
+
+    @Override
+    public boolean rules(long pid) {
+        try {
+            return Files.readString(Path.of("/proc/" + pid + "/maps")).contains("libfaketime")
+                    && !isGo(Path.of("/proc/" + pid + "/exe"));
+        } catch (IOException gone) {
+            return false;
+        }
+    }
+
+    /** Whether a program is one in Go: it may load the library, and asks the kernel for the time all the same. */
+    static boolean isGo(Path program) throws IOException {
+        return Tools.run(List.of("/bin/sh", "-c", "grep -q -a -F '" + FakeClock.GO + "' " + program + " && echo go; :"))
+                .contains("go");
+    }
+
+    /** Removes what libfaketime leaves in shared memory for a process that was killed. */
+    public static void sweep(long pid) throws IOException {
+        Files.deleteIfExists(SHARED_MEMORY.resolve("faketime_shm_" + pid));
+        Files.deleteIfExists(SHARED_MEMORY.resolve("sem.faketime_sem_" + pid));
+    }
+}

@@ -1,0 +1,29 @@
+package dev.minos.fault.internal.support;
+
+import java.io.IOException;
+import java.util.Collection;
+
+/** The same done to several, one after the other: one that fails is no reason to leave out the rest. */
+public final class ForEach {
+    public interface Work<T> {
+        void on(T one) throws IOException;
+    }
+
+    private ForEach() {}
+
+    /** @throws IOException what went wrong first, once all have had their turn */
+    public static <T> void forEach(Collection<T> all, Work<T> work) throws IOException {
+        IOException first = null;
+        for (T one : all) {
+            try {
+                work.on(one);
+            } catch (IOException | RuntimeException e) {
+                IOException failure = e instanceof IOException io ? io : new IOException(e.getMessage(), e);
+                first = first == null ? failure : first;
+            }
+        }
+        if (first != null) {
+            throw first;
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package dev.minos.scenario;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.fault.Plan;
+import dev.minos.scenario.internal.run.Nemesis;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A run that can be done again: the same scenario, the same seed, and every fault at the time at which it really
+ * happened, for as long as it lasted; longer only if a violation ended the run before it was over.
+ *
+ * @param scenario with the faults of the run in place of its own schedule
+ * @param unbroken whether the run was to break something and none of it took effect
+ * @param packets whether its nodes were joined by packets, in namespaces
+ * @param verdicts what the run said of each mode; empty when it had no verdict
+ * @param outcome what it said of the whole run; empty when it had no verdict
+ */
+public record Replay(
+        Scenario scenario, boolean unbroken, long seed, boolean packets, Map<String, String> verdicts, String outcome) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    /** Which bytes of which file are damaged. */
+    private static final Pattern SEED = Pattern.compile(" seed -?\\d+$");
+
+    public Replay {
+        verdicts = Map.copyOf(verdicts);
+    }
+
+    /** Whether this is the directory of one run (that of a suite holds several). */
+    public static boolean isRun(Path directory) {
+        return Files.exists(directory.resolve("scenario.yaml")) && Files.exists(directory.resolve("faults.jsonl"));
+    }
+
+    public static Replay of(RunDirectory run) throws IOException {
+        Scenario scenario = ScenarioFile.readRecorded(run.scenario());
+        JsonNode facts = JSON.readTree(run.run().toFile());
+        Duration begun = Duration.ofNanos(facts.path("begun").asLong());
+        JsonNode verdict =
+                Files.exists(run.verdict()) ? JSON.readTree(run.verdict().toFile()) : JSON.createObjectNode();
+        long stoppedNanos = verdict.path("online").path("stoppedAt").asLong(Long.MAX_VALUE);
+        // The log counts from the start of the run, a plan from the end of the warm-up.
+        Plan plan = Plan.replayOf(run.faults(), Replay::again, stoppedNanos)
+                .after(begun.plus(scenario.timing().warmUp()).negated());
+        Map<String, String> verdicts = new LinkedHashMap<>();
+        verdict.path("modes")
+                .properties()
+                .forEach(mode -> verdicts.put(
+                        mode.getKey(), mode.getValue().path("verdict").asText()));
+        return new Replay(
+                scenario.following(scenario.name(), plan, after(scenario, plan, ended(facts, begun))),
+                scenario.breaks() && plan.steps().isEmpty(),
+                facts.path("seed").asLong(),
+                facts.path("network").asText().equals("namespace"),
+                verdicts,
+                verdict.path("outcome").asText());
+    }
+
+    /** How long its clients were at work; zero when the run never came to its end. */
+    private static Duration ended(JsonNode facts, Duration begun) {
+        long endedNanos = facts.path("ended").asLong();
+        return endedNanos == 0 ? Duration.ZERO : Duration.ofNanos(endedNanos).minus(begun);
+    }
+
+    /** How long it went on after the last fault: a run that ends when something has been seen may have ended sooner. */
+    private static Duration after(Scenario scenario, Plan plan, Duration atWork) {
+        boolean endsEarly = scenario.until() != null
+                || !scenario.stopAt().isEmpty()
+                || scenario.timing().endless();
+        Duration time = endsEarly
+                ? atWork.minus(scenario.timing().warmUp())
+                : scenario.timing().time();
+        Duration left = time.minus(plan.length());
+        return left.compareTo(Scenario.SHORTEST_END) < 0 ? Scenario.SHORTEST_END : left;
+    }
+
+    /**
+     * What was drawn stays as it was drawn. What was aimed at a role is aimed at whoever plays it now: nobody decides which
+     * node is elected, and cutting off a node that does not lead this time would be another fault.
+     */
+    private static String again(String intent, String realised) {
+        if (!Nemesis.meansTheLeader(intent)) {
+            return realised;
+        }
+        Matcher drawn = SEED.matcher(realised);
+        return drawn.find() && !SEED.matcher(intent).find() ? intent + drawn.group() : intent;
+    }
+
+    /** The suite that does it so many times. */
+    public Suite times(int number) {
+        List<Scenario> again = new ArrayList<>();
+        for (int i = 1; i <= number; i++) {
+            again.add(scenario.following(scenario.name() + "-" + i, scenario.plan()));
+        }
+        return new Suite("replay", "The faults of a recorded run, again.", again);
+    }
+
+    /** How often each mode got the same verdict as in the run, a line for each; and the whole run, if it went wrong. */
+    public List<String> compared(List<RunResult> results) {
+        List<String> lines = new ArrayList<>();
+        if (!outcome.isEmpty() && !outcome.equals(Conclusion.EXPECTED.text())) {
+            long same = results.stream()
+                    .filter(result -> result.conclusion().text().equals(outcome))
+                    .count();
+            lines.add(again("the run", outcome, same, results.size()));
+        }
+        verdicts.entrySet().stream().sorted(Map.Entry.comparingByKey()).forEach(entry -> {
+            long same = results.stream()
+                    .flatMap(result -> result.modes().stream())
+                    .filter(mode -> mode.mode().equals(entry.getKey()))
+                    .filter(mode -> mode.verdict().text().equals(entry.getValue()))
+                    .count();
+            lines.add(again(entry.getKey(), entry.getValue(), same, results.size()));
+        });
+        return lines;
+    }
+
+    private static String again(String what, String verdict, long same, int runs) {
+        return String.format("%-12s was %s, is so again in %d of %d", what, verdict, same, runs);
+    }
+}

@@ -1,0 +1,216 @@
+package dev.minos.scenario;
+
+import dev.minos.fault.Durations;
+import dev.minos.fault.Fault;
+import dev.minos.fault.Need;
+import dev.minos.fault.Plan;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.system.Build;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A test of a replicated store: who does what, what breaks when, and what is expected of each read mode.
+ *
+ * @param schedule steps that follow each other, again and again until the time is over; empty when there is a plan
+ * @param plan which fault from when to when, once; empty when there is a schedule
+ * @param until a read mode whose violation ends the faults early; null follows the schedule for the whole time
+ * @param stopAt read modes that are judged while the run goes on, the first violation of which ends it; none in most
+ * @param nodeOptions settings of the nodes, as their command line knows them without the dashes
+ * @param evidence what the nodes' logs must tell of; a run without it has not shown what it is there to show
+ * @param seed decides every draw unless somebody names another; null for any
+ */
+public record Scenario(
+        String name,
+        String description,
+        int nodes,
+        Workload workload,
+        Timing timing,
+        List<Step> schedule,
+        Plan plan,
+        @Nullable String until,
+        Set<String> stopAt,
+        Map<String, Expectation> expectations,
+        Map<String, String> nodeOptions,
+        List<String> evidence,
+        @Nullable Long seed) {
+    /** After the last fault of a plan. */
+    static final Duration SHORTEST_END = Duration.ofSeconds(1);
+
+    public Scenario {
+        if (nodes < 1) {
+            throw new IllegalArgumentException("a cluster has nodes");
+        }
+        if (!schedule.isEmpty() && !plan.steps().isEmpty()) {
+            throw new IllegalArgumentException("faults follow a schedule or a plan, not both");
+        }
+        schedule = List.copyOf(schedule);
+        evidence = List.copyOf(evidence);
+        stopAt = Collections.unmodifiableSet(new TreeSet<>(stopAt));
+        expectations = Collections.unmodifiableMap(new LinkedHashMap<>(expectations));
+        nodeOptions = Collections.unmodifiableMap(new LinkedHashMap<>(nodeOptions));
+    }
+
+    /** Whether anything is broken at all. */
+    public boolean breaks() {
+        return !plan.steps().isEmpty() || breaks(schedule);
+    }
+
+    private static boolean breaks(List<Step> schedule) {
+        return schedule.stream().anyMatch(step -> !step.faults().isEmpty());
+    }
+
+    /** Whether somebody notices when the cluster does not go on though it could: that takes a client at every node. */
+    public boolean isLivenessJudged() {
+        return !owed().isEmpty();
+    }
+
+    /** What its clients may expect of a cluster that can serve, by kind of request. */
+    public Set<String> owed() {
+        return workload.owed(nodes, mode -> expected(mode) != Expectation.ANY);
+    }
+
+    /** What its faults need beside processes and links; the cluster must be given it before its nodes start. */
+    public Set<Need> needs() {
+        return faults().stream().flatMap(fault -> fault.needs().stream()).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Every fault that may come, by plan or by schedule. */
+    List<Fault> faults() {
+        return Stream.concat(
+                        plan.steps().stream().map(Plan.Step::fault),
+                        schedule.stream()
+                                .flatMap(step -> step.faults().stream())
+                                .map(Fault::parse))
+                .toList();
+    }
+
+    /** On more nodes there are more clients, too, where there was one at every node. */
+    public Scenario withNodes(int number) {
+        return ScenarioBuilder.of(this, draft -> {
+            draft.nodes = number;
+            draft.workload = workload.atEvery(nodes, number);
+        });
+    }
+
+    /** Why a fault can never be done to so many nodes, without a full stop; null when all can. */
+    public @Nullable String misfit() {
+        return faults().stream()
+                .map(fault -> FaultLines.problem(fault.line(), nodes))
+                .filter(Objects::nonNull)
+                .map(problem -> problem.substring(0, problem.length() - 1))
+                .findFirst()
+                .orElse(null);
+    }
+
+    public Scenario withClients(int number) {
+        return ScenarioBuilder.of(this, draft -> draft.workload = workload.withClients(number));
+    }
+
+    /** Another time for its faults. Steps that do not fit any more are left out; at least one fault must remain. */
+    public Scenario withTime(Duration time) {
+        List<Step> fitting = new ArrayList<>();
+        Duration length = Duration.ZERO;
+        for (Step step : schedule) {
+            length = length.plus(step.length());
+            if (length.compareTo(time) > 0) {
+                break;
+            }
+            fitting.add(step);
+        }
+        Plan planned = new Plan(plan.steps().stream()
+                .filter(step -> step.end().compareTo(time) <= 0)
+                .toList());
+        if (breaks() && !breaks(fitting) && planned.steps().isEmpty()) {
+            throw new IllegalArgumentException(
+                    name + " cannot be run in " + Durations.text(time) + ": not even its first fault fits in");
+        }
+        return ScenarioBuilder.of(this, draft -> {
+            draft.timing = timing.withTime(time);
+            draft.schedule = fitting;
+            draft.plan = planned;
+        });
+    }
+
+    /** Judged while it goes on, and ended by the first violation of a mode of which anything is expected. */
+    public Scenario withStopAtViolation() {
+        return stoppingAt(workload.modes().stream()
+                .filter(mode -> expected(mode) != Expectation.ANY)
+                .collect(Collectors.toSet()));
+    }
+
+    /** Judged while it goes on, and ended by the first violation of one of these modes; only registers can be. */
+    Scenario stoppingAt(Set<String> modes) {
+        return !workload.kind().isOfRegisters() ? this : ScenarioBuilder.of(this, draft -> draft.stopAt = modes);
+    }
+
+    /** The same, which does not go wrong by showing no violation, but of these modes, or by words that no log has. */
+    Scenario withoutMissedViolations(Set<String> but) {
+        Map<String, Expectation> relaxed = new LinkedHashMap<>(expectations);
+        relaxed.replaceAll((mode, expected) ->
+                expected == Expectation.VIOLATION && !but.contains(mode) ? Expectation.ANY : expected);
+        return ScenarioBuilder.of(this, draft -> {
+            draft.expectations = relaxed;
+            draft.evidence = List.of();
+        });
+    }
+
+    /**
+     * The same under another name, with these faults, each once and at its time, in place of its own, and any seed. It goes
+     * on after the last of them as long as it does now after the last step of its plan, since some failures show late.
+     */
+    public Scenario following(String otherName, Plan faults) {
+        Duration after = timing.time().minus(plan.length());
+        return following(otherName, faults, after.compareTo(SHORTEST_END) < 0 ? SHORTEST_END : after);
+    }
+
+    /** The same, which ends so long after the last fault. */
+    Scenario following(String otherName, Plan faults, Duration after) {
+        return ScenarioBuilder.of(this, draft -> {
+            draft.name = otherName;
+            draft.timing = timing.withTime(faults.length().plus(after));
+            draft.schedule = List.of();
+            draft.plan = faults;
+            draft.until = null;
+            draft.seed = null;
+        });
+    }
+
+    /** Decided by this seed, or, if it is null, by any. */
+    public Scenario withSeed(@Nullable Long other) {
+        return ScenarioBuilder.of(this, draft -> draft.seed = other);
+    }
+
+    /** Its own seed, or this one where it has none. */
+    public long seedOr(long other) {
+        return seed == null ? other : seed;
+    }
+
+    /** With another value of an option of the nodes. */
+    public Scenario withNodeOption(String option, String value) {
+        Map<String, String> options = new LinkedHashMap<>(nodeOptions);
+        options.put(option, value);
+        return ScenarioBuilder.of(this, draft -> draft.nodeOptions = options);
+    }
+
+    /** What somebody must say before it can be run, as a sentence's end; null when it is complete. */
+    @Nullable
+    String unsaid() {
+        boolean open = nodeOptions.getOrDefault(Build.UPGRADE, "-").isBlank();
+        return open ? "it restarts nodes as another build, and none is named (--upgrade-to)" : null;
+    }
+
+    public Expectation expected(String mode) {
+        return expectations.getOrDefault(mode, Expectation.ANY);
+    }
+}

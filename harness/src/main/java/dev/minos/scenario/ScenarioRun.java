@@ -1,0 +1,265 @@
+package dev.minos.scenario;
+
+import dev.minos.fault.CannotInjectException;
+import dev.minos.fault.Cluster;
+import dev.minos.fault.Fault;
+import dev.minos.fault.Need;
+import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.output.RunFacts;
+import dev.minos.scenario.internal.output.RunJson;
+import dev.minos.scenario.internal.run.RunExecution;
+import dev.minos.scenario.internal.verdict.FaultTimeline;
+import dev.minos.scenario.internal.verdict.Judge;
+import dev.minos.scenario.internal.verdict.Liveness;
+import dev.minos.scenario.internal.verdict.LivenessViolation;
+import dev.minos.scenario.internal.verdict.Observed;
+import dev.minos.scenario.internal.verdict.RunningTally;
+import dev.minos.scenario.internal.verdict.Traffic;
+import dev.minos.scenario.internal.verdict.TrafficCount;
+import dev.minos.scenario.internal.verdict.Verdicts;
+import dev.minos.system.Means;
+import dev.minos.system.SystemUnderTest;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One scenario from the start of its cluster to its verdict: {@link RunExecution} sees, this judges what was seen. {@link
+ * #run} belongs to one thread; {@link #interrupt} may come from any, and makes the run heal, stop and judge what it has.
+ */
+public final class ScenarioRun {
+    private final RunFacts facts;
+    private final RunState state = new RunState();
+    private @Nullable IOException unwritten;
+
+    /** Makes the cluster that a scenario wants, not yet started. */
+    public interface Systems {
+        SystemUnderTest make(Scenario scenario, RunDirectory directory) throws IOException;
+
+        /** Why faults with these needs could not be injected into them, and what would help; or null. */
+        default @Nullable String obstacle(Set<Need> needs) {
+            return Means.obstacle(needs);
+        }
+
+        /**
+         * Called when a cluster is ready, before any client starts. An exception ends the run.
+         *
+         * @param stopped whether the user has stopped the run
+         */
+        default void whenStarted(SystemUnderTest system, BooleanSupplier stopped) throws IOException {}
+    }
+
+    /** What a run needs to know beside its scenario. */
+    public record Setup(
+            long seed,
+            @Nullable String suite,
+            String command,
+            Systems systems,
+            Progress.Display display,
+            Consumer<RunView> watcher,
+            boolean drawn) {
+        private static final Consumer<RunView> NOBODY = view -> {};
+
+        public Setup(long seed, @Nullable String suite, String command, Systems systems, Progress.Display display) {
+            this(seed, suite, command, systems, display, NOBODY, false);
+        }
+
+        /** The same, and somebody is told of each run when its cluster is about to start. */
+        public Setup watchedBy(Consumer<RunView> other) {
+            return new Setup(seed, suite, command, systems, display, other, drawn);
+        }
+
+        /** The same for faults that were drawn: one that finds nobody to hit (a leader, say) is left out then. */
+        public Setup withDrawnFaults() {
+            return new Setup(seed, suite, command, systems, display, watcher, true);
+        }
+
+        public boolean isWatched() {
+            return watcher != NOBODY;
+        }
+
+        Setup withSeed(long other) {
+            return new Setup(other, suite, command, systems, display, watcher, drawn);
+        }
+    }
+
+    public ScenarioRun(Scenario scenario, Setup setup, RunDirectory directory) {
+        long originNanos = System.nanoTime();
+        LongSupplier clock = () -> System.nanoTime() - originNanos;
+        this.facts = new RunFacts(scenario, setup, directory, Instant.now(), clock);
+    }
+
+    public void interrupt() {
+        state.interrupt();
+    }
+
+    /**
+     * The verdict, which is also in the run's directory. An exception says that nothing could be run at all, or that the
+     * cluster, which has not been started then, could never bear what the scenario asks for.
+     */
+    public RunResult run() throws IOException, InterruptedException, CannotInjectException {
+        Observed observed;
+        RunDirectory directory = facts.directory();
+        try (SystemUnderTest system = facts.setup().systems().make(facts.scenario(), directory)) {
+            RunDirectory.write(directory.scenario(), ScenarioYaml.text(facts.scenario()));
+            if (!facts.setup().drawn()) {
+                requireBearable(system.cluster());
+            }
+            RunJson.describe(facts, system, 0, 0, 0);
+            observed = new RunExecution(facts, system, state).observe();
+            written(() -> RunJson.describe(
+                    facts,
+                    system,
+                    observed.begunNanos(),
+                    observed.endNanos(),
+                    facts.clock().getAsLong() / 1_000_000));
+        }
+        state.enter("judging");
+        RunResult result = conclude(observed);
+        written(() -> RunDirectory.write(directory.verdict(), RunJson.verdict(result)));
+        if (result.conclusion() == Conclusion.EXPECTED) {
+            directory.forgetData();
+        }
+        return result;
+    }
+
+    private interface Writing {
+        void write() throws IOException;
+    }
+
+    /** A disk that is full by now must not hide what has been found. */
+    private void written(Writing file) {
+        try {
+            file.write();
+        } catch (IOException e) {
+            unwritten = e;
+        }
+    }
+
+    /** Why not all that was found could be written down; null when it could. */
+    @Nullable
+    IOException unwritten() {
+        return unwritten;
+    }
+
+    private void requireBearable(Cluster cluster) throws CannotInjectException {
+        for (Fault fault : facts.scenario().faults()) {
+            String obstacle = fault.obstacle(cluster);
+            if (obstacle != null) {
+                throw new CannotInjectException("'" + fault.line() + "' cannot be done here: " + obstacle);
+            }
+        }
+    }
+
+    private RunResult conclude(Observed observed) {
+        RunningTally tally = observed.tally();
+        return tally == null ? ofHistory(observed) : ofTally(observed, tally);
+    }
+
+    private RunResult ofHistory(Observed observed) {
+        Scenario scenario = facts.scenario();
+        List<ModeResult> modes = Judge.all(observed.history(), scenario);
+        Traffic traffic = TrafficCount.of(
+                        observed.history(),
+                        observed.voters(),
+                        observed.faults(),
+                        scenario.workload(),
+                        observed.endNanos())
+                .until(observed.online().stop());
+        String untested = scenario.workload().kind().untested(observed.history(), traffic.windows());
+        Verdicts.Found found = observed.found()
+                .and(stalls(observed), observed.machine())
+                .and(new Verdicts.Found(
+                        List.of(),
+                        Stream.of(
+                                        Optional.ofNullable(untested),
+                                        Optional.ofNullable(vacuity(observed, modes)),
+                                        Optional.ofNullable(traffic.detour(observed.faults(), observed.linkBytes())))
+                                .flatMap(Optional::stream)
+                                .toList(),
+                        List.of()));
+        Verdicts.Said said = Verdicts.of(scenario, modes, traffic, found, state.interrupted())
+                .with(observed.lostWrites(), scenario)
+                .after(observed.online(), modes, observed.begunNanos());
+        String remark = scenario.workload().kind().remark(observed.history());
+        return result(
+                said.conclusion(),
+                remark.isEmpty() ? said.sentence() : said.sentence() + " " + remark,
+                modes,
+                traffic,
+                observed);
+    }
+
+    /** A mode of which nothing is expected may be unknown, but not if the run has no other and tested none. */
+    private @Nullable String vacuity(Observed observed, List<ModeResult> modes) {
+        String why = null;
+        for (ModeResult mode : modes) {
+            why = facts.scenario().workload().kind().vacuity(observed.history(), mode.mode());
+            if (why == null || mode.expectation() != Expectation.ANY) {
+                return null;
+            }
+        }
+        return why;
+    }
+
+    /** Of a run without end there is no history to judge: what was decided while it went on is the verdict. */
+    private RunResult ofTally(Observed observed, RunningTally tally) {
+        List<ModeResult> modes = observed.online().asModes(facts.scenario()).stream()
+                .map(mode -> mode.unlessVacuous(tally.vacuity(mode.mode())))
+                .toList();
+        // To be stopped is its natural end; what cannot be healed then is nobody's fault.
+        Verdicts.Found seen = state.interrupted()
+                ? new Verdicts.Found(
+                        List.of(), observed.found().untested(), observed.found().faulty())
+                : observed.found();
+        Verdicts.Found found = seen.and(tally.stalls());
+        Traffic traffic = tally.traffic().until(observed.online().stop());
+        Verdicts.Said said = Verdicts.of(facts.scenario(), modes, traffic, found, false)
+                .after(observed.online(), modes, observed.begunNanos());
+        return result(said.conclusion(), said.sentence() + " " + tally.text() + ".", modes, traffic, observed);
+    }
+
+    private RunResult result(
+            Conclusion conclusion, String sentence, List<ModeResult> modes, Traffic traffic, Observed observed) {
+        return new RunResult(
+                facts.scenario(),
+                facts.directory().path(),
+                conclusion,
+                sentence,
+                traffic.whole().values().stream()
+                        .mapToLong(Window.Counts::invocations)
+                        .sum(),
+                modes,
+                traffic.windows(),
+                observed.online(),
+                Duration.ofNanos(facts.clock().getAsLong()),
+                observed.lostWrites(),
+                observed.unexplained());
+    }
+
+    /** Times in which the cluster should have gone on and did not. */
+    private List<LivenessViolation> stalls(Observed observed) {
+        if (observed.begunNanos() == 0 || state.interrupted()) {
+            return List.of();
+        }
+        Scenario scenario = facts.scenario();
+        Liveness liveness =
+                new Liveness(observed.history(), scenario.workload().kinds(), scenario.owed(), observed.endNanos());
+        List<FaultTimeline.Span> faults = new ArrayList<>(observed.faults());
+        faults.addAll(observed.attempts());
+        return liveness.stalls(
+                observed.voters(),
+                faults,
+                observed.begunNanos(),
+                scenario.timing().recoverWithin());
+    }
+}

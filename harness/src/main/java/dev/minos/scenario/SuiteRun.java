@@ -1,0 +1,159 @@
+package dev.minos.scenario;
+
+import dev.minos.fault.CannotInjectException;
+import dev.minos.scenario.internal.output.JUnitXml;
+import dev.minos.scenario.internal.output.RunJson;
+import dev.minos.system.internal.preflight.DescriptionMismatchException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The scenarios of a suite, one after the other. {@link #run} belongs to one thread; {@link #interrupt} may come from
+ * any: it ends the scenario that runs and starts no other.
+ */
+public final class SuiteRun {
+    private final Suite suite;
+    private final ScenarioRun.Setup setup;
+    private final RunDirectory directory;
+    private final Consumer<RunResult> onResult;
+    private final List<RunResult> results = new ArrayList<>();
+    /** Files that could not be written, and why; the next scenario's end may bring what is missing. */
+    private final Map<Path, IOException> unwritten = new LinkedHashMap<>();
+
+    /** Why the system file does not fit its store, which ends the suite; null while it does. */
+    private @Nullable DescriptionMismatchException mismatch;
+
+    private volatile boolean interrupted;
+    private volatile @Nullable ScenarioRun current;
+
+    /** @param onResult hears of each result as soon as it is there */
+    public SuiteRun(Suite suite, ScenarioRun.Setup setup, RunDirectory directory, Consumer<RunResult> onResult) {
+        this.suite = suite;
+        this.setup = setup;
+        this.directory = directory;
+        this.onResult = onResult;
+    }
+
+    public void interrupt() {
+        interrupted = true;
+        ScenarioRun running = current;
+        if (running != null) {
+            running.interrupt();
+        }
+    }
+
+    /** @throws IOException when the results could not be written, unless they tell of something worse; or when the system file does not fit its store */
+    public List<RunResult> run() throws IOException, InterruptedException {
+        Instant started = Instant.now();
+        long startedNanos = System.nanoTime();
+        for (Scenario scenario : suite.scenarios()) {
+            RunResult result = interrupted ? notRun(scenario) : one(scenario);
+            results.add(result);
+            if (mismatch == null) {
+                onResult.accept(result);
+            }
+            long millis = Duration.ofNanos(System.nanoTime() - startedNanos).toMillis();
+            RunJson.SuiteFacts facts =
+                    new RunJson.SuiteFacts(setup.seed(), started.toString(), millis, setup.command());
+            if (!isOne()) {
+                write(directory.suite(), RunJson.suite(suite, facts, results));
+            }
+            write(directory.junit(), JUnitXml.of(suite.name(), results));
+            if (mismatch != null) {
+                throw mismatch;
+            }
+        }
+        if (!unwritten.isEmpty() && results.stream().allMatch(result -> result.conclusion() == Conclusion.EXPECTED)) {
+            throw unwritten.values().iterator().next();
+        }
+        return List.copyOf(results);
+    }
+
+    /** What has been found must not be lost with a disk that is full. */
+    private void write(Path file, String text) {
+        try {
+            RunDirectory.write(file, text);
+            unwritten.remove(file);
+        } catch (IOException e) {
+            unwritten.put(file, e);
+        }
+    }
+
+    private RunResult notRun(Scenario scenario) {
+        return result(scenario, directory.path(), Conclusion.UNKNOWN, "It was not run: somebody stopped the suite.");
+    }
+
+    private static RunResult result(Scenario scenario, Path path, Conclusion conclusion, String sentence) {
+        return new RunResult(
+                scenario, path, conclusion, sentence, 0, List.of(), List.of(), OnlineResult.NONE, Duration.ZERO);
+    }
+
+    /** A scenario that is run by itself needs no directory inside another. */
+    private boolean isOne() {
+        return setup.suite() == null;
+    }
+
+    /** Scenarios that were drawn are to differ in everything else that is drawn, too. */
+    private long seedOf(Scenario scenario) {
+        return setup.drawn()
+                ? new SplittableRandom(new SplittableRandom(setup.seed()).nextLong()
+                                        + scenario.name().hashCode())
+                                .nextLong()
+                        >>> 1
+                : setup.seed();
+    }
+
+    private RunResult skipped(Scenario scenario, RunDirectory own, String obstacle) {
+        String sentence = "Skipped, its faults cannot be injected: " + obstacle + ".";
+        RunResult skipped = result(scenario, own.path(), Conclusion.UNKNOWN, sentence);
+        write(own.verdict(), RunJson.verdict(skipped));
+        return skipped;
+    }
+
+    private RunResult one(Scenario scenario) throws InterruptedException {
+        RunDirectory own =
+                isOne() ? directory : new RunDirectory(directory.path().resolve(scenario.name()));
+        try {
+            Files.createDirectories(own.path());
+            String unsaid = scenario.unsaid();
+            String obstacle = unsaid == null ? setup.systems().obstacle(scenario.needs()) : unsaid;
+            if (obstacle != null) {
+                RunDirectory.write(own.scenario(), ScenarioYaml.text(scenario));
+                return skipped(scenario, own, obstacle);
+            }
+            long seed = scenario.seedOr(seedOf(scenario));
+            ScenarioRun run = new ScenarioRun(scenario.withSeed(seed), setup.withSeed(seed), own);
+            current = run;
+            if (interrupted) {
+                run.interrupt();
+            }
+            RunResult result = run.run();
+            if (run.unwritten() != null) {
+                unwritten.put(own.verdict(), run.unwritten());
+            }
+            return result;
+        } catch (CannotInjectException e) {
+            return skipped(scenario, own, String.valueOf(e.getMessage()));
+        } catch (IOException | RuntimeException e) {
+            if (e instanceof DescriptionMismatchException wrong) {
+                mismatch = wrong;
+            }
+            String why = e instanceof IOException ? Reason.of(e) : "The testbed failed: " + e;
+            RunResult failed = result(scenario, own.path(), Conclusion.FAILED, why);
+            write(own.verdict(), RunJson.verdict(failed));
+            return failed;
+        } finally {
+            current = null;
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package dev.minos.scenario.internal.client;
+
+import dev.minos.history.Outcome;
+import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.verdict.LeaderOnlyReads;
+import dev.minos.system.Reply;
+import dev.minos.system.Request;
+import dev.minos.system.SystemClient;
+import dev.minos.system.internal.preflight.Probeable;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Once everything is healed and nobody writes any more: every key, from every node, in every mode, recorded like any
+ * other read, so that a write that was acknowledged and lost shows in the verdict. And all replicas must come to hold the
+ * same. Belongs to one thread.
+ */
+public final class FinalReads {
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    private final ClientContext shift;
+    private final ClientLog log;
+    private final List<String> keys;
+    private final Function<Reply, @Nullable Object> result;
+
+    /** @param result what a reply is recorded as */
+    public FinalReads(ClientContext shift, List<String> keys, Function<Reply, @Nullable Object> result) {
+        this.shift = shift;
+        this.log = shift.closingLog();
+        this.keys = List.copyOf(keys);
+        this.result = result;
+    }
+
+    /** What is wrong with them, a sentence each. */
+    public List<String> read() throws InterruptedException {
+        List<String> wrong = new ArrayList<>();
+        for (String mode : shift.workload().readModes()) {
+            String refused = mode.equals(Workload.OWN_STATE) ? null : refusedForGood(mode);
+            if (refused != null) {
+                wrong.add(refused);
+            }
+        }
+        // Who reads them knows what the store has.
+        if (!shift.system().showsReplicas() && !shift.workload().readModes().contains(Workload.OWN_STATE)) {
+            return wrong;
+        }
+        String difference = CatchUp.after(shift, this::difference);
+        if (difference != null) {
+            wrong.add(difference);
+        }
+        return wrong;
+    }
+
+    private @Nullable String refusedForGood(String mode) throws InterruptedException {
+        boolean isDescribed = shift.system() instanceof Probeable;
+        Set<String> byDesign = isDescribed && !shift.state().isEndless()
+                ? LeaderOnlyReads.rejections(
+                        shift.recorder().snapshot(), mode, shift.system().unexplained())
+                : Set.of();
+        return CatchUp.after(shift, () -> refused(mode, byDesign));
+    }
+
+    /** With nothing broken any more every node must answer; or one, if the others reject reads with these errors. */
+    private @Nullable String refused(String mode, Set<String> byDesign) {
+        List<String> nodes = shift.system().members();
+        int rejecting = 0;
+        for (String node : nodes) {
+            for (Map.Entry<String, Reply> entry : all(node, mode).entrySet()) {
+                Reply reply = entry.getValue();
+                if (reply.outcome() != Outcome.OK
+                        && (!byDesign.contains(String.valueOf(reply.error())) || ++rejecting == nodes.size())) {
+                    return "with everything healed, the " + mode + " read of " + entry.getKey() + " at " + node
+                            + " still fails: " + reply.error();
+                }
+            }
+        }
+        return null;
+    }
+
+    private @Nullable String difference() {
+        String first = shift.system().members().get(0);
+        Map<String, Reply> expected = new HashMap<>();
+        for (String node : shift.system().members()) {
+            for (Map.Entry<String, Reply> entry : all(node, Workload.OWN_STATE).entrySet()) {
+                String key = entry.getKey();
+                Reply own = entry.getValue();
+                if (own.outcome() != Outcome.OK) {
+                    return CatchUp.difference(shift, key + " is not to be read on " + node + " (" + own.error() + ")");
+                }
+                Reply other = expected.putIfAbsent(key, own);
+                if (other != null && !Objects.equals(other.value(), own.value())) {
+                    return CatchUp.difference(
+                            shift, key + " is " + text(other) + " on " + first + " and " + text(own) + " on " + node);
+                }
+            }
+        }
+        return null;
+    }
+
+    private static String text(Reply reply) {
+        return reply.value() == null ? "absent" : "\"" + reply.value() + "\"";
+    }
+
+    /** What a node answers, key by key, until it fails once: it may take its time for every failure. */
+    private Map<String, Reply> all(String node, String mode) {
+        Map<String, Reply> replies = new LinkedHashMap<>();
+        try (SystemClient client = shift.system().client(node, PATIENCE)) {
+            for (String key : keys) {
+                if (shift.state().interrupted()) {
+                    break;
+                }
+                Request request = new Request.Read(key, mode);
+                // A mode that no client used has no place in the history.
+                Reply reply = shift.workload().readModes().contains(mode)
+                        ? log.record(ClientLog.Entry.of(request, node), () -> client.execute(request), result)
+                        : client.execute(request);
+                replies.put(key, reply);
+                if (reply.outcome() != Outcome.OK) {
+                    break;
+                }
+            }
+        }
+        return replies;
+    }
+}

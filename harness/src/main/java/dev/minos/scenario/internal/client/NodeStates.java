@@ -1,0 +1,92 @@
+package dev.minos.scenario.internal.client;
+
+import dev.minos.history.Outcome;
+import dev.minos.scenario.Workload;
+import dev.minos.system.Reply;
+import dev.minos.system.Request;
+import dev.minos.system.SystemClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What each node has itself, page by page; once nobody writes any more all must come to hold the same. One thread. */
+public final class NodeStates {
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final int PAGE = 500;
+
+    private final ClientContext shift;
+
+    public NodeStates(ClientContext shift) {
+        this.shift = shift;
+    }
+
+    /** What is wrong already, and that the nodes come not to hold the same, if so. */
+    public static List<String> comparedAfter(List<String> wrong, ClientContext shift) throws InterruptedException {
+        NodeStates states = new NodeStates(shift);
+        String difference = CatchUp.after(shift, states::difference);
+        return difference == null
+                ? wrong
+                : Stream.concat(wrong.stream(), Stream.of(difference)).toList();
+    }
+
+    /** Where two nodes differ, in a sentence; null when none do. */
+    public @Nullable String difference() {
+        Map<String, String> first = null;
+        String firstNode = "";
+        for (String node : shift.system().members()) {
+            Map<String, String> own = own(node);
+            if (own == null) {
+                return "what " + node + " holds cannot be read";
+            }
+            String difference = first == null ? null : difference(first, own);
+            if (difference != null) {
+                return CatchUp.difference(
+                        shift, difference + " on " + node + " (the first is what " + firstNode + " holds)");
+            }
+            if (first == null) {
+                first = own;
+                firstNode = node;
+            }
+        }
+        return null;
+    }
+
+    private static @Nullable String difference(Map<String, String> first, Map<String, String> other) {
+        TreeSet<String> keys = new TreeSet<>(first.keySet());
+        keys.addAll(other.keySet());
+        for (String key : keys) {
+            if (!Objects.equals(first.get(key), other.get(key))) {
+                return key + " is " + text(first.get(key)) + ", and " + text(other.get(key));
+            }
+        }
+        return null;
+    }
+
+    private static String text(@Nullable String value) {
+        return value == null ? "absent" : "\"" + value + "\"";
+    }
+
+    private @Nullable Map<String, String> own(String node) {
+        Map<String, String> all = new TreeMap<>();
+        try (SystemClient client = shift.system().client(node, PATIENCE)) {
+            String after = null;
+            while (true) {
+                Reply reply = client.execute(new Request.Page("", after, PAGE, Workload.OWN_STATE));
+                Reply.Page page = reply.page();
+                if (reply.outcome() != Outcome.OK || page == null) {
+                    return null;
+                }
+                page.items().forEach(item -> all.put(item.key(), item.value()));
+                if (!page.more() || page.items().isEmpty()) {
+                    return all;
+                }
+                after = page.items().get(page.items().size() - 1).key();
+            }
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package dev.minos.scenario.internal.client;
+
+import dev.minos.scenario.internal.verdict.RunningTally;
+import dev.minos.system.Reply;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** What the threads of a run tell each other. Safe for use by many threads. */
+public final class RunState {
+    /** When a signal ends the testbed its nodes may be gone a moment before it knows why. */
+    private static final Duration SIGNAL_PATIENCE = Duration.ofMillis(500);
+
+    private final LongAdder operations = new LongAdder();
+    private final Meter meter = new Meter();
+    private volatile LongSupplier clock = System::nanoTime;
+    private volatile @Nullable RunningTally tally;
+    private volatile boolean clientsShallStop;
+    private volatile boolean interrupted;
+    private volatile boolean enough;
+    private volatile String phase = "starting";
+    private volatile long begunNanos;
+
+    /** From now on {@code other} hears of every answer, by the clock {@code clock}, until the clients stop. */
+    public void tellOf(RunningTally other, LongSupplier clock) {
+        this.clock = clock;
+        tally = other;
+    }
+
+    /** Whether the run has no end, and so keeps no history in memory. */
+    boolean isEndless() {
+        return tally != null;
+    }
+
+    public void completed(String kind, Reply reply, long nanos) {
+        operations.increment();
+        RunningTally follower = tally;
+        if (follower != null && !clientsShallStop) {
+            long now = clock.getAsLong();
+            follower.completed(kind, reply, now - nanos, now);
+        }
+        meter.completed(kind, reply.outcome(), reply.refusal() != null, nanos);
+    }
+
+    public Meter meter() {
+        return meter;
+    }
+
+    public long operations() {
+        return operations.sum();
+    }
+
+    public boolean clientsShallStop() {
+        return clientsShallStop;
+    }
+
+    public void stopClients() {
+        clientsShallStop = true;
+    }
+
+    /** Somebody wants the run to end now: heal, stop, judge what there is. */
+    public void interrupt() {
+        RunningTally follower = tally;
+        if (follower != null) {
+            follower.interrupt(clock.getAsLong());
+        }
+        interrupted = true;
+    }
+
+    public boolean interrupted() {
+        return interrupted;
+    }
+
+    /** What the run was to find has been seen: heal, let the cluster recover, judge. */
+    public void enough() {
+        enough = true;
+    }
+
+    /** Whether nothing more is to be broken, nor anything waited for. */
+    public boolean ending() {
+        return interrupted || enough;
+    }
+
+    /** Whether somebody wants the run to end, or says so in a moment. */
+    public boolean interruptedSoon() throws InterruptedException {
+        long deadline = System.nanoTime() + SIGNAL_PATIENCE.toNanos();
+        while (!interrupted && System.nanoTime() < deadline) {
+            Thread.sleep(10);
+        }
+        return interrupted;
+    }
+
+    /** A signal that ends the testbed ends its nodes, too: what is wrong then is nobody's fault. */
+    public <T> List<T> unlessInterrupted(List<T> wrong) throws InterruptedException {
+        return wrong.isEmpty() || !interruptedSoon() ? wrong : List.of();
+    }
+
+    public String phase() {
+        return phase;
+    }
+
+    public void enter(String next) {
+        phase = next;
+    }
+
+    /** The cluster serves and clients start: from now on the scenario's times count. */
+    public void begin() {
+        begunNanos = System.nanoTime();
+    }
+
+    /** How long the scenario has been going on; nothing before it began. */
+    public Duration elapsed() {
+        return begunNanos == 0 ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - begunNanos);
+    }
+}

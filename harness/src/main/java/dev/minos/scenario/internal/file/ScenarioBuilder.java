@@ -1,0 +1,67 @@
+package dev.minos.scenario.internal.file;
+
+import dev.minos.fault.Plan;
+import dev.minos.scenario.Expectation;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Step;
+import dev.minos.scenario.Timing;
+import dev.minos.scenario.Workload;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A scenario while something of it is being changed; what each part means is said there. Belongs to one thread. */
+public final class ScenarioBuilder {
+    public String name;
+    public int nodes;
+    public Workload workload;
+    public Timing timing;
+    public List<Step> schedule;
+    public Plan plan;
+
+    public @Nullable String until;
+
+    public Set<String> stopAt;
+    public Map<String, Expectation> expectations;
+    public Map<String, String> nodeOptions;
+    public List<String> evidence;
+
+    public @Nullable Long seed;
+
+    private ScenarioBuilder(Scenario scenario) {
+        name = scenario.name();
+        nodes = scenario.nodes();
+        workload = scenario.workload();
+        timing = scenario.timing();
+        schedule = scenario.schedule();
+        plan = scenario.plan();
+        until = scenario.until();
+        stopAt = scenario.stopAt();
+        expectations = scenario.expectations();
+        nodeOptions = scenario.nodeOptions();
+        evidence = scenario.evidence();
+        seed = scenario.seed();
+    }
+
+    /** The same scenario but for what is changed. */
+    public static Scenario of(Scenario scenario, Consumer<ScenarioBuilder> change) {
+        ScenarioBuilder draft = new ScenarioBuilder(scenario);
+        change.accept(draft);
+        return new Scenario(
+                draft.name,
+                scenario.description(),
+                draft.nodes,
+                draft.workload,
+                draft.timing,
+                draft.schedule,
+                draft.plan,
+                draft.until,
+                draft.stopAt,
+                draft.expectations,
+                draft.nodeOptions,
+                draft.evidence,
+                draft.seed);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.minos.scenario.internal.run;
+
+import dev.minos.history.Outcome;
+import dev.minos.scenario.internal.client.CatchUp;
+import dev.minos.scenario.internal.client.ClientContext;
+import dev.minos.scenario.internal.client.WorkloadClients;
+import dev.minos.scenario.internal.verdict.LivenessViolation;
+import dev.minos.system.Reply;
+import dev.minos.system.Request;
+import dev.minos.system.SystemClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** With everything healed and the clients gone, every node must serve again, and all must come to hold the same. */
+record FinalChecks(ClientContext shift, Supervisor supervisor, LongSupplier clock) {
+    private static final Duration WRITE_PATIENCE = Duration.ofSeconds(5);
+    /** So many that every Raft group of a cluster has one. */
+    private static final List<String> KEYS =
+            IntStream.range(0, 16).mapToObj(i -> "final-" + i).toList();
+
+    /** What is wrong; not to be believed when somebody has stopped the run meanwhile. Nothing where a node is lost for good. */
+    List<LivenessViolation> ask(WorkloadClients crew) throws IOException, InterruptedException {
+        long fromNanos = clock.getAsLong();
+        List<String> wrong = recovered() ? reads(crew) : notRecovered();
+        // Who reads everything may meet damage that nobody has met before, and that is told.
+        if (!supervisor.lost().isEmpty()) {
+            return List.of();
+        }
+        long toNanos = clock.getAsLong();
+        return wrong.stream()
+                .map(sentence -> new LivenessViolation(sentence, fromNanos, toNanos))
+                .toList();
+    }
+
+    /** Whether all nodes serve, or the run was stopped before it could be told. */
+    private boolean recovered() throws IOException, InterruptedException {
+        shift.state().enter("recovering");
+        long deadline = System.nanoTime() + shift.settleWithin().toNanos();
+        while (!shift.system().isReady() && !shift.state().interrupted() && !supervisor.hasLost()) {
+            if (supervisor.startAgain(node -> false)) {
+                deadline = System.nanoTime() + shift.settleWithin().toNanos();
+            }
+            if (System.nanoTime() > deadline) {
+                return false;
+            }
+            Thread.sleep(50);
+        }
+        return true;
+    }
+
+    private List<String> notRecovered() {
+        return List.of(
+                "the cluster did not recover within " + shift.settleWithin().toSeconds()
+                        + " s after everything was healed: " + shift.system().states());
+    }
+
+    private List<String> reads(WorkloadClients crew) throws InterruptedException {
+        if (shift.state().interrupted()) {
+            return List.of();
+        }
+        shift.state().enter("final reads");
+        List<String> wrong = new ArrayList<>();
+        String refused = CatchUp.after(shift, this::writesRefused);
+        if (refused != null) {
+            wrong.add(refused);
+        }
+        wrong.addAll(crew.finish());
+        return wrong;
+    }
+
+    /** Why no node takes a write of some key that nobody else uses and no verdict is about; null when all are taken. */
+    private @Nullable String writesRefused() {
+        return KEYS.stream()
+                .map(this::writeRefused)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private @Nullable String writeRefused(String key) {
+        String error = "";
+        for (String node : shift.system().members()) {
+            try (SystemClient client = shift.system().client(node, WRITE_PATIENCE)) {
+                Reply reply = client.execute(new Request.Write(key, "written"));
+                if (reply.outcome() == Outcome.OK) {
+                    return null;
+                }
+                error = String.valueOf(reply.error());
+            }
+        }
+        return "with everything healed, no node takes a write of " + key + " any more: " + error;
+    }
+}

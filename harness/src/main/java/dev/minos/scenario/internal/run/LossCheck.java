@@ -1,0 +1,199 @@
+package dev.minos.scenario.internal.run;
+
+import dev.minos.history.History;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
+import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.client.ClientContext;
+import dev.minos.scenario.internal.client.ClientLog;
+import dev.minos.scenario.internal.verdict.LossProof;
+import dev.minos.scenario.internal.verdict.WriteOnceKeys;
+import dev.minos.system.Reply;
+import dev.minos.system.Request;
+import dev.minos.system.SystemClient;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks for lost writes after the final reads ({@link LossProof}). A key that seems to have lost writes is read again
+ * from every node in every mode for a while, because all nodes may lag at once. Its loss is claimed only if every node
+ * responds in the last round. Belongs to one thread.
+ */
+final class LossCheck {
+    static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    /** Limits for the write-once keys of a long run; the count of lost writes is a lower bound anyway. */
+    private static final Duration SEARCH_PATIENCE = Duration.ofSeconds(30);
+
+    private static final int MAX_MISSING = 500;
+
+    private final ClientContext shift;
+    private final ClientLog log;
+    private final History history;
+    private final LossProof proof;
+
+    LossCheck(ClientContext shift) {
+        this.shift = shift;
+        this.log = shift.closingLog();
+        this.history = shift.recorder().snapshot();
+        this.proof = new LossProof(history);
+    }
+
+    /**
+     * @param finalFromNanos when the final reads began; no client may have run since
+     * @param patience how long a write may take to reappear
+     */
+    LostWrites run(long finalFromNanos, Duration patience) throws InterruptedException {
+        Map<String, Set<@Nullable Object>> finalValues = finalValues(finalFromNanos);
+        missingWriteOnceKeys().forEach(key -> finalValues.put(key, Collections.singleton(null)));
+        Map<String, LostWrites.Key> lost = losses(finalValues);
+        Set<String> suspects = new TreeSet<>(lost.keySet());
+        long deadline = System.nanoTime() + patience.toNanos();
+        while (!suspects.isEmpty() && !shift.state().interrupted()) {
+            // Only the round that proves the loss is recorded; the others would inflate the count of stale reads.
+            boolean isLast = System.nanoTime() - deadline >= 0;
+            Map<String, Set<@Nullable Object>> values =
+                    readAgain(suspects, isLast ? this::recorded : (client, node, request) -> client.execute(request));
+            lost = losses(values);
+            if (isLast) {
+                break;
+            }
+            Set<String> still = lost.keySet();
+            suspects.removeIf(key -> values.containsKey(key) && !still.contains(key));
+            if (!suspects.isEmpty()) {
+                Thread.sleep(PAUSE.toMillis());
+            }
+        }
+        return shift.state().interrupted()
+                ? LostWrites.NONE
+                : new LostWrites(lost.values().stream()
+                        .sorted(Comparator.comparingInt(key -> -key.operations().size()))
+                        .toList());
+    }
+
+    /** By key, what the last final read at each node in each mode returned. */
+    private Map<String, Set<@Nullable Object>> finalValues(long fromNanos) {
+        Map<String, Map<String, @Nullable Object>> byReader = new HashMap<>();
+        for (int i = 0; i < history.size(); i++) {
+            if (history.invokedNanos(i) >= fromNanos && history.outcome(i) == Outcome.OK && history.mode(i) != null) {
+                Operation read = history.operation(i);
+                byReader.computeIfAbsent(String.valueOf(read.key()), key -> new HashMap<>())
+                        .put(read.node() + " " + read.mode(), read.result());
+            }
+        }
+        Map<String, Set<@Nullable Object>> values = new HashMap<>();
+        byReader.forEach((key, results) -> values.put(key, new HashSet<>(results.values())));
+        return values;
+    }
+
+    /** The write-once keys that one node lacks; the next node takes over when a read fails. */
+    private List<String> missingWriteOnceKeys() {
+        Deque<String> unread = new ArrayDeque<>(WriteOnceKeys.acknowledged(history));
+        List<String> missing = new ArrayList<>();
+        long deadline = System.nanoTime() + SEARCH_PATIENCE.toNanos();
+        for (String node : unread.isEmpty() ? List.<String>of() : shift.system().members()) {
+            try (SystemClient client = shift.system().client(node, TIMEOUT)) {
+                while (!unread.isEmpty()
+                        && missing.size() < MAX_MISSING
+                        && System.nanoTime() - deadline < 0
+                        && !shift.state().interrupted()) {
+                    Reply reply = client.execute(new Request.Read(unread.element(), modes().first()));
+                    if (reply.outcome() != Outcome.OK) {
+                        break;
+                    }
+                    String key = unread.remove();
+                    if (reply.value() == null) {
+                        missing.add(key);
+                    }
+                }
+            }
+        }
+        return missing;
+    }
+
+    /** The values of those keys that every node returned in at least one mode. */
+    private Map<String, Set<@Nullable Object>> readAgain(Set<String> keys, Reader reader) {
+        Map<String, Set<@Nullable Object>> values = new TreeMap<>();
+        keys.forEach(key -> values.put(key, new LinkedHashSet<>()));
+        for (String node : shift.system().members()) {
+            Set<String> returned = new HashSet<>();
+            try (SystemClient client = shift.system().client(node, TIMEOUT)) {
+                for (String mode : modes()) {
+                    for (Map.Entry<String, Set<@Nullable Object>> key : values.entrySet()) {
+                        if (shift.state().interrupted()) {
+                            break;
+                        }
+                        Reply reply = reader.read(client, node, new Request.Read(key.getKey(), mode));
+                        if (reply.outcome() != Outcome.OK) {
+                            break; // Every further failure may take a whole timeout.
+                        }
+                        key.getValue().add(reply.value());
+                        returned.add(key.getKey());
+                    }
+                }
+            }
+            values.keySet().retainAll(returned);
+        }
+        return values;
+    }
+
+    /** A replica may hold a write that the modes of the workload do not show. */
+    private SortedSet<String> modes() {
+        SortedSet<String> modes = new TreeSet<>(shift.workload().readModes());
+        if (shift.system().showsReplicas()) {
+            modes.add(Workload.OWN_STATE);
+        }
+        return modes;
+    }
+
+    private interface Reader {
+        Reply read(SystemClient client, String node, Request.Read request);
+    }
+
+    private Reply recorded(SystemClient client, String node, Request.Read request) {
+        return shift.workload().readModes().contains(request.mode())
+                ? log.record(ClientLog.Entry.of(request, node), () -> client.execute(request))
+                : client.execute(request);
+    }
+
+    private Map<String, LostWrites.Key> losses(Map<String, Set<@Nullable Object>> finalValues) {
+        Map<String, LostWrites.Key> losses = new TreeMap<>();
+        finalValues.forEach((key, values) -> {
+            List<Operation> lost = proof.lost(key, values);
+            if (!lost.isEmpty()) {
+                List<Integer> indexes = lost.stream().map(Operation::index).toList();
+                losses.put(key, new LostWrites.Key(key, indexes, sentence(lost.get(lost.size() - 1), values)));
+            }
+        });
+        return losses;
+    }
+
+    private static String sentence(Operation last, Set<@Nullable Object> values) {
+        String what = last.f().equals(Operation.DELETE)
+                ? "delete of " + last.key()
+                : last.f() + " of \"" + last.argument() + "\" to " + last.key();
+        String instead = values.stream()
+                .map(value -> value == null ? "no value" : "the older value \"" + value + "\"")
+                .collect(Collectors.joining(" or "));
+        return "The " + what + " was acknowledged" + (last.node() == null ? "" : " by " + last.node())
+                + ", but in the final reads every node has " + instead + ".";
+    }
+}

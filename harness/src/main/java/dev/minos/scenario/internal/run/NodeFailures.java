@@ -1,0 +1,120 @@
+package dev.minos.scenario.internal.run;
+
+import dev.minos.fault.NodeProcess;
+import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.output.RunFacts;
+import dev.minos.scenario.internal.verdict.FaultVerbs;
+import dev.minos.system.SystemUnderTest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is wrong with the nodes themselves: they ended though nobody ended them, or their logs tell of a crash. A run without
+ * end is ended for that: when somebody stops it later, nobody could say any more who has ended a node. Belongs to one thread at
+ * a time.
+ */
+final class NodeFailures {
+    /** For so long a line may yet be excused, by a fault that is still being brought about. */
+    private static final Duration DOUBT = Duration.ofMinutes(1);
+
+    private static final long LEAST_ROOM = 1L << 30;
+
+    private final RunFacts run;
+    private final SystemUnderTest system;
+    private final RunState state;
+    private final LogScan logs;
+    /** Whoever begins on a small disk knows it. */
+    private final boolean hadRoom;
+
+    /** Lines that told of a crash before any signal, and since when. */
+    private final Map<LogScan.Place, Long> seenNanos = new HashMap<>();
+    /** Nodes that ended before any signal. */
+    private List<NodeProcess.Exit> ended = List.of();
+
+    private @Nullable String shortage;
+
+    NodeFailures(RunFacts run, SystemUnderTest system, RunState state) {
+        this.run = run;
+        this.system = system;
+        this.state = state;
+        this.logs = new LogScan(run.directory().nodes(), system.logRules());
+        this.hadRoom = room() > 2 * LEAST_ROOM;
+    }
+
+    private long room() {
+        return run.directory().path().toFile().getUsableSpace();
+    }
+
+    /**
+     * Whether there is a reason to end a run without end. The history and the nodes' data grow all the time, and a store must
+     * not be blamed for a disk that the testbed has filled.
+     */
+    boolean isReasonToEnd(FaultVerbs faults) {
+        List<NodeProcess.Exit> exits = system.crashes();
+        if (!exits.isEmpty()) {
+            ended = beforeAnySignal(exits);
+            return true;
+        }
+        if (hadRoom && room() < LEAST_ROOM) {
+            Path home = run.directory().path();
+            shortage = "the run has filled the disk: less than " + (LEAST_ROOM >> 30) + " GiB are left in " + home;
+            return true;
+        }
+        return logsLeaveNoDoubt(faults);
+    }
+
+    private boolean logsLeaveNoDoubt(FaultVerbs faults) {
+        long now = run.clock().getAsLong();
+        List<LogScan.Place> places;
+        try {
+            system.fetchLogs();
+            places = List.copyOf(logged(faults).keySet());
+        } catch (IOException e) {
+            // They are read again at the end, where this is told.
+            return false;
+        }
+        seenNanos.keySet().retainAll(places);
+        beforeAnySignal(places).forEach(place -> seenNanos.putIfAbsent(place, now));
+        return seenNanos.values().stream().anyMatch(since -> now - since >= DOUBT.toNanos());
+    }
+
+    /** Why the testbed could not go on, when a run without end was ended for that; null otherwise. */
+    @Nullable
+    String shortage() {
+        return shortage;
+    }
+
+    /** A sentence for each, from logs that have been fetched; of a run that somebody has stopped, what was seen before. */
+    List<String> atTheEnd(FaultVerbs faults) throws IOException, InterruptedException {
+        List<NodeProcess.Exit> exits = system.crashes();
+        Map<LogScan.Place, String> lines = logged(faults);
+        if (!(exits.isEmpty() && lines.isEmpty()) && state.interruptedSoon()) {
+            exits = ended;
+            lines.keySet().retainAll(seenNanos.keySet());
+        }
+        List<String> wrong = new ArrayList<>();
+        exits.forEach(exit -> wrong.add(LogScan.ended(run.directory().nodes(), exit.node(), exit.code())));
+        wrong.addAll(lines.values());
+        return wrong;
+    }
+
+    private Map<LogScan.Place, String> logged(FaultVerbs faults) throws IOException {
+        return logs.crashes(system.nodes(), faults);
+    }
+
+    /** Whoever stops the run after that does not undo it. */
+    private <T> List<T> beforeAnySignal(List<T> wrong) {
+        try {
+            return state.unlessInterrupted(wrong);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return List.of();
+        }
+    }
+}

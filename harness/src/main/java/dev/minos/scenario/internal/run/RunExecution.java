@@ -1,0 +1,388 @@
+package dev.minos.scenario.internal.run;
+
+import dev.minos.checker.online.OnlineVerdict;
+import dev.minos.fault.FaultLog;
+import dev.minos.fault.Injector;
+import dev.minos.fault.Link;
+import dev.minos.history.History;
+import dev.minos.history.Recorder;
+import dev.minos.scenario.Expectation;
+import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.OnlineJudge;
+import dev.minos.scenario.OnlineResult;
+import dev.minos.scenario.Progress;
+import dev.minos.scenario.RunView;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.client.ClientContext;
+import dev.minos.scenario.internal.client.Clients;
+import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.client.WorkloadClients;
+import dev.minos.scenario.internal.output.RunFacts;
+import dev.minos.scenario.internal.output.RunJson;
+import dev.minos.scenario.internal.verdict.FaultTimeline;
+import dev.minos.scenario.internal.verdict.Judge;
+import dev.minos.scenario.internal.verdict.LivenessViolation;
+import dev.minos.scenario.internal.verdict.MachineLoad;
+import dev.minos.scenario.internal.verdict.Observed;
+import dev.minos.scenario.internal.verdict.RunningTally;
+import dev.minos.scenario.internal.verdict.Verdicts;
+import dev.minos.scenario.internal.verdict.WriteOnceKeys;
+import dev.minos.system.SystemUnderTest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a run in which there is a cluster: it is started, driven by clients, broken, healed, and asked at the end,
+ * and all of it is recorded. {@link #observe} belongs to one thread and is called once.
+ */
+public final class RunExecution {
+    private static final Duration START_PATIENCE = Duration.ofSeconds(60);
+    private static final Duration CLIENT_PATIENCE = Duration.ofSeconds(15);
+    private static final Duration JUDGE_PATIENCE = Duration.ofSeconds(60);
+
+    private final RunFacts run;
+    private final Scenario scenario;
+    private final SystemUnderTest system;
+    private final Supervisor supervisor;
+    private final RunState state;
+    private final NodeFailures complaints;
+    private final FaultTimeline timeline;
+    /** What counts while a run without end goes on; null in others, whose history is counted afterwards. */
+    private final @Nullable RunningTally tally;
+
+    private final AtomicReference<OnlineResult.@Nullable Stop> stop = new AtomicReference<>();
+    private long begunNanos;
+
+    public RunExecution(RunFacts run, SystemUnderTest system, RunState state) {
+        this.run = run;
+        this.scenario = run.scenario();
+        this.system = system;
+        this.supervisor = new Supervisor(system, scenario.breaks());
+        this.state = state;
+        this.complaints = new NodeFailures(run, system, state);
+        this.timeline = new FaultTimeline(scenario.timing().endless());
+        this.tally = scenario.timing().endless()
+                ? new RunningTally(
+                        system.voters(),
+                        scenario.workload().kinds(),
+                        scenario.owed(),
+                        scenario.timing().recoverWithin())
+                : null;
+    }
+
+    /** How it went when the clients had stopped. */
+    private record End(
+            List<String> troubles, List<LivenessViolation> late, LostWrites lost, long nanos, boolean allStopped) {}
+
+    public Observed observe() throws IOException, InterruptedException {
+        try (FaultLog faults = FaultLog.create(run.directory().faults(), run.clock());
+                OnlineJudge judge = OnlineJudge.start(judgedMeanwhile(), (mode, violation) -> violated(mode));
+                Recorder recorder = recorder(judge);
+                StatusSampler sampler =
+                        StatusSampler.start(system, run.directory().status(), run.clock());
+                MachineLoad machine = MachineLoad.start(run.clock());
+                LinkSampler links = LinkSampler.start(
+                        system.cluster().network(),
+                        system.nodes(),
+                        run.directory().links(),
+                        run.clock());
+                Progress progress = Progress.start(
+                        scenario,
+                        state,
+                        new Progress.Sources(sampler::leader, timeline::inForce, () -> soFar(judge)),
+                        run.setup().display())) {
+            follow(faults);
+            RunView view = new RunView(
+                    scenario,
+                    system.nodes(),
+                    system.cluster().network(),
+                    state,
+                    timeline,
+                    new RunView.Samples(sampler::latest, links::latest, judge::verdicts, run.clock()));
+            run.setup().watcher().accept(view);
+            if (!started()) {
+                return Observed.nothing(system.voters(), run.clock().getAsLong(), machine, tally);
+            }
+            long bytesBefore = linkBytes();
+            begin(machine);
+            End end = drive(view, faults, recorder);
+            Verdicts.Found found = found(end, machine);
+            OnlineResult online = new OnlineResult(decided(judge, end), stop.get());
+            History history =
+                    tally == null ? recorder.snapshot() : History.builder().build();
+            return new Observed(
+                    system.voters(),
+                    history,
+                    timeline.spans(),
+                    timeline.attempts(),
+                    found,
+                    online,
+                    begunNanos,
+                    end.nanos(),
+                    bytesBefore == Observed.NOT_COUNTED ? bytesBefore : linkBytes() - bytesBefore,
+                    machine,
+                    tally,
+                    end.lost(),
+                    system.unexplained());
+        }
+    }
+
+    private long linkBytes() {
+        if (!system.networkKind().equals("proxy")) {
+            return Observed.NOT_COUNTED;
+        }
+        long bytes = 0;
+        for (String from : system.nodes()) {
+            for (String to : system.nodes()) {
+                bytes += from.equals(to)
+                        ? 0
+                        : system.cluster().network().traffic(new Link(from, to)).bytes();
+            }
+        }
+        return bytes;
+    }
+
+    private Recorder recorder(OnlineJudge judge) throws IOException {
+        boolean judged = !judgedMeanwhile().isEmpty();
+        Recorder.Memory memory = scenario.timing().endless() ? Recorder.Memory.FORGET : Recorder.Memory.KEEP;
+        return Recorder.create(run.directory().history(), run.clock(), memory, judged ? judge::accept : event -> {});
+    }
+
+    private void follow(FaultLog faults) {
+        RunningTally running = tally;
+        if (running != null) {
+            state.tellOf(running, run.clock());
+        }
+        faults.onEntry(entry -> {
+            timeline.add(entry);
+            if (running != null) {
+                running.fault(entry);
+            }
+        });
+    }
+
+    /** Whether the cluster serves; it need not when somebody stops the run meanwhile. */
+    private boolean started() throws IOException, InterruptedException {
+        try {
+            system.start(START_PATIENCE);
+            run.setup().systems().whenStarted(system, state::interrupted);
+            return true;
+        } catch (IOException e) {
+            if (state.interruptedSoon()) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private void begin(MachineLoad machine) throws IOException {
+        state.begin();
+        begunNanos = run.clock().getAsLong();
+        if (tally != null) {
+            tally.begin(begunNanos, machine);
+        }
+        RunJson.describe(run, system, begunNanos, 0, 0);
+    }
+
+    /** Clients and faults, then everything healed, then the last questions. */
+    private End drive(RunView view, FaultLog faults, Recorder recorder) throws IOException, InterruptedException {
+        SplittableRandom random = new SplittableRandom(run.setup().seed());
+        ClientContext shift = new ClientContext(
+                scenario.workload(),
+                system,
+                recorder,
+                state,
+                scenario.needs(),
+                scenario.timing().settleWithin(),
+                writeOnceInterval());
+        WorkloadClients crew = scenario.workload().kind().crew(shift);
+        List<String> troubles = new ArrayList<>();
+        long endNanos;
+        boolean allStopped;
+        boolean isBroken;
+        try (Injector injector =
+                        new Injector(system.cluster(), faults, random.split().nextLong());
+                Clients clients = Clients.start(crew, shift, random)) {
+            view.breaksBy(injector);
+            if (tally != null) {
+                tally.follow(injector);
+            }
+            phases(injector, recorder, clients);
+            state.enter("stopping clients");
+            endNanos = run.clock().getAsLong();
+            allStopped = clients.stop(CLIENT_PATIENCE);
+            if (!allStopped) {
+                troubles.add("a client did not stop within " + CLIENT_PATIENCE.toSeconds() + " s");
+            }
+            troubles.addAll(clients.failures());
+            Stream.ofNullable(complaints.shortage()).forEach(troubles::add);
+            // What could not be undone while the clients ran may be undone now.
+            injector.healAll();
+            isBroken = !injector.open().isEmpty();
+        }
+        if (isBroken && timeline.unhealed().isEmpty()) {
+            troubles.add("a fault could be undone only when the clients had stopped, and so nobody asked the nodes"
+                    + " afterwards");
+        }
+        String loss = system.loss();
+        if (loss != null) {
+            throw new IOException(loss);
+        }
+        FinalChecks last = new FinalChecks(shift, supervisor, run.clock());
+        // Where a fault could not be undone, nobody can be expected to serve again: the testbed has failed.
+        boolean isAsked = !state.interrupted() && !isBroken;
+        long finalFromNanos = run.clock().getAsLong();
+        List<LivenessViolation> late = isAsked ? last.ask(crew) : List.of();
+        boolean canProveLoss = isAsked
+                && allStopped
+                && tally == null
+                && scenario.workload().kind().isOfRegisters();
+        LostWrites lost = canProveLoss ? new LossCheck(shift).run(finalFromNanos, LossCheck.PATIENCE) : LostWrites.NONE;
+        return new End(troubles, late, lost, endNanos, allStopped);
+    }
+
+    /** Minos' own nodes keep the exact workloads with which the planted bugs are found. */
+    private int writeOnceInterval() {
+        boolean canShowLoss =
+                scenario.breaks() && tally == null && !system.name().equals("minos");
+        return canShowLoss ? WriteOnceKeys.USUAL_INTERVAL : WriteOnceKeys.NEVER;
+    }
+
+    private void phases(Injector injector, Recorder recorder, Clients clients) throws InterruptedException {
+        state.enter("warming up");
+        pause(scenario.timing().warmUp());
+        state.enter("running");
+        String until = tally == null ? scenario.until() : null;
+        Nemesis nemesis = new Nemesis(
+                injector,
+                state,
+                () -> keepUp(injector),
+                () -> system.cluster().leader() != null,
+                () -> until != null && Judge.isStale(recorder.snapshot(), until));
+        try (StopMonitor lookout = tally == null
+                ? null
+                : StopMonitor.start(
+                        () -> complaints.isReasonToEnd(timeline.verbs())
+                                || !clients.failures().isEmpty(),
+                        state)) {
+            nemesis.follow(scenario, run.setup().seed());
+        }
+        injector.healAll();
+        state.enter("quiet");
+        pause(scenario.timing().quiet());
+    }
+
+    /** A node that nobody knows to be down would count as up, while the next fault takes another one. */
+    private void keepUp(Injector injector) {
+        try {
+            boolean ignored = supervisor.startAgain(injector::touches);
+        } catch (IOException | IllegalStateException e) {
+            // Somebody else has started it, or it is tried again when everything is healed, and told then.
+        }
+    }
+
+    private void pause(Duration duration) throws InterruptedException {
+        long deadline = System.nanoTime() + duration.toNanos();
+        while (!state.ending() && System.nanoTime() < deadline) {
+            Thread.sleep(20);
+        }
+    }
+
+    private Verdicts.Found found(End end, MachineLoad machine) throws IOException, InterruptedException {
+        List<String> troubles = new ArrayList<>(end.troubles());
+        troubles.addAll(timeline.unhealed());
+        // What could not be shown when a signal ended a run without end is nobody's fault: to be stopped is its natural
+        // end.
+        boolean isStopped = tally != null && state.interrupted();
+        List<String> untested = new ArrayList<>(isStopped ? List.of() : timeline.unshown());
+        if (!run.setup().drawn() && tally == null) {
+            untested.addAll(timeline.skipped());
+        } else if (timeline.metNothing()) {
+            untested.add("nothing met any of the faults");
+        }
+        for (String node : isStopped ? List.<String>of() : supervisor.lost()) {
+            untested.add(
+                    "node " + node + " does not run any more with files that were damaged, and so nobody knows whether"
+                            + " the others should have served without it");
+            timeline.loses(node);
+        }
+        system.fetchLogs();
+        for (String words : scenario.evidence()) {
+            if (!LogScan.tells(run.directory().nodes(), system.nodes(), words)) {
+                untested.add("no node's log tells of '" + words + "'");
+            }
+        }
+        return new Verdicts.Found(troubles, untested, complaints.atTheEnd(timeline.verbs()))
+                .and(state.unlessInterrupted(end.late()), machine);
+    }
+
+    /** What was decided while the run went on, by mode; of those modes that a run is ended for. */
+    private Map<String, OnlineVerdict> decided(OnlineJudge judge, End end) throws InterruptedException {
+        Map<String, OnlineVerdict> online = new TreeMap<>();
+        // What was only watched decides nothing: a run ends as it would have without anybody looking. And clients that
+        // still run make the history longer than what was judged, of which only a violation is certain then.
+        if (tally != null || !scenario.stopAt().isEmpty()) {
+            online.putAll(end.allStopped() ? judge.finish(JUDGE_PATIENCE) : judge.violated());
+            online.keySet().retainAll(tally == null ? scenario.stopAt() : judgedMeanwhile());
+        }
+        return online;
+    }
+
+    /** The modes of which a violation ends the run; all of them when somebody watches and wants to know. */
+    private Set<String> judgedMeanwhile() {
+        if (!scenario.workload().kind().isOfRegisters()) {
+            return Set.of();
+        }
+        if (run.setup().isWatched()) {
+            return scenario.workload().modes();
+        }
+        return scenario.timing().endless() ? expected() : scenario.stopAt();
+    }
+
+    /** The modes of which anything is expected. */
+    private Set<String> expected() {
+        Set<String> modes = new TreeSet<>(scenario.workload().modes());
+        modes.removeIf(mode -> scenario.expected(mode) == Expectation.ANY);
+        return modes;
+    }
+
+    private void violated(String mode) {
+        if (!scenario.stopAt().contains(mode)) {
+            return;
+        }
+        stop.compareAndSet(null, new OnlineResult.Stop(mode, run.clock().getAsLong()));
+        state.enough();
+    }
+
+    /** A run without end, so far, for people; null of another one. */
+    private @Nullable String soFar(OnlineJudge judge) {
+        if (tally == null) {
+            return null;
+        }
+        Runtime runtime = Runtime.getRuntime();
+        List<String> modes = new ArrayList<>();
+        judge.verdicts()
+                .forEach((mode, verdict) ->
+                        modes.add(mode + " " + verdict.decision().name().toLowerCase(Locale.ROOT) + " so far"));
+        return String.format(
+                Locale.ROOT,
+                "%s after %d min: %s; %s; heap %d MB, %d operations in mind",
+                scenario.name(),
+                state.elapsed().toMinutes(),
+                String.join(", ", modes),
+                tally.text(),
+                (runtime.totalMemory() - runtime.freeMemory()) >> 20,
+                judge.remembered());
+    }
+}

@@ -1,0 +1,176 @@
+package dev.minos.scenario.internal.verdict;
+
+import dev.minos.fault.FaultLog;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The faults of a run as the log tells them. Safe for use by many threads. */
+public final class FaultTimeline {
+    private static final int MOST_REMEMBERED = 10;
+
+    private final Map<Integer, Span> spans = new LinkedHashMap<>();
+    /** What was begun and given up; it may have held the cluster up for long. */
+    private final Map<Integer, Span> attempts = new LinkedHashMap<>();
+
+    private final FaultVerbs verbs = new FaultVerbs();
+    private final List<String> skipped = new ArrayList<>();
+    private final List<String> unshown = new ArrayList<>();
+    /** By the fault's id. */
+    private final Map<Integer, String> unhealed = new LinkedHashMap<>();
+
+    /** How many were in force and met nothing, and how many were healed after they had met something. */
+    private int fruitless;
+
+    private int fruitful;
+    private final boolean forgetful;
+
+    /** When a fault was in force, or on its way; {@code toNanos} is {@link Long#MAX_VALUE} until it is healed. */
+    public record Span(int id, String fault, long fromNanos, long toNanos, List<String> links, List<String> nodes) {
+        /** Of a fault that has been installed: some, like a rolling restart, are over by then. */
+        static Span of(FaultLog.Entry installed) {
+            // Who is added was not there before, and takes nothing away by coming.
+            long from = MajorityHealth.isAddition(installed.fault()) ? installed.nanos() : installed.begunNanos();
+            return new Span(
+                    installed.id(), installed.fault(), from, Long.MAX_VALUE, installed.links(), installed.nodes());
+        }
+
+        Span until(long nanos) {
+            return new Span(id, fault, fromNanos, nanos, links, nodes);
+        }
+    }
+
+    /** @param forgetful whether what has been healed is forgotten, as it must be in a run without end */
+    public FaultTimeline(boolean forgetful) {
+        this.forgetful = forgetful;
+    }
+
+    public synchronized void add(FaultLog.Entry entry) {
+        switch (entry.phase()) {
+            case INSTALLED -> {
+                spans.put(entry.id(), Span.of(entry));
+                verbs.add(entry.fault(), entry.nodes());
+            }
+            case HEALED -> {
+                end(entry);
+                unhealed.remove(entry.id());
+                fruitful++;
+            }
+            case SKIPPED -> {
+                attempted(entry);
+                add(skipped, "'" + entry.intent() + "' did not apply: " + entry.reason());
+            }
+            case FAILED -> {
+                boolean wasInForce = spans.containsKey(entry.id());
+                end(entry);
+                String sentence = "'" + entry.fault() + "' failed: " + entry.reason();
+                if (!wasInForce) {
+                    attempted(entry);
+                    add(unshown, sentence);
+                } else if (entry.evidence().proven()) {
+                    // Healed for certain, and failed all the same: it was in force, and met nothing.
+                    add(skipped, sentence);
+                    fruitless++;
+                } else {
+                    unhealed.put(entry.id(), sentence);
+                }
+            }
+        }
+    }
+
+    private void add(List<String> sentences, String sentence) {
+        if (!forgetful || sentences.size() < MOST_REMEMBERED) {
+            sentences.add(sentence);
+        }
+    }
+
+    private void attempted(FaultLog.Entry entry) {
+        if (entry.begunNanos() >= entry.nanos()) {
+            return;
+        }
+        // What was given up may have done its damage all the same.
+        verbs.add(entry.fault(), entry.nodes());
+        if (!forgetful) {
+            attempts.putIfAbsent(
+                    entry.id(),
+                    new Span(
+                            entry.id(),
+                            MajorityHealth.ATTEMPT + " " + entry.fault(),
+                            entry.begunNanos(),
+                            entry.nanos(),
+                            entry.links(),
+                            entry.nodes()));
+        }
+    }
+
+    private void end(FaultLog.Entry entry) {
+        if (forgetful) {
+            spans.remove(entry.id());
+            return;
+        }
+        spans.computeIfPresent(entry.id(), (id, span) -> span.until(entry.nanos()));
+        // One that could not be undone at once.
+        attempts.computeIfPresent(entry.id(), (id, span) -> span.until(entry.nanos()));
+    }
+
+    /** What is broken at this moment, as one line; null when nothing is. */
+    public synchronized @Nullable String inForce() {
+        String lines = spans.values().stream()
+                .filter(span -> span.toNanos() == Long.MAX_VALUE)
+                .map(Span::fault)
+                .collect(Collectors.joining(", "));
+        return lines.isEmpty() ? null : lines;
+    }
+
+    public synchronized List<Span> spans() {
+        return List.copyOf(spans.values());
+    }
+
+    /** What was begun and given up, as faults of a kind of their own. */
+    public synchronized List<Span> attempts() {
+        return List.copyOf(attempts.values());
+    }
+
+    /** A node is gone that no fault in force has taken away: from when on it was missing nobody knows. */
+    public synchronized void loses(String node) {
+        attempts.put(
+                -1 - attempts.size(),
+                new Span(0, MajorityHealth.ATTEMPT + " lose " + node, 0, Long.MAX_VALUE, List.of(), List.of(node)));
+    }
+
+    /** Of all faults and attempts so far, also of the forgotten ones. */
+    public synchronized FaultVerbs verbs() {
+        return verbs.copy();
+    }
+
+    /** Faults that were skipped or failed, a sentence each. */
+    public synchronized List<String> troubles() {
+        List<String> all = new ArrayList<>(skipped);
+        all.addAll(unshown);
+        all.addAll(unhealed.values());
+        return all;
+    }
+
+    /** Faults that found nobody to hit, or met nothing while they were in force, a sentence each. */
+    public synchronized List<String> skipped() {
+        return List.copyOf(skipped);
+    }
+
+    /** Whether there were faults, and all the time nothing that they could have hit. */
+    public synchronized boolean metNothing() {
+        return fruitless > 0 && fruitful == 0 && unhealed.isEmpty() && inForce() == null;
+    }
+
+    /** Faults that could not be injected or did not show, a sentence each. */
+    public synchronized List<String> unshown() {
+        return List.copyOf(unshown);
+    }
+
+    /** Faults that are in force still, as far as anybody knows, a sentence each. */
+    public synchronized List<String> unhealed() {
+        return List.copyOf(unhealed.values());
+    }
+}

@@ -1,0 +1,111 @@
+package dev.minos.scenario.internal.verdict;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+
+/**
+ * How busy this machine is: once a second a thread works for {@value #WORK_MILLIS} ms of processor time and looks how long
+ * that took. On a machine that has too much to do, healthy nodes are late, and that must not be held against them. Safe for
+ * use by many threads.
+ */
+public final class MachineLoad implements AutoCloseable {
+    /**
+     * From here on nothing that is late counts: two cores with five nodes and their clients take twice as long as a free
+     * machine, the same with other programs of that size ten times.
+     */
+    static final double TOO_BUSY = 5;
+
+    private static final int WORK_MILLIS = 10;
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    /** Of a day. Older ones are forgotten: a run may last for weeks. */
+    private static final int MOST_SAMPLES = 24 * 60 * 60;
+
+    /** Since the one before it. */
+    private record Sample(long fromNanos, long atNanos, double slowdown) {
+        /** How much of it lies between two moments. */
+        long within(long from, long to) {
+            return Math.max(0, Math.min(to, atNanos) - Math.max(from, fromNanos));
+        }
+    }
+
+    private final LongSupplier nanos;
+    private final Deque<Sample> samples = new ArrayDeque<>();
+    private final Thread thread;
+    private volatile boolean closed;
+    private volatile long closedNanos = Long.MAX_VALUE;
+
+    /** One that does not look by itself. */
+    public MachineLoad(LongSupplier nanos) {
+        this.nanos = nanos;
+        this.thread = new Thread(this::watch, "machine-load");
+        thread.setDaemon(true);
+    }
+
+    public static MachineLoad start(LongSupplier nanos) {
+        MachineLoad load = new MachineLoad(nanos);
+        load.thread.start();
+        return load;
+    }
+
+    private void watch() {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        if (!threads.isCurrentThreadCpuTimeSupported()) {
+            return;
+        }
+        long parked = System.nanoTime();
+        while (!closed) {
+            long started = System.nanoTime();
+            // Whoever stops the whole machine, or this testbed, lets nobody work.
+            double late = (started - parked) / (double) INTERVAL.toNanos();
+            long work = threads.getCurrentThreadCpuTime()
+                    + Duration.ofMillis(WORK_MILLIS).toNanos();
+            while (threads.getCurrentThreadCpuTime() < work) {
+                Thread.onSpinWait();
+            }
+            parked = System.nanoTime();
+            add(nanos.getAsLong(), Math.max(late, (parked - started) / 1e6 / WORK_MILLIS));
+            LockSupport.parkNanos(INTERVAL.toNanos());
+        }
+    }
+
+    synchronized void add(long atNanos, double slowdown) {
+        Sample last = samples.peekLast();
+        samples.add(new Sample(last == null ? atNanos - INTERVAL.toNanos() : last.atNanos(), atNanos, slowdown));
+        if (samples.size() > MOST_SAMPLES) {
+            samples.remove();
+        }
+    }
+
+    /** How many times as long as on a free machine everything took between two moments of the run; 1 if nobody looked. */
+    synchronized double slowdown(long fromNanos, long toNanos) {
+        double sum = 0;
+        double total = 0;
+        for (Sample sample : samples) {
+            long within = sample.within(fromNanos, toNanos);
+            sum += sample.slowdown() * within;
+            total += within;
+        }
+        Sample last = samples.peekLast();
+        if (last != null) {
+            // The thread that looks may just be waking up from a standstill, too.
+            long now = Math.min(nanos.getAsLong(), closedNanos);
+            double late = Math.max(1, (now - last.atNanos()) / (double) INTERVAL.toNanos());
+            long within = new Sample(last.atNanos(), now, late).within(fromNanos, toNanos);
+            sum += late * within;
+            total += within;
+        }
+        return total == 0 ? 1 : sum / total;
+    }
+
+    @Override
+    public void close() {
+        closedNanos = nanos.getAsLong();
+        closed = true;
+        LockSupport.unpark(thread);
+    }
+}

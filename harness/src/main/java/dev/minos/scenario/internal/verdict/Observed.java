@@ -1,0 +1,59 @@
+package dev.minos.scenario.internal.verdict;
+
+import dev.minos.history.History;
+import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.OnlineResult;
+import dev.minos.system.UnexplainedResponses;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What was seen of one run: its history, its faults, and what else was wrong. Times are in ns on the run's clock.
+ *
+ * @param voters the nodes of which a majority is needed
+ * @param history empty when it was only counted, in {@code tally}
+ * @param attempts at faults that were given up
+ * @param begunNanos when clients started; 0 if they never did
+ * @param endNanos when clients were told to stop; what came later are the final reads
+ * @param linkBytes what nodes have sent each other through the proxies that faults of links are made with
+ * @param machine how busy the machine was meanwhile
+ * @param tally of a run without end, which keeps no history in memory; null of others
+ * @param lostWrites what the final reads prove lost
+ * @param unexplained the responses that no rule of the system file explains
+ */
+public record Observed(
+        List<String> voters,
+        History history,
+        List<FaultTimeline.Span> faults,
+        List<FaultTimeline.Span> attempts,
+        Verdicts.Found found,
+        OnlineResult online,
+        long begunNanos,
+        long endNanos,
+        long linkBytes,
+        MachineLoad machine,
+        @Nullable RunningTally tally,
+        LostWrites lostWrites,
+        List<UnexplainedResponses> unexplained) {
+    /** Of {@code linkBytes}, where nobody counted, or nothing goes past what was counted. */
+    public static final long NOT_COUNTED = -1;
+
+    /** Of a run that was stopped before its cluster served. */
+    public static Observed nothing(
+            List<String> voters, long endNanos, MachineLoad machine, @Nullable RunningTally tally) {
+        return new Observed(
+                voters,
+                History.builder().build(),
+                List.of(),
+                List.of(),
+                Verdicts.Found.nothing(),
+                OnlineResult.NONE,
+                0,
+                endNanos,
+                NOT_COUNTED,
+                machine,
+                tally,
+                LostWrites.NONE,
+                List.of());
+    }
+}

@@ -1,0 +1,127 @@
+package dev.minos.scenario.internal.verdict;
+
+import dev.minos.scenario.Expectation;
+import dev.minos.scenario.OnlineResult;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Window;
+import dev.minos.scenario.Workload;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What clients did, counted: in the whole run, and while each fault was in force. A run in which nothing was asked, or
+ * nothing was answered, must not pass for a good one.
+ *
+ * @param whole by read mode and {@code write}, without the final reads
+ */
+public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
+    /** Fewer answers than this show nothing. */
+    static final int LEAST_OKS = 10;
+    /** A key and a value, to one node; whatever else is sent with them. */
+    private static final long LEAST_BYTES_OF_A_WRITE = 8;
+
+    public Traffic {
+        whole = Collections.unmodifiableMap(new LinkedHashMap<>(whole));
+        windows = List.copyOf(windows);
+    }
+
+    /** The same of a run that a violation ended, if one did: that may be seen before a new leader has answered anybody. */
+    public Traffic until(OnlineResult.@Nullable Stop stop) {
+        return stop == null
+                ? this
+                : new Traffic(
+                        whole,
+                        windows.stream()
+                                .map(window -> window.stoppedAt(stop.nanos()))
+                                .toList());
+    }
+
+    /** What keeps the run from showing anything, a sentence each. */
+    List<String> gaps(Scenario scenario) {
+        List<String> gaps = new ArrayList<>();
+        whole.forEach((kind, counts) -> {
+            if (matters(kind, scenario) && counts.oks() < LEAST_OKS) {
+                gaps.add("only " + counts.oks() + " " + name(kind) + "s succeeded in the whole run");
+            }
+        });
+        if (scenario.breaks() && windows.isEmpty()) {
+            gaps.add("no fault took effect");
+        }
+        if (scenario.plan().steps().isEmpty()) {
+            for (Window window : windows) {
+                untried(List.of(window))
+                        .forEach(kind -> gaps.add(
+                                "while '" + window.fault() + "' was in force, no client tried a " + name(kind)));
+            }
+        } else if (!windows.isEmpty()) {
+            // Faults overlap: whoever waited for an answer all the time, because of others, had no turn for each kind.
+            windows.stream()
+                    .filter(window -> window.traffic().values().stream().allMatch(counts -> counts.invocations() == 0))
+                    .forEach(window ->
+                            gaps.add("while '" + window.fault() + "' was in force, no client tried anything"));
+            untried(windows).forEach(kind -> gaps.add("while any fault was in force, no client tried a " + name(kind)));
+        }
+        List<Window> answerable = windows.stream()
+                .filter(window -> window.left() != Window.Left.NO_MAJORITY)
+                .toList();
+        List<Window> serving = windows.stream()
+                .filter(window -> window.left() == Window.Left.A_SERVING_MAJORITY)
+                .toList();
+        boolean wasTime = answerable.stream()
+                .anyMatch(window -> window.toNanos() - window.fromNanos() >= MajorityHealth.SERVING_NANOS);
+        // What a node answers from its own state says nothing of a cluster that serves.
+        List<String> telling = whole.keySet().stream()
+                .filter(kind -> !kind.equals(Workload.OWN_STATE))
+                .toList();
+        if (wasTime && !telling.isEmpty() && telling.stream().noneMatch(kind -> succeeded(kind, answerable))) {
+            String what = telling.size() < whole.size() ? "nothing but " + Workload.OWN_STATE + " reads" : "no request";
+            gaps.add(what + " succeeded while any fault was in force");
+        } else if (!serving.isEmpty()) {
+            telling.stream()
+                    .filter(kind -> matters(kind, scenario) && !succeeded(kind, answerable))
+                    .forEach(kind -> gaps.add("no " + name(kind) + " succeeded while any fault was in force"));
+        }
+        return gaps;
+    }
+
+    /**
+     * Why faults of links have shown nothing, or null: a write that is acknowledged must have gone to other nodes, and so must its
+     * bytes.
+     */
+    public @Nullable String detour(List<FaultTimeline.Span> faults, long linkBytes) {
+        long writes = whole.getOrDefault(Workload.WRITE, Window.Counts.NONE).oks();
+        boolean isCut = faults.stream().anyMatch(fault -> !fault.links().isEmpty());
+        boolean isCounted = linkBytes != Observed.NOT_COUNTED;
+        return !isCut || !isCounted || linkBytes >= writes * LEAST_BYTES_OF_A_WRITE
+                ? null
+                : "only " + linkBytes + " bytes went through the links that faults cut, for " + writes
+                        + " writes: the nodes reach each other by another way (say {peer-http} in place of {http}, or"
+                        + " network: namespace)";
+    }
+
+    private List<String> untried(List<Window> windows) {
+        return whole.keySet().stream()
+                .filter(kind -> windows.stream()
+                        .map(window -> window.traffic().get(kind))
+                        .allMatch(counts -> counts != null && counts.invocations() == 0))
+                .toList();
+    }
+
+    private static boolean succeeded(String kind, List<Window> windows) {
+        return windows.stream()
+                .map(window -> window.traffic().get(kind))
+                .anyMatch(counts -> counts != null && counts.oks() > 0);
+    }
+
+    private static boolean matters(String kind, Scenario scenario) {
+        return kind.equals(Workload.WRITE) || scenario.expected(kind) != Expectation.ANY;
+    }
+
+    private static String name(String kind) {
+        return kind.equals(Workload.WRITE) ? kind : kind + " read";
+    }
+}

@@ -1,0 +1,170 @@
+package dev.minos.scenario.internal.verdict;
+
+import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.Expectation;
+import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.OnlineResult;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Window;
+import dev.minos.scenario.Workload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What follows from everything that was seen: one word and one sentence. */
+public final class Verdicts {
+    private static final String NOT_SHOWN = "This scenario is to show a violation by ";
+
+    private Verdicts() {}
+
+    /** Whether the store did nothing wrong, and was to. */
+    public static boolean isOfViolationNotShown(String sentence) {
+        return sentence.startsWith(NOT_SHOWN);
+    }
+
+    public record Said(Conclusion conclusion, String sentence) {
+        /** Lost writes come first, and fail the run unless it is there to show a violation by reads that are not stale. */
+        public Said with(LostWrites lost, Scenario scenario) {
+            if (lost.isEmpty()) {
+                return this;
+            }
+            boolean isIntended = scenario.expectations().entrySet().stream()
+                    .anyMatch(mode -> mode.getValue() == Expectation.VIOLATION
+                            && !mode.getKey().equals(Workload.OWN_STATE));
+            if (isIntended || conclusion == Conclusion.VIOLATED) {
+                return new Said(conclusion, lost.sentence() + " " + sentence);
+            }
+            return new Said(
+                    Conclusion.VIOLATED, lost.sentence() + (conclusion == Conclusion.EXPECTED ? "" : " " + sentence));
+        }
+
+        /** The same of a run that was judged while it went on: then two judgements must agree. */
+        public Said after(OnlineResult online, List<ModeResult> modes, long begunNanos) {
+            String disagreement = online.disagreement(modes);
+            if (disagreement != null) {
+                return new Said(Conclusion.FAILED, disagreement);
+            }
+            OnlineResult.Stop stop = online.stop();
+            return stop == null ? this : new Said(conclusion, sentence + " " + stop.sentence(begunNanos));
+        }
+    }
+
+    /**
+     * What was seen beside the history.
+     *
+     * @param troubles what the testbed could not do
+     * @param untested faults that did not apply or did not show
+     * @param faulty what the system under test must not do: nodes that crash, do not recover or come to differ
+     */
+    public record Found(List<String> troubles, List<String> untested, List<String> faulty) {
+        public Found {
+            troubles = List.copyOf(troubles);
+            untested = List.copyOf(untested);
+            faulty = List.copyOf(faulty);
+        }
+
+        /** With what the system did not do in time: its fault, unless the machine had too much to do for anybody. */
+        public Found and(List<LivenessViolation> more, MachineLoad machine) {
+            List<String> excused = new ArrayList<>(untested);
+            List<String> all = new ArrayList<>(faulty);
+            for (LivenessViolation late : more) {
+                if (late.isExcusedBy(machine)) {
+                    excused.add(late.excuse(machine));
+                } else {
+                    all.add(late.sentence());
+                }
+            }
+            return new Found(troubles, excused, all);
+        }
+
+        public Found and(Found more) {
+            return new Found(
+                    joined(troubles, more.troubles), joined(untested, more.untested), joined(faulty, more.faulty));
+        }
+
+        private static List<String> joined(List<String> some, List<String> more) {
+            return Stream.concat(some.stream(), more.stream()).toList();
+        }
+
+        public static Found nothing() {
+            return new Found(List.of(), List.of(), List.of());
+        }
+    }
+
+    public static Said of(
+            Scenario scenario, List<ModeResult> modes, Traffic traffic, Found found, boolean interrupted) {
+        for (ModeResult mode : modes) {
+            if (!mode.met() && mode.verdict() == ModeResult.Word.VIOLATED) {
+                return new Said(Conclusion.VIOLATED, violated(scenario.workload(), mode));
+            }
+        }
+        if (!found.faulty().isEmpty()) {
+            return new Said(Conclusion.VIOLATED, sentence(String.join("; ", found.faulty())));
+        }
+        if (interrupted) {
+            return new Said(
+                    Conclusion.UNKNOWN, "The run was stopped before its end; nothing wrong was seen until then.");
+        }
+        if (!found.troubles().isEmpty()) {
+            return new Said(Conclusion.FAILED, sentence(String.join("; ", found.troubles())));
+        }
+        List<String> gaps = new ArrayList<>(found.untested());
+        gaps.addAll(gaps(scenario, modes, traffic));
+        if (!gaps.isEmpty()) {
+            return new Said(Conclusion.UNKNOWN, sentence(String.join("; ", gaps)));
+        }
+        for (ModeResult mode : modes) {
+            if (!mode.met()) {
+                return new Said(Conclusion.VIOLATED, notShown(scenario.workload(), mode, traffic.windows()));
+            }
+        }
+        return new Said(Conclusion.EXPECTED, expected(scenario.workload(), modes));
+    }
+
+    private static String violated(Workload workload, ModeResult mode) {
+        String why = mode.violations().get(0).sentence().replaceFirst("^The ", "the ");
+        if (mode.expectation() == Expectation.KEPT) {
+            return sentence("it was to be so that the " + workload.title(mode.mode()) + " "
+                    + workload.kind().claim(mode.mode()) + ", and is not: " + why);
+        }
+        return sentence("the " + mode.mode() + " reads were to be linearizable and are not: " + why);
+    }
+
+    /** What keeps a run without violation from meaning anything. */
+    private static List<String> gaps(Scenario scenario, List<ModeResult> modes, Traffic traffic) {
+        List<String> gaps = new ArrayList<>();
+        for (ModeResult mode : modes) {
+            if (mode.verdict() == ModeResult.Word.UNKNOWN && mode.expectation() != Expectation.ANY) {
+                gaps.add("the " + scenario.workload().title(mode.mode()) + " could not be decided: " + mode.reason());
+            }
+        }
+        if (modes.isEmpty()) {
+            gaps.add("no client reads, so nothing was checked");
+        }
+        gaps.addAll(traffic.gaps(scenario));
+        return gaps;
+    }
+
+    private static String notShown(Workload workload, ModeResult mode, List<Window> windows) {
+        return NOT_SHOWN + workload.title(mode.mode()) + " and could not: none was seen in " + windows.size()
+                + " fault windows.";
+    }
+
+    private static String expected(Workload workload, List<ModeResult> modes) {
+        List<String> parts = new ArrayList<>();
+        for (ModeResult mode : modes) {
+            String good = workload.kind().good(mode.mode()).text();
+            parts.add(workload.title(mode.mode()) + ": "
+                    + (mode.verdict() == ModeResult.Word.VIOLATED
+                            ? "not " + good
+                            : mode.verdict().text()));
+        }
+        return sentence("as expected; " + String.join(", ", parts));
+    }
+
+    private static String sentence(String text) {
+        String capital = Character.toUpperCase(text.charAt(0)) + text.substring(1);
+        return capital.endsWith(".") ? capital : capital + ".";
+    }
+}

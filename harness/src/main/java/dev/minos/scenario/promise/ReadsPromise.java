@@ -1,0 +1,26 @@
+package dev.minos.scenario.promise;
+
+import dev.minos.checker.CheckOptions;
+import dev.minos.checker.Linearizability;
+import dev.minos.checker.Verdict;
+import dev.minos.history.History;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
+import dev.minos.scenario.promise.internal.Findings;
+import java.util.stream.IntStream;
+
+/** The reads of one mode, beside everything that changes what they see, must be linearizable. */
+public final class ReadsPromise {
+    private ReadsPromise() {}
+
+    /** Without an answered read nothing can be wrong, and nothing is shown. */
+    public static Verdict judge(History history, String mode, CheckOptions options) {
+        boolean answered = IntStream.range(0, history.size())
+                .anyMatch(i -> history.f(i).equals(Operation.READ)
+                        && mode.equals(history.mode(i))
+                        && history.outcome(i) == Outcome.OK);
+        return answered
+                ? Linearizability.check(history.withReadsOf(mode), options)
+                : Findings.nothing("no " + mode + " read was answered");
+    }
+}

@@ -1,0 +1,71 @@
+package dev.minos.system;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * What a node has printed.
+ *
+ * @param home the node's directory in a run, or on its host
+ */
+public record NodeOutput(Path home) {
+    private Path file() {
+        return home.resolve("node.log");
+    }
+
+    /** In bytes; a node without a log has written none. */
+    public long size() throws IOException {
+        return Files.isRegularFile(file()) ? Files.size(file()) : 0;
+    }
+
+    /** Buffered; what is skipped at the begin is not read, here or over SFTP. */
+    public InputStream bytes() throws IOException {
+        return Files.isRegularFile(file())
+                ? new BufferedInputStream(Files.newInputStream(file()))
+                : InputStream.nullInputStream();
+    }
+
+    /** Whatever bytes it has written, they are read as text. */
+    public BufferedReader reader() throws IOException {
+        return new BufferedReader(new InputStreamReader(bytes(), StandardCharsets.UTF_8));
+    }
+
+    /** Adds what a copy lacks, so that it keeps what it has when this log is lost meanwhile. A log that was begun anew replaces it. */
+    public void copyTo(NodeOutput copy) throws IOException {
+        if (!Files.isRegularFile(file())) {
+            return;
+        }
+        Files.createDirectories(copy.home);
+        if (copy.size() > Files.size(file())) {
+            Files.delete(copy.file());
+        }
+        try (InputStream in = bytes();
+                OutputStream out =
+                        Files.newOutputStream(copy.file(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            in.skipNBytes(copy.size());
+            in.transferTo(out);
+        }
+    }
+
+    /** Its last line, which usually says why it ended; else why there is none. */
+    public String lastWords() {
+        try (BufferedReader reader = reader()) {
+            return reader.lines()
+                    .filter(line -> !line.isBlank())
+                    .reduce((first, second) -> second)
+                    .map(String::strip)
+                    .orElse("it said nothing");
+        } catch (IOException | UncheckedIOException e) {
+            return "it cannot be read, " + e.getMessage();
+        }
+    }
+}

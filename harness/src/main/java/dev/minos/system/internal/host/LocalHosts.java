@@ -1,0 +1,89 @@
+package dev.minos.system.internal.host;
+
+import dev.minos.fault.Disk;
+import dev.minos.fault.FakeClock;
+import dev.minos.fault.LocalProcess;
+import dev.minos.fault.NodeProcess;
+import dev.minos.fault.ProcessGuard;
+import dev.minos.fault.disk.VolatileDisk;
+import dev.minos.fault.namespace.NamespaceNetwork;
+import dev.minos.system.HttpExchange;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** This machine; with a network of packets each node has a loopback of its own. */
+public final class LocalHosts implements NodeHosts {
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    private final Path directory;
+    private final @Nullable NamespaceNetwork network;
+    private final ProcessGuard guard;
+
+    /** @param directory gets a directory a node */
+    public LocalHosts(Path directory, @Nullable NamespaceNetwork network) throws IOException {
+        // A node runs in its own directory, where a relative path would mean another place.
+        this.directory = directory.toAbsolutePath();
+        this.network = network;
+        this.guard = ProcessGuard.start();
+    }
+
+    @Override
+    public Path home(String node) {
+        return directory.resolve(node);
+    }
+
+    @Override
+    public NodeProcess process(NodeProcess.Spec spec, Consumer<NodeProcess.Exit> onExit) {
+        return new LocalProcess(spec, guard, onExit);
+    }
+
+    @Override
+    public @Nullable String clockObstacle(String node) {
+        return FakeClock.obstacle();
+    }
+
+    @Override
+    public FakeClock clock(String node) throws IOException {
+        return FakeClock.at(Files.createDirectories(home(node)).resolve("clock"));
+    }
+
+    @Override
+    public @Nullable String diskObstacle(String node) {
+        return VolatileDisk.obstacle();
+    }
+
+    @Override
+    public Disk disk(String node, long seed) throws IOException {
+        return VolatileDisk.over(home(node).resolve("data"), home(node).resolve("disk"), seed);
+    }
+
+    /** A socket that is made in the node's namespace stands there, whoever uses it. */
+    @Override
+    public HttpExchange inside(String node, InetSocketAddress address) {
+        NamespaceNetwork packets = network;
+        if (packets == null) {
+            return new HttpExchange(address, TIMEOUT);
+        }
+        return new HttpExchange(
+                address,
+                TIMEOUT,
+                () -> packets.call(node, () -> {
+                    Socket socket = new Socket();
+                    // Not before it is bound is it one of the kernel's, and so of the namespace.
+                    socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+                    return socket;
+                }));
+    }
+
+    @Override
+    public void close() throws IOException {
+        guard.close();
+    }
+}

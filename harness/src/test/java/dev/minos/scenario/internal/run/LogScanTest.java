@@ -1,0 +1,152 @@
+package dev.minos.scenario.internal.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.scenario.internal.verdict.FaultVerbs;
+import dev.minos.system.LogRules;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class LogScanTest {
+    private static final LogRules RULES = LogRules.general()
+            .with(
+                    List.of(Pattern.compile("level=error")),
+                    List.of(new LogRules.Allowed(
+                            Pattern.compile("disk"), Set.of("disk-full"), true, "its disk is full")));
+
+    @TempDir
+    private Path nodes = Path.of("");
+
+    @Test
+    void aNodeThatEndedIsToldWithItsLastWordsWhateverItWroteBefore() throws IOException {
+        Path log = Files.createDirectory(nodes.resolve("n1")).resolve("node.log");
+        Files.writeString(log, "café\n  the id is empty\n\n", StandardCharsets.ISO_8859_1);
+        assertEquals(
+                "node n1 ended by itself with exit code 1 (the end of its log: the id is empty)",
+                LogScan.ended(nodes, "n1", 1));
+        assertTrue(LogScan.ended(nodes, "n2", 137).endsWith("it said nothing)"));
+    }
+
+    @Test
+    void whatBreaksDownIsNamedByNodeAndLine() throws IOException {
+        log("n1", "ready", "level=warn msg=slow", "level=info msg=\"a panic: nothing of the kind\"");
+        log("n2", "ready", "Exception in thread \"main\" java.lang.IllegalStateException", "level=error msg=bad");
+        List<String> found = List.copyOf(new LogScan(nodes, RULES)
+                .crashes(List.of("n1", "n2", "n3"), faults("n1", "kill"))
+                .values());
+        assertEquals(1, found.size(), found::toString);
+        assertTrue(
+                found.get(0).startsWith("the log of n2 tells of a crash, line 2: Exception in thread"),
+                found::toString);
+        assertTrue(found.get(0).endsWith("(and 1 more such lines)"), found::toString);
+    }
+
+    @Test
+    void whatAFaultExplainsIsNoCrashWhereTheFaultWas() throws IOException {
+        log("n1", "level=error msg=\"no space on disk\"");
+        assertEquals(Map.of(), new LogScan(nodes, RULES).crashes(List.of("n1"), faults("n1", "disk-full", "kill")));
+        assertEquals(
+                1,
+                new LogScan(nodes, RULES)
+                        .crashes(List.of("n1"), faults("n1", "kill"))
+                        .size());
+        assertEquals(
+                1,
+                new LogScan(nodes, RULES)
+                        .crashes(List.of("n1"), faults("n2", "disk-full"))
+                        .size());
+    }
+
+    @Test
+    void aLaterLookDoesNotReadHarmlessLinesAgain() throws IOException {
+        LogScan scan = new LogScan(nodes, RULES);
+        log("n1", "all is well");
+        assertEquals(Map.of(), scan.crashes(List.of("n1"), faults("n1")));
+        // As long as the line that it replaces: only who reads that again finds it.
+        log("n1", "panic: here", "panic: behind");
+        assertEquals(
+                Set.of(new LogScan.Place("n1", 2)),
+                scan.crashes(List.of("n1"), faults("n1")).keySet());
+    }
+
+    @Test
+    void aLogThatWasBegunAnewIsReadFromItsBegin() throws IOException {
+        LogScan scan = new LogScan(nodes, RULES);
+        log("n1", "ready", "all is well");
+        assertEquals(Map.of(), scan.crashes(List.of("n1"), faults("n1")));
+        log("n1", "panic: no");
+        assertEquals(
+                Set.of(new LogScan.Place("n1", 1)),
+                scan.crashes(List.of("n1"), faults("n1")).keySet());
+    }
+
+    /** Amid a word, a letter or the end of a line, before the fault that excuses a line or after it. */
+    @Test
+    void whereverALookFallsTheLastOneFindsTheSame() throws IOException {
+        byte[] all = "café\r\nlevel=error disk\n\n50%\rpanic: né\nno panic: yes\nlevel=error"
+                .getBytes(StandardCharsets.UTF_8);
+        Path log = Files.createDirectory(nodes.resolve("n1")).resolve("node.log");
+        FaultVerbs full = faults("n1", "disk-full");
+        for (FaultVerbs before : List.of(faults("n1"), full)) {
+            for (int written = 0; written <= all.length; written++) {
+                LogScan scan = new LogScan(nodes, RULES);
+                Files.write(log, Arrays.copyOf(all, written));
+                scan.crashes(List.of("n1"), before);
+                Files.write(log, all);
+                assertEquals(
+                        List.of("the log of n1 tells of a crash, line 5: panic: né (and 1 more such lines)"),
+                        List.copyOf(scan.crashes(List.of("n1"), full).values()),
+                        "after " + written + " bytes");
+            }
+        }
+    }
+
+    private static FaultVerbs faults(String node, String... verbs) {
+        FaultVerbs faults = new FaultVerbs();
+        Stream.of(verbs).forEach(verb -> faults.add(verb + " " + node, List.of(node)));
+        return faults;
+    }
+
+    @Test
+    void otherProgramsBreakDownInOtherWords() throws IOException {
+        for (String line : List.of(
+                "panic: runtime error: index out of range",
+                "fatal error: all goroutines are asleep - deadlock!",
+                "[signal SIGSEGV: segmentation violation]",
+                "# A fatal error has been detected by the Java Runtime Environment:",
+                "java.lang.OutOfMemoryError: Java heap space",
+                "Terminating with exit status -1: Failed to bind")) {
+            log("n1", line);
+            assertEquals(
+                    1,
+                    new LogScan(nodes, RULES)
+                            .crashes(List.of("n1"), faults("n1"))
+                            .size(),
+                    line);
+        }
+    }
+
+    @Test
+    void anyNodeMayTellOfSomething() throws IOException {
+        log("n2", "level=info msg=\"snapshot installed\" index=7");
+        assertTrue(LogScan.tells(nodes, List.of("n1", "n2"), "snapshot installed"));
+        assertFalse(LogScan.tells(nodes, List.of("n1", "n2"), "snapshot taken"));
+    }
+
+    private void log(String node, String... lines) throws IOException {
+        Files.createDirectories(nodes.resolve(node));
+        Files.write(nodes.resolve(node).resolve("node.log"), List.of(lines));
+    }
+}

@@ -1,0 +1,96 @@
+package dev.minos.scenario.internal.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.minos.history.Recorder;
+import dev.minos.scenario.ClientGroup;
+import dev.minos.scenario.FakeSystem;
+import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.OperationKind;
+import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.client.ClientContext;
+import dev.minos.scenario.internal.client.ClientLog;
+import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.verdict.WriteOnceKeys;
+import dev.minos.system.Reply;
+import dev.minos.system.Request;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** "old" and then "new" are acknowledged, and the first final read returns "old", as n1 and n2 always do. */
+final class LossCheckTest {
+    private final AtomicLong clock = new AtomicLong();
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    @Test
+    void aWriteThatNoNodeHasIsLost() throws Exception {
+        assertEquals(
+                "1 acknowledged write lost on 1 key. The write of \"new\" to k0 was acknowledged by n1, but in the final"
+                        + " reads every node has the older value \"old\".",
+                whenTheThirdNodeSays(Reply.ok("old", -1, "n3")).sentence());
+    }
+
+    @Test
+    void aWriteThatOneNodeHasIsNotLost() throws Exception {
+        assertEquals(LostWrites.NONE, whenTheThirdNodeSays(Reply.ok("new", -1, "n3")));
+    }
+
+    @Test
+    void aNodeThatDoesNotRespondMayHaveTheWrite() throws Exception {
+        assertEquals(LostWrites.NONE, whenTheThirdNodeSays(Reply.fail("timeout", null)));
+    }
+
+    @Test
+    void aLossShowsInWriteOnceKeysAlthoughTheWorkloadsKeyWasWrittenAgain() throws Exception {
+        Map<String, String> store = new HashMap<>();
+        Function<Request, Reply> node = request -> Reply.ok(store.get(request.key()), -1, "n1");
+        try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), clock::incrementAndGet)) {
+            ClientContext shift = shift(new FakeSystem(node, node), recorder);
+            WriteOnceKeys writeOnce = new WriteOnceKeys(2);
+            for (int i = 1; i <= 9; i++) {
+                String value = "0-" + i;
+                Request write = writeOnce.divert(new Request.Write("k0", value));
+                shift.log(0).record(ClientLog.Entry.of(write, "n1"), () -> Reply.ok(null, -1, "n1"));
+                if (i < 3 || i > 6) {
+                    store.put(write.key(), value);
+                }
+            }
+            LostWrites lost = new LossCheck(shift).run(clock.incrementAndGet(), Duration.ZERO);
+            assertEquals(
+                    List.of("once-0-4", "once-0-6"),
+                    lost.keys().stream().map(LostWrites.Key::key).toList());
+        }
+    }
+
+    private static ClientContext shift(FakeSystem system, Recorder recorder) {
+        OperationKind read = new OperationKind(OperationKind.Verb.READ, "stale");
+        Workload workload = new Workload(1, Duration.ofSeconds(1), List.of(new ClientGroup(1, 0, Map.of(read, 1))));
+        return new ClientContext(workload, system, recorder, new RunState(), Set.of(), Duration.ZERO);
+    }
+
+    private LostWrites whenTheThirdNodeSays(Reply third) throws IOException, InterruptedException {
+        Reply old = Reply.ok("old", -1, "n1");
+        try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), clock::incrementAndGet)) {
+            FakeSystem system = new FakeSystem(request -> old, request -> third);
+            ClientContext shift = shift(system, recorder);
+            ClientLog log = shift.log(0);
+            for (String value : List.of("old", "new")) {
+                log.record(ClientLog.Entry.of(new Request.Write("k0", value), "n1"), () -> Reply.ok(null, -1, "n1"));
+            }
+            long finalFrom = clock.incrementAndGet();
+            log.record(ClientLog.Entry.of(new Request.Read("k0", "stale"), "n1"), () -> old);
+            return new LossCheck(shift).run(finalFrom, Duration.ZERO);
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package dev.minos.scenario.internal.verdict;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.fault.Evidence;
+import dev.minos.fault.FaultLog;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+final class FaultTimelineTest {
+    private FaultTimeline timeline = new FaultTimeline(false);
+
+    @Test
+    void whatWasHealedAndMetNothingDidNotApply() {
+        add(1, FaultLog.Phase.INSTALLED, true, null);
+        add(1, FaultLog.Phase.FAILED, true, "nothing met it");
+        assertEquals(List.of("'block appends n3' failed: nothing met it"), timeline.skipped());
+        assertEquals(List.of(), timeline.unhealed());
+        assertTrue(timeline.metNothing());
+        add(2, FaultLog.Phase.INSTALLED, true, null);
+        assertFalse(timeline.metNothing());
+    }
+
+    @Test
+    void whatIsForgottenCountsStill() {
+        timeline = new FaultTimeline(true);
+        assertFalse(timeline.metNothing());
+        add(1, FaultLog.Phase.INSTALLED, true, null);
+        add(1, FaultLog.Phase.FAILED, true, "nothing met it");
+        assertEquals(List.of(), timeline.spans());
+        assertTrue(timeline.metNothing());
+        add(2, FaultLog.Phase.INSTALLED, true, null);
+        add(2, FaultLog.Phase.HEALED, true, null);
+        assertFalse(timeline.metNothing());
+    }
+
+    @Test
+    void whatMayBeInForceStillIsTroubleAndWhatNeverWasShowsNothing() {
+        add(1, FaultLog.Phase.INSTALLED, true, null);
+        add(1, FaultLog.Phase.FAILED, false, "healing does not show");
+        add(2, FaultLog.Phase.FAILED, false, "the effect does not show");
+        assertEquals(List.of("'block appends n3' failed: healing does not show"), timeline.unhealed());
+        assertEquals(List.of("'block appends n3' failed: the effect does not show"), timeline.unshown());
+        add(1, FaultLog.Phase.HEALED, true, null);
+        assertEquals(List.of(), timeline.unhealed());
+    }
+
+    /** A fault that waited for 20 s until it was given up may have held up everybody. */
+    @Test
+    void whatWasGivenUpHalfWayIsRemembered() {
+        add(1, FaultLog.Phase.SKIPPED, true, "there was nobody to hit");
+        assertEquals(List.of(), timeline.attempts());
+        giveUp();
+        FaultTimeline.Span attempt = timeline.attempts().get(0);
+        assertEquals(List.of(10L, 30L), List.of(attempt.fromNanos(), attempt.toNanos()));
+        List<String> nodes = List.of("n1", "n2", "n3");
+        assertEquals(MajorityHealth.Health.HAMPERED, MajorityHealth.during(nodes, timeline.attempts()));
+        assertEquals(Set.of("torn-write"), timeline.verbs().at("n1"));
+        timeline.loses("n3");
+        assertTrue(MajorityHealth.stretches(nodes, timeline.attempts(), 0, 1_000_000_000_000L)
+                .isEmpty());
+    }
+
+    @Test
+    void whatIsForgottenOrWasGivenUpExcusesComplaintsInARunWithoutEnd() {
+        timeline = new FaultTimeline(true);
+        add(1, FaultLog.Phase.INSTALLED, true, null);
+        add(1, FaultLog.Phase.HEALED, true, null);
+        giveUp();
+        assertEquals(Set.of("block", "torn-write"), timeline.verbs().all());
+        assertEquals(Set.of("block"), timeline.verbs().at("n3"));
+        assertEquals(Set.of(), timeline.verbs().at("n4"));
+    }
+
+    private void giveUp() {
+        timeline.add(new FaultLog.Entry(
+                30,
+                10,
+                2,
+                FaultLog.Phase.SKIPPED,
+                "torn-write n1,n2",
+                "torn-write minority",
+                List.of(),
+                List.of("n1", "n2"),
+                new Evidence(false, new TreeMap<>()),
+                "nothing was written"));
+    }
+
+    private void add(int id, FaultLog.Phase phase, boolean proven, @Nullable String reason) {
+        timeline.add(new FaultLog.Entry(
+                10L * id,
+                10L * id,
+                id,
+                phase,
+                "block appends n3",
+                "block appends follower",
+                List.of(),
+                List.of("n3"),
+                new Evidence(proven, new TreeMap<>()),
+                reason));
+    }
+}

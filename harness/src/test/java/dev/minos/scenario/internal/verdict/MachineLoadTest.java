@@ -1,0 +1,50 @@
+package dev.minos.scenario.internal.verdict;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Who is late on a machine that is too busy for anybody is not to blame, and not in order either. */
+final class MachineLoadTest {
+    private static final LivenessViolation LATE = new LivenessViolation("no write was acknowledged for 17 s", 100, 200);
+
+    @Test
+    void onlyTheTimeInWhichItWasWaitedForCounts() {
+        try (MachineLoad machine = new MachineLoad(() -> 0)) {
+            machine.add(99, 20);
+            machine.add(100, 20);
+            machine.add(150, 1);
+            machine.add(200, 7);
+            machine.add(201, 20);
+            assertEquals(4, machine.slowdown(100, 200));
+            assertEquals(1, machine.slowdown(101, 149));
+            Verdicts.Found found = Verdicts.Found.nothing().and(List.of(LATE), machine);
+            assertEquals(List.of(LATE.sentence()), found.faulty());
+            assertEquals(List.of(), found.untested());
+        }
+    }
+
+    /** A machine that stands still takes no samples, but one that tells of it afterwards. */
+    @Test
+    void aLongStandstillCountsAsLongAsItTook() {
+        try (MachineLoad machine = new MachineLoad(() -> 0)) {
+            machine.add(99, 1);
+            machine.add(100, 1);
+            machine.add(190, 90);
+            machine.add(200, 1);
+            assertEquals(81.1, machine.slowdown(100, 200), 0.1);
+        }
+    }
+
+    @Test
+    void onABusyMachineItIsUnknown() {
+        try (MachineLoad machine = new MachineLoad(() -> 0)) {
+            machine.add(150, 12);
+            Verdicts.Found found = Verdicts.Found.nothing().and(List.of(LATE), machine);
+            assertEquals(List.of(), found.faulty());
+            assertTrue(found.untested().get(0).endsWith("12 times as long as on a free one"), found::toString);
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package dev.minos.kv.http.internal.access;
+
+import dev.minos.kv.http.internal.request.BadRequestException;
+import dev.minos.kv.http.internal.request.Level;
+import dev.minos.kv.http.internal.request.Target;
+import dev.minos.kv.http.internal.response.ReadThreads;
+import dev.minos.kv.http.internal.response.Replies;
+import dev.minos.kv.internal.memory.Heap;
+import dev.minos.kv.raft.Failure;
+import dev.minos.kv.raft.KvGroup;
+import dev.minos.kv.raft.RaftNode;
+import dev.minos.kv.raft.SharedRounds;
+import dev.minos.kv.raft.UnconfirmedReadException;
+import io.undertow.server.HttpServerExchange;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Lets a read be answered when this node may answer it at the level that was asked for. Any thread. */
+public final class Reads {
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    /** More entries than a node applies in that time. */
+    private static final long FAR_BEHIND = 100_000;
+
+    /** More confirmed reads than this are queued only when the node cannot keep up. */
+    private static final int BACKLOG = 100;
+
+    private final ThreadPoolExecutor answers = ReadThreads.pool("minos-reads", 4);
+    private final RaftNode raft;
+    private final Replies replies;
+    private final Executor executor;
+    private final LeaderClient leaders;
+    private final Map<KvGroup, SharedRounds> askingTheLeaders = new ConcurrentHashMap<>();
+
+    public Reads(RaftNode raft, Replies replies, LeaderClient leaders, Executor executor) {
+        this.raft = raft;
+        this.leaders = leaders;
+        this.replies = replies;
+        this.executor = executor;
+    }
+
+    /** @param answer reads this node's state of the group and sends it */
+    public void at(Level level, KvGroup group, HttpServerExchange exchange, Runnable answer) {
+        if (level == Level.STALE) {
+            answer.run();
+        } else if (level == Level.CONSISTENT) {
+            when(confirmed(group), group, exchange, answer);
+        } else if (group.leads()) {
+            answer.run();
+        } else {
+            replies.notLeader(exchange, group);
+        }
+    }
+
+    /**
+     * A read of all groups, each of which is as fresh as the level says. Where there are several, no node leads them all:
+     * a default read then lets the leaders of the others confirm, which makes it fresher than it must be.
+     */
+    public void atAll(Level level, HttpServerExchange exchange, Runnable answer) {
+        List<KvGroup> groups = raft.groups();
+        if (groups.size() == 1) {
+            at(level, groups.get(0), exchange, answer);
+        } else if (level == Level.STALE) {
+            answer.run();
+        } else {
+            CompletableFuture<?>[] confirmed = groups.stream()
+                    .filter(group -> level == Level.CONSISTENT || !group.leads())
+                    .map(this::confirmed)
+                    .toArray(CompletableFuture<?>[]::new);
+            when(CompletableFuture.allOf(confirmed), groups.get(0), exchange, answer);
+        }
+    }
+
+    private void when(CompletableFuture<Void> confirmed, KvGroup group, HttpServerExchange exchange, Runnable answer) {
+        confirmed.thenRunAsync(answer, answers).exceptionally(failure -> {
+            failed(exchange, group, Replies.cause(failure));
+            return null;
+        });
+    }
+
+    /** A timeout on an overloaded node says nothing about the majority. */
+    private void failed(HttpServerExchange exchange, KvGroup group, Throwable cause) {
+        boolean overloaded = Heap.RESPONSES.isExhausted() || answers.getQueue().size() > BACKLOG;
+        if (overloaded && Failure.ofRead(cause).reason() == Failure.Reason.TIMEOUT) {
+            replies.mark(exchange, group, group.appliedIndex());
+            Replies.bad(
+                    exchange,
+                    new BadRequestException(
+                            503, "this node is overloaded and could not confirm the read in time; try again"));
+        } else {
+            replies.readFailed(exchange, group, cause);
+        }
+    }
+
+    /** The leader confirms by its majority; a follower lets the leader do so, and then waits for its own apply. */
+    private CompletableFuture<Void> confirmed(KvGroup group) {
+        CompletableFuture<Long> index = group.leads()
+                ? group.readIndex()
+                : askingTheLeaders.computeIfAbsent(group, this::rounds).join();
+        return index.thenCompose(confirmed -> applied(group, confirmed))
+                .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        failure instanceof TimeoutException && index.isDone() && !index.isCompletedExceptionally()
+                                ? new UnconfirmedReadException("the read was confirmed at log index " + index.join()
+                                        + ", but this node has applied only " + group.appliedIndex())
+                                : failure));
+    }
+
+    private static CompletableFuture<Void> applied(KvGroup group, long confirmed) {
+        long missing = confirmed - group.appliedIndex();
+        return missing > FAR_BEHIND
+                ? CompletableFuture.failedFuture(new UnconfirmedReadException(
+                        "this node has " + missing + " log entries to apply before it can answer"))
+                : group.awaitApplied(confirmed);
+    }
+
+    private SharedRounds rounds(KvGroup group) {
+        return new SharedRounds(() -> leaders.readIndex(group), TIMEOUT, executor);
+    }
+
+    /** For followers: an index that was confirmed after this request arrived. */
+    public void readIndex(HttpServerExchange exchange, Target target) {
+        KvGroup group = target.group(raft.groups(), raft.groups().get(0));
+        group.readIndex()
+                .thenAcceptAsync(index -> Replies.sendJson(exchange, 200, Map.of("index", index)), executor)
+                .exceptionally(failure -> {
+                    failed(exchange, group, Replies.cause(failure));
+                    return null;
+                });
+    }
+}

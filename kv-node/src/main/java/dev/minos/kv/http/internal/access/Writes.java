@@ -1,0 +1,232 @@
+package dev.minos.kv.http.internal.access;
+
+import dev.minos.kv.http.Limits;
+import dev.minos.kv.http.internal.request.BadRequestException;
+import dev.minos.kv.http.internal.request.Conditions;
+import dev.minos.kv.http.internal.request.Json;
+import dev.minos.kv.http.internal.response.Replies;
+import dev.minos.kv.http.internal.response.ValueResponses;
+import dev.minos.kv.raft.KvGroup;
+import dev.minos.kv.raft.RaftNode;
+import dev.minos.kv.store.Change;
+import dev.minos.kv.store.Command;
+import dev.minos.kv.store.CommandCodec;
+import dev.minos.kv.store.LeaseState;
+import dev.minos.kv.store.Result;
+import dev.minos.kv.store.Session;
+import dev.minos.kv.store.Store;
+import dev.minos.kv.store.internal.txn.Evaluation;
+import io.undertow.server.HttpServerExchange;
+import io.undertow.util.Headers;
+import io.undertow.util.HttpString;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The way of every write into the log, and the responses that all writes share. Called on worker threads, which may block
+ * for a moment.
+ */
+public final class Writes {
+    public static final String LEASE_ENDED = "the lease has expired, was revoked, or never existed";
+
+    private static final HttpString IDEMPOTENCY_KEY = new HttpString("Idempotency-Key");
+    private static final HttpString REPEATED = new HttpString("Minos-Repeated");
+
+    private final RaftNode raft;
+    private final Replies replies;
+    private final Limits limits;
+
+    public Writes(RaftNode raft, Replies replies, Limits limits) {
+        this.raft = raft;
+        this.replies = replies;
+        this.limits = limits;
+    }
+
+    /** @param applied responds, on the I/O thread, to any result but a rejection or a wrong sequence number */
+    public void submit(HttpServerExchange exchange, KvGroup group, Command command, Consumer<Result> applied) {
+        if (!group.leads()) {
+            replies.notLeader(exchange, group);
+            return;
+        }
+        if (CommandCodec.formatOf(command) > 1 && !raft.supportsFormat2()) {
+            exchange.getResponseHeaders().put(Headers.RETRY_AFTER, "1");
+            Replies.sendError(
+                    exchange,
+                    503,
+                    "upgrade_pending",
+                    "transactions, leases and prefix deletes are refused until every member runs a version that has them"
+                            + (raft.awaitedUpgrades().isEmpty()
+                                    ? ""
+                                    : "; waiting for " + String.join(", ", raft.awaitedUpgrades())),
+                    true);
+            return;
+        }
+        if (command instanceof Command.Write write && !mayAttach(exchange, group, write.changes())) {
+            return;
+        }
+        if (command instanceof Command.Txn txn
+                && !mayAttach(exchange, group, txn.transaction().changes())) {
+            return;
+        }
+        imposeQuota(group);
+        group.write(command)
+                .thenApply(result -> ValueResponses.charged(exchange, result))
+                .thenAcceptAsync(result -> respond(exchange, group, command, result, applied), exchange.getIoThread())
+                .exceptionally(failure -> {
+                    replies.writeFailed(exchange, group, Replies.cause(failure));
+                    return null;
+                });
+    }
+
+    /**
+     * The quota is replicated state, so that replicas with different settings still agree. The leader's setting counts: it
+     * goes into the log ahead of the write that found another one there. If that fails, the next write tries again.
+     */
+    private void imposeQuota(KvGroup group) {
+        long share = limits.quotaBytes() == 0
+                ? 0
+                : Math.max(1, limits.quotaBytes() / raft.groups().size());
+        if (!Objects.equals(group.read(Store::quotaBytes), share) && raft.supportsFormat2()) {
+            group.write(new Command.SetQuota(share));
+        }
+    }
+
+    private boolean mayAttach(HttpServerExchange exchange, KvGroup group, List<Change> changes) {
+        for (Change change : changes) {
+            if (change.lease() == Change.NO_LEASE) {
+                continue;
+            }
+            if (groupOfLease(change.lease()) != group) {
+                throw new BadRequestException("lease " + change.lease() + " belongs to another Raft group than the key "
+                        + Json.quoted(change.key()) + "; grant one with POST /lease?key=KEY");
+            }
+            if (!mayUse(exchange, group, change.lease())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /**
+     * A token that is limited to prefixes may use only the leases of its own name: revoking removes keys. A lease's owner
+     * never changes and its id is never reused, so this can be decided ahead of the log, once the grant has been applied.
+     *
+     * @return false when a response has been sent
+     */
+    public boolean mayUse(HttpServerExchange exchange, KvGroup group, long id) {
+        if (!Guard.isLimitedToPrefixes(exchange)) {
+            return true;
+        }
+        long applied = group.appliedIndex();
+        LeaseState lease = group.read(store -> store.lease(id));
+        if (lease != null) {
+            Guard.requireOwner(exchange, lease);
+        } else if (id > LeaseState.id(applied, group.number(), raft.groups().size())) {
+            Replies.sendError(exchange, 503, "not_ready", "this node does not know lease " + id + " yet", true);
+            return false;
+        }
+        return true;
+    }
+
+    public KvGroup groupOfLease(long id) {
+        return raft.groups().get((int) (id % raft.groups().size()));
+    }
+
+    /** Only one log can make several changes happen together. */
+    public KvGroup groupOf(List<byte[]> keys) {
+        byte[] first = keys.get(0);
+        KvGroup group = raft.groupOf(first);
+        for (byte[] key : keys) {
+            if (raft.groupOf(key) != group) {
+                throw new BadRequestException("the keys " + Json.quoted(first) + " and " + Json.quoted(key)
+                        + " belong to different Raft groups and cannot be written together; keys with the same {tag}"
+                        + " belong to the same group");
+            }
+        }
+        return group;
+    }
+
+    private void respond(
+            HttpServerExchange exchange, KvGroup group, Command command, Result result, Consumer<Result> applied) {
+        replies.mark(exchange, group, result.index());
+        markRepetition(exchange, result);
+        if (result instanceof Result.BadSequence bad) {
+            badSequence(exchange, bad.problem());
+        } else if (result instanceof Result.Rejected rejected) {
+            rejected(exchange, command, rejected.reason());
+        } else {
+            applied.accept(result);
+        }
+    }
+
+    public static void markRepetition(HttpServerExchange exchange, Result result) {
+        if (result.repeated()) {
+            exchange.getResponseHeaders().put(REPEATED, "true");
+        }
+    }
+
+    private void rejected(HttpServerExchange exchange, Command command, Result.Rejected.Reason reason) {
+        int status = switch (reason) {
+            case QUOTA_EXCEEDED -> 507;
+            case LEASE_NOT_FOUND -> 404;
+            case LEASE_FULL -> 409;
+            case VALUE_TOO_LARGE, TRANSACTION_TOO_LARGE -> 413;
+        };
+        String message = switch (reason) {
+            case QUOTA_EXCEEDED -> "the write would exceed the storage quota; delete keys or raise --quota";
+            case LEASE_NOT_FOUND -> LEASE_ENDED;
+            case LEASE_FULL -> "a lease has at most " + LeaseState.MAX_KEYS + " keys";
+            case VALUE_TOO_LARGE -> "an append would make a value larger than " + limits.valueBytes() + " bytes";
+            case TRANSACTION_TOO_LARGE ->
+                "a transaction may read " + Evaluation.MAX_BYTES + " bytes of values and write as many";
+        };
+        // A keep-alive asks for the lease itself, as a GET does.
+        boolean isTarget = status == 404 && command instanceof Command.KeepAlive;
+        Replies.sendError(
+                exchange, status, isTarget ? "not_found" : reason.name().toLowerCase(Locale.ROOT), message, true);
+    }
+
+    private static void badSequence(HttpServerExchange exchange, Result.BadSequence.Problem problem) {
+        switch (problem) {
+            case REUSED ->
+                Replies.sendError(
+                        exchange,
+                        422,
+                        "idempotency_key_reused",
+                        "this Idempotency-Key was used for another write",
+                        true);
+            case TOO_OLD ->
+                Replies.sendError(
+                        exchange,
+                        409,
+                        "idempotency_key_too_old",
+                        "so much happened since in this session that nobody remembers whether this write did",
+                        false);
+        }
+    }
+
+    /**
+     * {@code Idempotency-Key: CLIENT:SEQUENCE}; null without one. Two tokens may choose the same name for a client, and each
+     * has its own.
+     */
+    public static @Nullable Session session(HttpServerExchange exchange) {
+        String header = Conditions.header(exchange, IDEMPOTENCY_KEY);
+        if (header == null) {
+            return null;
+        }
+        int colon = header.lastIndexOf(':');
+        try {
+            Session said =
+                    new Session(header.substring(0, Math.max(0, colon)), Long.parseLong(header.substring(colon + 1)));
+            String owner = Guard.owner(exchange);
+            return owner == null ? said : said.of(owner);
+        } catch (IllegalArgumentException e) {
+            throw new BadRequestException("Idempotency-Key: '" + header
+                    + "' is not of the form CLIENT:SEQUENCE, where CLIENT has up to 64 letters, digits, '_', '.' or"
+                    + " '-', and SEQUENCE counts from 1");
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package dev.minos.kv.http.internal.handler;
+
+import dev.minos.kv.http.internal.access.Guard;
+import dev.minos.kv.http.internal.access.Reads;
+import dev.minos.kv.http.internal.request.BadRequestException;
+import dev.minos.kv.http.internal.request.ClientTimeouts;
+import dev.minos.kv.http.internal.request.Level;
+import dev.minos.kv.http.internal.response.Replies;
+import dev.minos.kv.raft.GroupBackups;
+import dev.minos.kv.raft.RaftNode;
+import io.undertow.server.HttpServerExchange;
+import io.undertow.util.Headers;
+import io.undertow.util.Methods;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.xnio.IoUtils;
+import org.xnio.XnioExecutor;
+
+/**
+ * Streams a backup from any node. It begins like a consistent read of every group, so it holds each write that was
+ * acknowledged before the request. Each backup has its own thread, which blocks at the client's pace.
+ */
+final class BackupHandler {
+    private static final Logger log = LoggerFactory.getLogger(BackupHandler.class);
+
+    /** Each keeps files on disk that compaction has replaced. */
+    private static final int AT_ONCE = 2;
+
+    private final RaftNode raft;
+    private final Replies replies;
+    private final Reads reads;
+    private final Semaphore slots = new Semaphore(AT_ONCE);
+
+    BackupHandler(RaftNode raft, Replies replies, Reads reads) {
+        this.raft = raft;
+        this.replies = replies;
+        this.reads = reads;
+    }
+
+    void get(HttpServerExchange exchange) {
+        Guard.requireCovered(exchange, new byte[0], "a backup of all keys");
+        reads.atAll(Level.CONSISTENT, exchange, () -> {
+            if (!slots.tryAcquire()) {
+                Replies.bad(
+                        exchange, new BadRequestException(503, "this node is sending " + AT_ONCE + " backups already"));
+                return;
+            }
+            Thread thread = new Thread(() -> send(exchange), "minos-backup");
+            thread.setDaemon(true);
+            thread.start();
+        });
+    }
+
+    private void send(HttpServerExchange exchange) {
+        boolean hasBegun = false;
+        try (GroupBackups frozen = GroupBackups.freeze(raft)) {
+            hasBegun = true;
+            replies.mark(exchange, raft.groups());
+            exchange.getResponseHeaders().put(Headers.CONTENT_TYPE, "application/octet-stream");
+            exchange.getResponseHeaders().put(Headers.CONTENT_DISPOSITION, "attachment; filename=\"minos.backup\"");
+            exchange.startBlocking();
+            if (!exchange.getRequestMethod().equals(Methods.HEAD)) {
+                frozen.writeTo(new TimedOutput(exchange));
+            }
+            withTimeout(exchange, exchange.getOutputStream()::close);
+        } catch (IOException | RuntimeException e) {
+            log.atWarn().addKeyValue("reason", e.toString()).log("a backup was not completed");
+            if (hasBegun) {
+                // Without its last chunk and its checksum the client cannot take it for complete.
+                IoUtils.safeClose(exchange.getConnection());
+            } else {
+                replies.readFailed(exchange, raft.groups().get(0), e);
+            }
+        } finally {
+            slots.release();
+        }
+    }
+
+    private interface Write {
+        void run() throws IOException;
+    }
+
+    /** Closes the connection of a client that stops reading. */
+    private static void withTimeout(HttpServerExchange exchange, Write write) throws IOException {
+        XnioExecutor.Key timeout = exchange.getIoThread()
+                .executeAfter(
+                        () -> IoUtils.safeClose(exchange.getConnection()),
+                        ClientTimeouts.LONGEST.toSeconds(),
+                        TimeUnit.SECONDS);
+        try {
+            write.run();
+        } finally {
+            timeout.remove();
+        }
+    }
+
+    private static final class TimedOutput extends FilterOutputStream {
+        private final HttpServerExchange exchange;
+
+        TimedOutput(HttpServerExchange exchange) {
+            super(exchange.getOutputStream());
+            this.exchange = exchange;
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            OutputStream body = out;
+            withTimeout(exchange, () -> body.write(bytes, offset, length));
+        }
+
+        @Override
+        public void flush() throws IOException {
+            withTimeout(exchange, out::flush);
+        }
+    }
+}

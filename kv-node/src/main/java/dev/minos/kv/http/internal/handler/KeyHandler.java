@@ -1,0 +1,133 @@
+package dev.minos.kv.http.internal.handler;
+
+import dev.minos.kv.http.Limits;
+import dev.minos.kv.http.internal.access.Reads;
+import dev.minos.kv.http.internal.access.Writes;
+import dev.minos.kv.http.internal.request.BadRequestException;
+import dev.minos.kv.http.internal.request.Conditions;
+import dev.minos.kv.http.internal.request.Json;
+import dev.minos.kv.http.internal.request.Level;
+import dev.minos.kv.http.internal.request.Lifetimes;
+import dev.minos.kv.http.internal.request.Target;
+import dev.minos.kv.http.internal.response.ReadConditions;
+import dev.minos.kv.http.internal.response.Replies;
+import dev.minos.kv.http.internal.response.ValueResponses;
+import dev.minos.kv.raft.KvGroup;
+import dev.minos.kv.raft.RaftNode;
+import dev.minos.kv.store.Change;
+import dev.minos.kv.store.Command;
+import dev.minos.kv.store.Condition;
+import dev.minos.kv.store.Result;
+import io.undertow.server.HttpServerExchange;
+import io.undertow.util.Headers;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Reads and writes of keys. Called on worker threads, which may block for a moment; answers come from any thread. */
+final class KeyHandler {
+    private final RaftNode raft;
+    private final Writes writes;
+    private final Reads reads;
+    private final ValueResponses values;
+    private final Limits limits;
+    private final InstantSource clock;
+
+    KeyHandler(RaftNode raft, Replies replies, Reads reads, Writes writes, Limits limits, InstantSource clock) {
+        this.raft = raft;
+        this.writes = writes;
+        this.reads = reads;
+        this.values = new ValueResponses(replies, limits);
+        this.limits = limits;
+        this.clock = clock;
+    }
+
+    void get(HttpServerExchange exchange, Target target) {
+        byte[] key = key(target);
+        KvGroup group = raft.groupOf(key);
+        ReadConditions conditions = ReadConditions.of(exchange);
+        reads.at(
+                Level.parse(target.text("level")),
+                group,
+                exchange,
+                () -> values.read(exchange, group, key, conditions));
+    }
+
+    void put(HttpServerExchange exchange, Target target, byte[] body) {
+        limits.checkValue(body);
+        Change change = Lifetimes.put(key(target), body, target.text("ttl"), target.text("lease"), clock);
+        write(exchange, List.of(change), Conditions.of(exchange, target));
+    }
+
+    void delete(HttpServerExchange exchange, Target target) {
+        write(exchange, List.of(Change.delete(key(target))), Conditions.of(exchange, target));
+    }
+
+    /** Several keys at once, all or nothing. */
+    void post(HttpServerExchange exchange, byte[] body) {
+        Conditions.refuse(exchange, "a batch has no conditions");
+        List<Change> changes = new ArrayList<>();
+        Json.batch(body, limits.batchKeys()).forEach((name, value) -> {
+            byte[] key = Json.utf8(name);
+            byte[] bytes = Json.utf8(value);
+            limits.checkKey(key);
+            limits.checkValue(bytes);
+            changes.add(Change.put(key, bytes));
+        });
+        if (changes.isEmpty()) {
+            throw new BadRequestException("the body sets no key");
+        }
+        // A body in UTF-16 may be smaller than what it says.
+        long bytes = changes.stream()
+                .mapToLong(change -> change.key().length + Objects.requireNonNull(change.value()).length)
+                .sum();
+        if (bytes > limits.batchBytes()) {
+            throw new BadRequestException(
+                    413, "the batch has " + bytes + " bytes; " + limits.batchBytes() + " are allowed");
+        }
+        write(exchange, changes, List.of());
+    }
+
+    private byte[] key(Target target) {
+        byte[] key = target.pathAfter("/key/");
+        limits.checkKey(key);
+        return key;
+    }
+
+    private void write(HttpServerExchange exchange, List<Change> changes, List<Condition> conditions) {
+        Command write = new Command.Write(changes, conditions, Writes.session(exchange));
+        KvGroup group = writes.groupOf(changes.stream().map(Change::key).toList());
+        writes.submit(exchange, group, write, result -> written(exchange, group, changes, result));
+    }
+
+    private void written(HttpServerExchange exchange, KvGroup group, List<Change> changes, Result result) {
+        if (result instanceof Result.Refused refused) {
+            refused(exchange, group, changes.get(0).key(), refused);
+            return;
+        }
+        Map<String, Object> body = new LinkedHashMap<>();
+        body.put("version", result.index());
+        if (changes.size() == 1 && result instanceof Result.Done done) {
+            if (changes.get(0).value() == null) {
+                body.put("deleted", done.existed());
+            } else {
+                body.put("created", !done.existed());
+                exchange.getResponseHeaders().put(Headers.ETAG, Replies.etag(result.index()));
+            }
+        }
+        Replies.sendJson(exchange, 200, body);
+    }
+
+    private void refused(HttpServerExchange exchange, KvGroup group, byte[] key, Result.Refused refused) {
+        if (refused.repeated()) {
+            // What the key holds now says nothing about why this was refused then.
+            Replies.sendError(
+                    exchange, 412, "condition_failed", "the condition did not hold when this was first tried", true);
+            return;
+        }
+        values.conflict(exchange, group, key, refused);
+    }
+}

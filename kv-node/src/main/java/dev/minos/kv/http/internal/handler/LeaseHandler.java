@@ -1,0 +1,159 @@
+package dev.minos.kv.http.internal.handler;
+
+import dev.minos.kv.http.internal.access.Guard;
+import dev.minos.kv.http.internal.access.Reads;
+import dev.minos.kv.http.internal.access.Writes;
+import dev.minos.kv.http.internal.request.BadRequestException;
+import dev.minos.kv.http.internal.request.Conditions;
+import dev.minos.kv.http.internal.request.Json;
+import dev.minos.kv.http.internal.request.Level;
+import dev.minos.kv.http.internal.request.Lifetimes;
+import dev.minos.kv.http.internal.request.Target;
+import dev.minos.kv.http.internal.response.ReadCost;
+import dev.minos.kv.http.internal.response.Replies;
+import dev.minos.kv.http.internal.response.Responses;
+import dev.minos.kv.http.internal.response.Responses.Response;
+import dev.minos.kv.internal.memory.Heap;
+import dev.minos.kv.raft.KvGroup;
+import dev.minos.kv.raft.RaftNode;
+import dev.minos.kv.store.Command;
+import dev.minos.kv.store.LeaseState;
+import dev.minos.kv.store.Result;
+import io.undertow.server.HttpServerExchange;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/** Grants, extends, shows and revokes leases. Called on worker threads. */
+final class LeaseHandler {
+    private static final int LISTED_BYTES = 256 << 10;
+    /** For the listed keys: their bytes, and the objects of the most that a lease can have. */
+    private static final long LISTING_HEAP = 2L * LISTED_BYTES + 256L * LeaseState.MAX_KEYS;
+
+    private final RaftNode raft;
+    private final Replies replies;
+    private final Reads reads;
+    private final Writes writes;
+    private final InstantSource clock;
+
+    LeaseHandler(RaftNode raft, Replies replies, Reads reads, Writes writes, InstantSource clock) {
+        this.raft = raft;
+        this.replies = replies;
+        this.reads = reads;
+        this.writes = writes;
+        this.clock = clock;
+    }
+
+    void grant(HttpServerExchange exchange, Target target) {
+        Conditions.refuse(exchange, "a lease has no conditions");
+        String text = target.text("ttl");
+        if (text == null) {
+            throw new BadRequestException("the parameter ttl is missing, as in POST /lease?ttl=10s");
+        }
+        long ttl = Lifetimes.ttl(text).toMillis();
+        byte[] key = target.bytes("key");
+        KvGroup group = key == null ? raft.groups().get(0) : raft.groupOf(key);
+        int groups = raft.groups().size();
+        String owner = Objects.requireNonNullElse(Guard.owner(exchange), "");
+        Command grant =
+                new Command.GrantLease(ttl, clock.millis(), owner, group.number(), groups, Writes.session(exchange));
+        writes.submit(
+                exchange,
+                group,
+                grant,
+                result -> Replies.sendJson(
+                        exchange, 200, terms(LeaseState.id(result.index(), group.number(), groups), ttl)));
+    }
+
+    /** An {@code Idempotency-Key} is ignored: a repetition must extend the lease again, or say that it has ended. */
+    void keepAlive(HttpServerExchange exchange, Target target) {
+        long id = id(target);
+        change(
+                exchange,
+                id,
+                new Command.KeepAlive(id, clock.millis()),
+                result -> Replies.sendJson(exchange, 200, terms(id, ((Result.KeptAlive) result).ttlMillis())));
+    }
+
+    void revoke(HttpServerExchange exchange, Target target) {
+        long id = id(target);
+        change(exchange, id, new Command.RevokeLease(id, Writes.session(exchange)), result -> {
+            Map<String, Object> body = new LinkedHashMap<>();
+            body.put("version", result.index());
+            body.put("revoked", ((Result.Done) result).existed());
+            Replies.sendJson(exchange, 200, body);
+        });
+    }
+
+    private void change(HttpServerExchange exchange, long id, Command command, Consumer<Result> applied) {
+        Conditions.refuse(exchange, "a lease has no conditions");
+        KvGroup group = writes.groupOfLease(id);
+        if (!group.leads()) {
+            replies.notLeader(exchange, group);
+        } else if (writes.mayUse(exchange, group, id)) {
+            writes.submit(exchange, group, command, applied);
+        }
+    }
+
+    void get(HttpServerExchange exchange, Target target) {
+        long id = id(target);
+        KvGroup group = writes.groupOfLease(id);
+        reads.at(
+                Level.CONSISTENT,
+                group,
+                exchange,
+                () -> Responses.load(
+                        exchange,
+                        () -> describe(exchange, group, id),
+                        new ReadCost(Heap.SCANS, LISTING_HEAP),
+                        failure -> {
+                            if (failure instanceof BadRequestException refused) {
+                                Replies.bad(exchange, refused);
+                            } else {
+                                replies.readFailed(exchange, group, failure);
+                            }
+                        }));
+    }
+
+    private Response describe(HttpServerExchange exchange, KvGroup group, long id) {
+        long index = group.appliedIndex();
+        // The keys first: a lease that ends between the two reads is then reported as ended, not as empty.
+        List<byte[]> keys = Objects.requireNonNull(group.read(store -> store.keysOfLease(id, LISTED_BYTES)));
+        LeaseState lease = group.read(store -> store.lease(id));
+        replies.mark(exchange, group, index);
+        if (lease == null) {
+            return Response.json(404, Replies.errorBody("not_found", Writes.LEASE_ENDED, true));
+        }
+        Guard.requireOwner(exchange, lease);
+        List<Map<String, Object>> listed = new ArrayList<>();
+        for (byte[] key : keys) {
+            if (Guard.covers(exchange, key)) {
+                Map<String, Object> item = new LinkedHashMap<>();
+                Json.put(item, "key", key);
+                listed.add(item);
+            }
+        }
+        Map<String, Object> body = terms(id, lease.ttlMillis());
+        body.put("expires", Instant.ofEpochMilli(lease.expiresMillis()).toString());
+        body.put("keys", listed);
+        body.put(
+                "more", keys.stream().mapToLong(key -> key.length).sum() >= LISTED_BYTES && keys.size() < lease.keys());
+        return Response.json(200, body);
+    }
+
+    private static Map<String, Object> terms(long id, long ttlMillis) {
+        Map<String, Object> body = new LinkedHashMap<>();
+        body.put("lease", id);
+        body.put("ttlMillis", ttlMillis);
+        return body;
+    }
+
+    private static long id(Target target) {
+        return Lifetimes.leaseId(target.path().substring("/lease/".length()));
+    }
+}

@@ -1,0 +1,199 @@
+package dev.minos.kv.http.internal.handler;
+
+import dev.minos.kv.http.Limits;
+import dev.minos.kv.http.internal.access.Guard;
+import dev.minos.kv.http.internal.access.Writes;
+import dev.minos.kv.http.internal.request.BadRequestException;
+import dev.minos.kv.http.internal.request.Conditions;
+import dev.minos.kv.http.internal.request.Json;
+import dev.minos.kv.http.internal.request.Lifetimes;
+import dev.minos.kv.http.internal.request.Target;
+import dev.minos.kv.http.internal.request.TxnParser;
+import dev.minos.kv.http.internal.response.ReadCost;
+import dev.minos.kv.http.internal.response.Replies;
+import dev.minos.kv.http.internal.response.Responses;
+import dev.minos.kv.http.internal.response.Responses.Response;
+import dev.minos.kv.internal.memory.Heap;
+import dev.minos.kv.raft.KeyGroups;
+import dev.minos.kv.raft.KvGroup;
+import dev.minos.kv.raft.RaftNode;
+import dev.minos.kv.store.Command;
+import dev.minos.kv.store.Entry;
+import dev.minos.kv.store.Result;
+import dev.minos.kv.store.internal.txn.Evaluation;
+import dev.minos.kv.store.internal.txn.OperationResult;
+import dev.minos.kv.store.internal.txn.Transaction;
+import io.undertow.server.HttpServerExchange;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+
+/** Writes of several keys in one log entry: {@code POST /txn}, and deleting by prefix. Called on worker threads. */
+final class TxnHandler {
+    /** Transactions that read no more than this do not wait for memory before they run. */
+    private static final int SMALL_READ_BYTES = 16 << 10;
+
+    /** What the result of one operation takes beside its key and value. */
+    private static final int RESULT_BYTES = 256;
+
+    private final RaftNode raft;
+    private final Replies replies;
+    private final Writes writes;
+    private final Limits limits;
+    private final InstantSource clock;
+
+    TxnHandler(RaftNode raft, Replies replies, Writes writes, Limits limits, InstantSource clock) {
+        this.raft = raft;
+        this.replies = replies;
+        this.writes = writes;
+        this.limits = limits;
+        this.clock = clock;
+    }
+
+    void post(HttpServerExchange exchange, byte[] body) {
+        Conditions.refuse(exchange, "a transaction has its conditions in \"compare\"");
+        Transaction transaction = TxnParser.parse(body, limits, clock);
+        List<byte[]> keys = transaction.keys();
+        keys.forEach(key -> Guard.requireCovered(exchange, key, "every key of the transaction"));
+        KvGroup group = writes.groupOf(keys);
+        Command command = new Command.Txn(transaction, limits.valueBytes(), Writes.session(exchange));
+        Runnable submit = () -> writes.submit(
+                exchange, group, command, result -> respond(exchange, group, transaction, (Result.Transacted) result));
+        long expected = group.leads()
+                ? Math.max(largeResponse(group, transaction.success()), largeResponse(group, transaction.failure()))
+                : 0;
+        if (expected == 0) {
+            submit.run();
+            return;
+        }
+        // Waiting after the log instead would let later transactions push these results out of the store.
+        Responses.reserve(exchange, expected, () -> {
+            try {
+                submit.run();
+            } catch (BadRequestException e) {
+                Replies.bad(exchange, e);
+            } catch (RuntimeException e) {
+                replies.writeFailed(exchange, group, e);
+            }
+        });
+    }
+
+    /** The memory for the response of a branch if it ran now; 0 if it would read too little for that to matter. */
+    private static long largeResponse(KvGroup group, List<Transaction.Operation> branch) {
+        long read = 0;
+        long rest = Responses.OVERHEAD;
+        for (Transaction.Operation operation : branch) {
+            rest += operation.key().length + RESULT_BYTES;
+            if (operation.kind() == Transaction.Kind.GET && read < Evaluation.MAX_BYTES) {
+                read += Objects.requireNonNull(group.read(store -> store.recordBytes(operation.key())));
+            }
+        }
+        return read <= SMALL_READ_BYTES ? 0 : read + rest;
+    }
+
+    /** Results that are large or do not fit now are read from the store when there is memory for them. */
+    private void respond(HttpServerExchange exchange, KvGroup group, Transaction transaction, Result.Transacted done) {
+        List<OperationResult> results = done.results();
+        if (results != null && Responses.trySend(exchange, response(transaction, done, results))) {
+            return;
+        }
+        Responses.markEffect(exchange);
+        Responses.WAITED.execute(() -> Responses.load(
+                exchange,
+                () -> {
+                    replies.mark(exchange, group, done.index());
+                    Writes.markRepetition(exchange, done);
+                    List<OperationResult> stored =
+                            results != null ? results : group.read(store -> store.results(done.index()));
+                    return stored == null ? withoutResults(done) : response(transaction, done, stored);
+                },
+                new ReadCost(Heap.SCANS, 3L * Evaluation.MAX_BYTES),
+                failure -> replies.writeFailed(exchange, group, failure)));
+    }
+
+    /** The outcome is certain, and is reported even so. */
+    private static Response withoutResults(Result.Transacted done) {
+        Map<String, Object> body = outcome(done);
+        body.put("results", List.of());
+        body.put("resultsDropped", true);
+        return Response.json(200, body);
+    }
+
+    private static Response response(Transaction transaction, Result.Transacted done, List<OperationResult> results) {
+        List<Transaction.Operation> branch = done.succeeded() ? transaction.success() : transaction.failure();
+        List<Map<String, Object>> listed = new ArrayList<>();
+        for (int i = 0; i < branch.size(); i++) {
+            listed.add(json(branch.get(i), results.get(i)));
+        }
+        Map<String, Object> body = outcome(done);
+        body.put("results", listed);
+        return Response.json(200, body);
+    }
+
+    private static Map<String, Object> outcome(Result.Transacted done) {
+        Map<String, Object> body = new LinkedHashMap<>();
+        body.put("succeeded", done.succeeded());
+        body.put("version", done.index());
+        return body;
+    }
+
+    private static Map<String, Object> json(Transaction.Operation operation, OperationResult result) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("op", operation.kind().name().toLowerCase(Locale.ROOT));
+        Json.put(json, "key", operation.key());
+        Entry read = result.read();
+        switch (operation.kind()) {
+            case PUT, APPEND -> json.put("created", !result.existed());
+            case DELETE -> json.put("deleted", result.existed());
+            case GET -> {
+                if (read == null) {
+                    json.put("value", null);
+                } else {
+                    Json.put(json, "value", read.value());
+                    json.put("version", read.version());
+                    Lifetimes.describe(read, json);
+                }
+            }
+        }
+        return json;
+    }
+
+    void deletePrefix(HttpServerExchange exchange, Target target) {
+        Conditions.refuse(exchange, "deleting by prefix has no conditions");
+        byte[] prefix = prefix(target);
+        Guard.requireCovered(exchange, prefix, "everything with this prefix");
+        if (raft.groups().size() > 1 && !KeyGroups.hasTag(prefix)) {
+            throw new BadRequestException(
+                    "keys with this prefix belong to different Raft groups and cannot be deleted in"
+                            + " one step; the prefix must contain a whole {tag}");
+        }
+        Command command = new Command.DeletePrefix(prefix, Writes.session(exchange));
+        writes.submit(exchange, raft.groupOf(prefix), command, result -> {
+            long keys = ((Result.Deleted) result).keys();
+            Map<String, Object> body = new LinkedHashMap<>();
+            body.put("version", result.index());
+            body.put("deleted", keys < 0 ? null : keys);
+            Replies.sendJson(exchange, 200, body);
+        });
+    }
+
+    /** A variable that is empty by mistake must not empty the store. */
+    private static byte[] prefix(Target target) {
+        byte[] prefix = Objects.requireNonNullElse(target.bytes("prefix"), new byte[0]);
+        String all = Objects.requireNonNullElse(target.text("all"), "false");
+        if (!all.equals("true") && !all.equals("false")) {
+            throw new BadRequestException("all=" + all + " is neither true nor false");
+        }
+        if (all.equals("true") != (prefix.length == 0)) {
+            throw new BadRequestException(
+                    prefix.length == 0
+                            ? "the prefix is empty; to delete every key, add all=true"
+                            : "all=true deletes every key and takes no prefix");
+        }
+        return prefix;
+    }
+}

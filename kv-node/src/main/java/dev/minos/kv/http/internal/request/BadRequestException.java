@@ -1,0 +1,32 @@
+package dev.minos.kv.http.internal.request;
+
+/** The client asked for something that does not exist or is too large; the message says what, for the client to read. */
+public final class BadRequestException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final int status;
+    private final String sentence;
+
+    public BadRequestException(String message) {
+        this(400, message);
+    }
+
+    public BadRequestException(int status, String message) {
+        super(message);
+        this.status = status;
+        this.sentence = message;
+    }
+
+    /** The heap holds no more large values that are on their way to or from clients. */
+    public static BadRequestException busy() {
+        return new BadRequestException(503, "this node is overloaded: too many large values are in transit; try again");
+    }
+
+    public String sentence() {
+        return sentence;
+    }
+
+    public int status() {
+        return status;
+    }
+}

@@ -1,0 +1,59 @@
+package dev.minos.kv.http.internal.request;
+
+import dev.minos.kv.http.Durations;
+import dev.minos.kv.store.Change;
+import dev.minos.kv.store.Entry;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** How long a key lasts, from the text of a request: a time to live or a lease. */
+public final class Lifetimes {
+    private static final Duration LONGEST = Duration.ofDays(3650);
+
+    private Lifetimes() {}
+
+    /** A put with a time to live, a lease or neither. */
+    public static Change put(
+            byte[] key, byte[] value, @Nullable String ttl, @Nullable String lease, InstantSource clock) {
+        if (ttl != null && lease != null) {
+            throw new BadRequestException("a key has a ttl or a lease, not both");
+        }
+        return new Change(
+                key,
+                value,
+                ttl == null ? Change.NEVER : clock.millis() + ttl(ttl).toMillis(),
+                lease == null ? Change.NO_LEASE : leaseId(lease));
+    }
+
+    public static Duration ttl(String text) {
+        Duration duration;
+        try {
+            duration = Durations.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new BadRequestException("ttl: " + e.getMessage());
+        }
+        if (duration.isZero() || duration.compareTo(LONGEST) > 0) {
+            throw new BadRequestException("ttl=" + text + " is not between 1ms and ten years");
+        }
+        return duration;
+    }
+
+    public static long leaseId(String text) {
+        if (!text.matches("[1-9][0-9]{0,17}")) {
+            throw new BadRequestException("'" + text + "' is not a lease id; POST /lease returns one");
+        }
+        return Long.parseLong(text);
+    }
+
+    /** Adds {@code expires} or {@code lease} to the JSON of a key that has one. */
+    public static void describe(Entry entry, Map<String, Object> json) {
+        if (entry.expiresMillis() != Change.NEVER) {
+            json.put("expires", Instant.ofEpochMilli(entry.expiresMillis()).toString());
+        } else if (entry.lease() != Change.NO_LEASE) {
+            json.put("lease", entry.lease());
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package dev.minos.kv.http.internal.response;
+
+import dev.minos.kv.http.Limits;
+import dev.minos.kv.http.internal.request.BadRequestException;
+import dev.minos.kv.http.internal.request.Conditions;
+import dev.minos.kv.http.internal.request.Json;
+import dev.minos.kv.http.internal.response.Responses.Response;
+import dev.minos.kv.internal.body.Body;
+import dev.minos.kv.internal.body.Encoding;
+import dev.minos.kv.internal.body.JsonBody;
+import dev.minos.kv.internal.body.Utf8;
+import dev.minos.kv.internal.memory.Pool;
+import dev.minos.kv.raft.KvGroup;
+import dev.minos.kv.store.Change;
+import dev.minos.kv.store.Entry;
+import dev.minos.kv.store.Result;
+import io.undertow.server.HttpServerExchange;
+import io.undertow.util.Headers;
+import io.undertow.util.HttpString;
+import java.time.Instant;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The responses that carry the value of one key: a read, and a write whose condition failed. Any thread. */
+public final class ValueResponses {
+    private static final HttpString EXPIRES = new HttpString("Minos-Expires");
+    private static final String RAW = "application/octet-stream";
+    private static final HttpString LEASE = new HttpString("Minos-Lease");
+
+    private final Replies replies;
+    private final ReadCost load;
+
+    public ValueResponses(Replies replies, Limits limits) {
+        this.replies = replies;
+        this.load = ReadCost.ofValue(limits);
+    }
+
+    /** Reads the key from this node's store. Not on an I/O thread. */
+    public void read(HttpServerExchange exchange, KvGroup group, byte[] key, ReadConditions conditions) {
+        Responses.load(
+                exchange,
+                () -> current(exchange, group, key, conditions),
+                load,
+                failure -> replies.readFailed(exchange, group, failure));
+    }
+
+    /** Preconditions apply only where the response would otherwise be 200 (RFC 9110 §13.2.1). */
+    private Response current(HttpServerExchange exchange, KvGroup group, byte[] key, ReadConditions conditions) {
+        long index = group.appliedIndex();
+        Entry entry = group.read(store -> store.get(key));
+        replies.mark(exchange, group, index);
+        if (entry == null) {
+            return Response.json(404, Replies.errorBody("not_found", "the key has no value", true));
+        }
+        exchange.getResponseHeaders().put(Headers.ETAG, Replies.etag(entry.version()));
+        if (entry.expiresMillis() != Change.NEVER) {
+            exchange.getResponseHeaders()
+                    .put(EXPIRES, Instant.ofEpochMilli(entry.expiresMillis()).toString());
+        }
+        if (entry.lease() != Change.NO_LEASE) {
+            exchange.getResponseHeaders().put(LEASE, entry.lease());
+        }
+        if (wantsBytes(exchange)) {
+            return conditions.apply(entry.version(), () -> new Response(200, RAW, Body.of(entry.value())));
+        }
+        String name = Json.text(key);
+        if (name == null || !Utf8.isValid(entry.value())) {
+            return Response.json(
+                    406, Replies.errorBody("not_text", "key or value is no UTF-8 text; ask with Accept: " + RAW, true));
+        }
+        return conditions.apply(
+                entry.version(),
+                () -> Response.json(200, Map.of(name, new JsonBody.Stored(entry.value(), Encoding.JSON_STRING))));
+    }
+
+    private static boolean wantsBytes(HttpServerExchange exchange) {
+        String accept = Conditions.header(exchange, Headers.ACCEPT);
+        return accept != null && accept.contains(RAW);
+    }
+
+    /**
+     * Charges the value in the result of a write, or drops it. Called on the thread that applies the log, which loads
+     * values faster than they can be sent.
+     */
+    public static Result charged(HttpServerExchange exchange, Result result) {
+        if (!(result instanceof Result.Refused refused)) {
+            return result;
+        }
+        Entry actual = refused.actual();
+        if (actual == null
+                || actual.value().length <= Pool.UNCOUNTED
+                || Responses.tryReserve(exchange, actual.value().length + Responses.OVERHEAD)) {
+            return result;
+        }
+        return new Result.Refused(refused.index(), actual.withoutValue(), false);
+    }
+
+    /** Sends 412 with the value that the condition met. */
+    public void conflict(HttpServerExchange exchange, KvGroup group, byte[] key, Result.Refused refused) {
+        Entry actual = refused.actual();
+        if (actual == null) {
+            Responses.send(exchange, conflict(exchange, null));
+        } else if (!actual.hasValue() || !Responses.trySend(exchange, conflict(exchange, actual))) {
+            conflictWithVersion(exchange, group, key, refused.index(), actual.version());
+        }
+    }
+
+    /** The value is read again when memory is free. If the key has changed by then, the client gets 503. */
+    private void conflictWithVersion(HttpServerExchange exchange, KvGroup group, byte[] key, long index, long version) {
+        Runnable reread = () -> Responses.load(
+                exchange,
+                () -> {
+                    Entry entry = group.read(store -> store.get(key));
+                    if (entry == null || entry.version() != version) {
+                        throw BadRequestException.busy();
+                    }
+                    replies.mark(exchange, group, index);
+                    return conflict(exchange, entry);
+                },
+                load,
+                failure -> Replies.bad(exchange, BadRequestException.busy()));
+        Responses.WAITED.execute(reread);
+    }
+
+    private static Response conflict(HttpServerExchange exchange, @Nullable Entry actual) {
+        Map<String, Object> body = Replies.errorBody(
+                "condition_failed",
+                actual == null ? "the key has no value" : "the key has another value or version",
+                true);
+        if (actual == null) {
+            body.put("actual", null);
+        } else {
+            Json.put(body, "actual", actual.value());
+            body.put("version", actual.version());
+            exchange.getResponseHeaders().put(Headers.ETAG, Replies.etag(actual.version()));
+        }
+        return Response.json(412, body);
+    }
+}

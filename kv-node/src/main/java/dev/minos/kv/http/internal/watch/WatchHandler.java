@@ -1,0 +1,128 @@
+package dev.minos.kv.http.internal.watch;
+
+import dev.minos.kv.http.internal.request.Conditions;
+import dev.minos.kv.http.internal.request.Target;
+import dev.minos.kv.http.internal.response.EventStream;
+import dev.minos.kv.http.internal.response.ReadCost;
+import dev.minos.kv.http.internal.response.ReadThreads;
+import dev.minos.kv.http.internal.response.Replies;
+import dev.minos.kv.raft.Chore;
+import dev.minos.kv.raft.KvGroup;
+import dev.minos.kv.raft.RaftNode;
+import dev.minos.kv.store.Event;
+import io.undertow.server.HttpServerExchange;
+import io.undertow.util.Headers;
+import io.undertow.util.HttpString;
+import io.undertow.util.Methods;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes as they are applied on this node, as server-sent events. The id of an event says where it stands in the logs
+ * of the cluster, so a client goes on at any node with the last id it saw, and misses and repeats nothing.
+ */
+public final class WatchHandler implements AutoCloseable {
+    private static final int MAX_WATCHERS = 1000;
+    /** A node that has no leader for so long hears of no change, while others may. */
+    private static final long LEADERLESS_NANOS = Duration.ofSeconds(3).toNanos();
+
+    private static final HttpString LAST_EVENT_ID = new HttpString("Last-Event-ID");
+
+    private final List<KvGroup> groups;
+    private final List<WatchNotifier> bells;
+    private final Replies replies;
+    private final Executor executor = ReadThreads.pool("minos-watchers", 2);
+    private final Set<Watcher> open = ConcurrentHashMap.newKeySet();
+    private final Chore leaders = new Chore("minos-watches", Duration.ofSeconds(1)) {
+        @Override
+        protected void look() {
+            if (groups.stream().allMatch(group -> group.leader() != null)) {
+                ledNanos = System.nanoTime();
+            } else if (isCutOff()) {
+                open.forEach(Watcher::end);
+            }
+            open.forEach(Watcher::keepAlive);
+        }
+    };
+    private volatile long ledNanos = System.nanoTime();
+
+    public WatchHandler(RaftNode raft, Replies replies) {
+        this.groups = raft.groups();
+        this.bells =
+                groups.stream().map(group -> new WatchNotifier(group, executor)).toList();
+        this.replies = replies;
+        leaders.start();
+    }
+
+    private boolean isCutOff() {
+        return System.nanoTime() - ledNanos > LEADERLESS_NANOS;
+    }
+
+    public void get(HttpServerExchange exchange, Target target) {
+        byte[] prefix = target.bytes("prefix");
+        WatchCursor cursor = cursor(Conditions.header(exchange, LAST_EVENT_ID), target.text("after"));
+        for (KvGroup group : groups) {
+            long forgotten = Objects.requireNonNull(group.read(store -> store.forgottenUpTo()));
+            if (cursor.of(group.number()).compareTo(Event.Cursor.endOf(forgotten)) < 0) {
+                Replies.sendError(
+                        exchange,
+                        410,
+                        "compacted",
+                        "changes up to index " + forgotten + (groups.size() == 1 ? "" : " of group " + group.number())
+                                + " are forgotten; list the keys, then watch from there",
+                        true);
+                return;
+            }
+        }
+        if (isCutOff()) {
+            Replies.sendError(
+                    exchange, 503, "no_leader", "no leader is known, so no change would come; ask others", true);
+            return;
+        }
+        if (open.size() >= MAX_WATCHERS) {
+            Replies.sendError(exchange, 503, "overloaded", MAX_WATCHERS + " watchers are the most", true);
+            return;
+        }
+        replies.mark(exchange, groups);
+        if (exchange.getRequestMethod().equals(Methods.HEAD)) {
+            exchange.getResponseHeaders().put(Headers.CONTENT_TYPE, EventStream.TYPE);
+            exchange.getIoThread().execute(exchange::endExchange);
+            return;
+        }
+        byte[] wanted = prefix == null ? new byte[0] : prefix;
+        Watcher.Source source = new Watcher.Source(groups, bells, ReadCost.ofChanges(replies.limits()), executor);
+        exchange.getIoThread().execute(() -> {
+            if (exchange.isComplete()) {
+                return;
+            }
+            Watcher watcher = new Watcher(source, new EventStream(exchange), wanted, cursor);
+            open.add(watcher);
+            exchange.addExchangeCompleteListener((over, next) -> {
+                open.remove(watcher);
+                watcher.ended();
+                next.proceed();
+            });
+            watcher.begin();
+        });
+    }
+
+    private WatchCursor cursor(@Nullable String lastEventId, @Nullable String after) {
+        String text = lastEventId != null ? lastEventId : after;
+        return text == null
+                ? new WatchCursor(groups.stream()
+                        .map(group -> Event.Cursor.endOf(Math.max(0, group.appliedIndex())))
+                        .toList())
+                : WatchCursor.parse(text, groups.size());
+    }
+
+    @Override
+    public void close() {
+        leaders.close();
+        open.forEach(Watcher::end);
+    }
+}

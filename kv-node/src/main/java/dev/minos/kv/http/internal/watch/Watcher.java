@@ -1,0 +1,292 @@
+package dev.minos.kv.http.internal.watch;
+
+import dev.minos.kv.http.internal.request.Json;
+import dev.minos.kv.http.internal.response.EventStream;
+import dev.minos.kv.http.internal.response.ReadCost;
+import dev.minos.kv.http.internal.response.Replies;
+import dev.minos.kv.internal.body.Body;
+import dev.minos.kv.internal.memory.Heap;
+import dev.minos.kv.internal.memory.Share;
+import dev.minos.kv.raft.KvGroup;
+import dev.minos.kv.store.Event;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One client that watches. It reads some changes of one group, sends them, and goes on with the next group when they are
+ * sent: a slow client holds no more than that in memory. When there is nothing more anywhere it waits for the next entry
+ * of any group to be applied. At most one task of it runs at a time; whatever happens meanwhile is noted and looked at
+ * when the task ends.
+ */
+final class Watcher {
+    private static final Logger log = LoggerFactory.getLogger(Watcher.class);
+    private static final int AT_ONCE = 100;
+    private static final long KEEP_ALIVE_MILLIS = 5_000;
+    private static final long MARK_NANOS = KEEP_ALIVE_MILLIS * 1_000_000;
+    /** For memory. After that the watch ends, and the client resumes it, here or at another node. */
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
+
+    /** What all watchers of a node read from. There is one bell for each group. */
+    record Source(List<KvGroup> groups, List<WatchNotifier> bells, ReadCost load, Executor executor) {}
+
+    /** The outcome of one look at a group's changes. */
+    private enum Step {
+        /** Something is being sent or waits for memory; its callback continues the watch. */
+        HANDED_OVER,
+        SKIPPED,
+        AT_END
+    }
+
+    private final List<KvGroup> groups;
+    private final List<WatchNotifier> bells;
+    private final ReadCost load;
+    private final Executor executor;
+    private final EventStream stream;
+    private final byte[] prefix;
+
+    /** The running task alone. */
+    private WatchCursor cursor;
+
+    private WatchCursor told;
+    private long toldNanos;
+    private int turn;
+    /** Memory that was granted for changes which did not fit before. */
+    private @Nullable Share reserved;
+
+    /** Guarded by this: whether a task runs, whether there may be more, and whether the place will be told. */
+    private boolean busy;
+
+    private boolean again;
+    private boolean marking;
+
+    Watcher(Source source, EventStream stream, byte[] prefix, WatchCursor cursor) {
+        this.groups = source.groups();
+        this.bells = source.bells();
+        this.load = source.load();
+        this.executor = source.executor();
+        this.stream = stream;
+        this.prefix = prefix;
+        this.cursor = cursor;
+        this.told = cursor;
+    }
+
+    /** Says at once where the watch begins: a client that is cut off before its first event can go on from there. */
+    void begin() {
+        synchronized (this) {
+            busy = true;
+        }
+        tellPlace();
+    }
+
+    /** There may be something new. */
+    void wake() {
+        synchronized (this) {
+            if (busy) {
+                again = true;
+                return;
+            }
+            busy = true;
+        }
+        executor.execute(this::go);
+    }
+
+    /** Looks through the groups, beginning behind the one that was served last. Ends in a send or in waiting. */
+    private void go() {
+        try {
+            while (stream.isOpen()) {
+                synchronized (this) {
+                    again = false;
+                }
+                for (int i = 0; i < groups.size(); i++) {
+                    KvGroup group = groups.get((turn + i) % groups.size());
+                    if (sendNext(group)) {
+                        return;
+                    }
+                }
+                if (!told.equals(cursor) && System.nanoTime() - toldNanos > MARK_NANOS) {
+                    tellPlace();
+                    return;
+                }
+                if (isIdle()) {
+                    tellPlaceLater();
+                    return;
+                }
+            }
+        } catch (RuntimeException e) {
+            log.debug("a watch ended", e);
+            end();
+        }
+    }
+
+    /** What was looked through and not wanted need not be remembered for this client, even if nothing ever follows. */
+    private void tellPlaceLater() {
+        boolean due;
+        synchronized (this) {
+            due = !busy && !marking && !told.equals(cursor);
+            marking |= due;
+        }
+        if (due) {
+            CompletableFuture.delayedExecutor(KEEP_ALIVE_MILLIS, TimeUnit.MILLISECONDS, executor)
+                    .execute(() -> {
+                        synchronized (this) {
+                            marking = false;
+                        }
+                        wake();
+                    });
+        }
+    }
+
+    private boolean isIdle() {
+        synchronized (this) {
+            busy = again;
+            return !again;
+        }
+    }
+
+    /** Whether something is on its way to the client, which then goes on; else this group's next entry is awaited. */
+    private boolean sendNext(KvGroup group) {
+        Step step;
+        do {
+            step = load.workspace().call(load.bytes(), () -> step(group));
+        } while (step == Step.SKIPPED);
+        return step == Step.HANDED_OVER;
+    }
+
+    /** Handing over is the last thing that a task does: the callback may start the next task before this one returns. */
+    private Step step(KvGroup group) {
+        // Before reading: what is applied later wakes the wait below.
+        long applied = group.appliedIndex();
+        Event.Cursor from = cursor.of(group.number());
+        List<Event> events = group.read(store -> store.eventsAfter(from, AT_ONCE));
+        if (events == null) {
+            sendForgotten();
+            return Step.HANDED_OVER;
+        }
+        if (events.isEmpty()) {
+            await(group, awaited(applied, from));
+            return Step.AT_END;
+        }
+        WatchCursor seen =
+                cursor.with(group.number(), events.get(events.size() - 1).cursor());
+        List<Event> wanted = events.stream().filter(this::isWanted).toList();
+        if (wanted.isEmpty()) {
+            cursor = seen;
+            return Step.SKIPPED;
+        }
+        Body body = Body.concat(wanted.stream().map(event -> body(group, event)).toList());
+        Share share = share(body.heapBytes());
+        if (share == null) {
+            turn = group.number();
+            awaitMemory(body.heapBytes());
+            return Step.HANDED_OVER;
+        }
+        told = cursor.with(group.number(), wanted.get(wanted.size() - 1).cursor());
+        toldNanos = System.nanoTime();
+        cursor = seen;
+        turn = group.number() + 1;
+        stream.send(body, share, this::goOn);
+        return Step.HANDED_OVER;
+    }
+
+    /** Null if that much is not free. */
+    private @Nullable Share share(long bytes) {
+        Share granted = reserved;
+        reserved = null;
+        if (granted != null && granted.bytes() >= bytes) {
+            granted.shrinkTo(bytes);
+            return granted;
+        }
+        if (granted != null) {
+            granted.close();
+        }
+        return Heap.EVENTS.tryTake(bytes);
+    }
+
+    /** The changes are read again afterwards. More may have arrived by then, so the request has a margin. */
+    private void awaitMemory(long bytes) {
+        Heap.EVENTS
+                .take(bytes + bytes / 4, LONGEST_WAIT)
+                .whenCompleteAsync(
+                        (share, timeout) -> {
+                            if (timeout != null) {
+                                end();
+                            } else if (stream.closeWithStream(share)) {
+                                reserved = share;
+                                go();
+                            }
+                        },
+                        executor);
+    }
+
+    private void goOn() {
+        executor.execute(this::go);
+    }
+
+    /** The entry that may bring the next change, if there is none yet: perhaps the rest of the one that the cursor is in. */
+    static long awaited(long applied, Event.Cursor from) {
+        return Math.max(applied + 1, from.index());
+    }
+
+    /** Called once a second. */
+    void keepAlive() {
+        stream.keepAlive(MARK_NANOS);
+    }
+
+    /** At once, in the midst of what is being sent: an end with manners would wait for the client to read it. */
+    void end() {
+        stream.close();
+    }
+
+    /** The connection has closed. */
+    void ended() {
+        bells.forEach(bell -> bell.forget(this));
+    }
+
+    private boolean isWanted(Event event) {
+        return event.key().length >= prefix.length
+                && Arrays.equals(event.key(), 0, prefix.length, prefix, 0, prefix.length);
+    }
+
+    private void await(KvGroup group, long index) {
+        WatchNotifier bell = bells.get(group.number());
+        bell.await(this, index);
+        if (!stream.isOpen()) {
+            bell.forget(this);
+        }
+    }
+
+    /** An id without an event: what lies before it need not be looked through again, and cannot be forgotten. */
+    private void tellPlace() {
+        told = cursor;
+        toldNanos = System.nanoTime();
+        stream.send(EventStream.position(cursor.toString()), Share.NONE, this::goOn);
+    }
+
+    private void sendForgotten() {
+        Map<String, Object> error = Replies.errorBody(
+                "compacted", "this watch was too slow: changes behind its last event are forgotten", true);
+        stream.send(EventStream.event(null, "error", error), Share.NONE, stream::close);
+    }
+
+    private Body body(KvGroup group, Event event) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        Json.put(json, "key", event.key());
+        byte[] value = event.value();
+        if (value != null) {
+            Json.put(json, "value", value);
+        }
+        json.put("version", event.cursor().index());
+        String id = cursor.with(group.number(), event.cursor()).toString();
+        return EventStream.event(id, event.kind().name().toLowerCase(Locale.ROOT), json);
+    }
+}

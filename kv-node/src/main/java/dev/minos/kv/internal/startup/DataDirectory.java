@@ -1,0 +1,330 @@
+package dev.minos.kv.internal.startup;
+
+import dev.minos.kv.internal.cluster.BuildVersion;
+import dev.minos.kv.internal.cluster.ClusterRecord;
+import java.io.File;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Collection;
+import java.util.Properties;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The directory of one node. It says whose it is, and one process holds it: a node that finds somebody else's data, or
+ * data of a later release, refuses to start instead of beginning anew.
+ *
+ * <p>A directory of format 1 is marked as format 2 when it is opened, so that a build that knows only format 1 refuses it
+ * from then on. Any thread.
+ */
+public final class DataDirectory implements AutoCloseable, ClusterRecord {
+    private static final String FORMAT = String.valueOf(BuildVersion.FORMAT);
+    public static final String RAFT = "raft";
+
+    private static final String MARK = "node.properties";
+    private static final String UP = "up";
+    private static final String GROUPS = "groups";
+    private static final String INCARNATION = "incarnation";
+    private static final String ADMITTED = "admitted";
+    private static final String JOINED = "joined";
+    private static final String FOUNDERS = "founders";
+    private static final String CLUSTER = "cluster";
+    private static final String FOUNDING = "founding";
+    private static final String BACKUP = "backup";
+    /** raft/GROUP/current/log_…, raft/GROUP/sm/snapshot.… */
+    private static final int LOG_DEPTH = 3;
+
+    private final Path root;
+    private final FileChannel lock;
+    private final Properties mark;
+
+    private DataDirectory(Path root, FileChannel lock, Properties mark) {
+        this.root = root;
+        this.lock = lock;
+        this.mark = mark;
+    }
+
+    /**
+     * @param groups Raft groups that the node is to have; 0 for as many as are here
+     * @throws UnusableException in one sentence, when this is no directory for this node
+     */
+    public static DataDirectory open(Path root, String id, int groups) throws UnusableException {
+        try {
+            Files.createDirectories(root);
+            FileChannel lock = lock(root);
+            try {
+                return new DataDirectory(root, lock, claim(root, id, groups));
+            } catch (IOException | UnusableException e) {
+                lock.close();
+                throw e;
+            }
+        } catch (IOException e) {
+            throw new UnusableException("the data directory " + root + " cannot be used: " + e);
+        }
+    }
+
+    /** Whether a node has been up here before, so that its data must be here. */
+    public boolean hasBeenUp() {
+        return Files.exists(root.resolve(UP));
+    }
+
+    /** The node is up: from now on its data are never made anew. */
+    public void markUp() throws IOException {
+        if (!hasBeenUp()) {
+            Files.createFile(root.resolve(UP));
+        }
+    }
+
+    /** This disk, from its first start on; another disk with the same id has another one. */
+    public String incarnation() {
+        return mark.getProperty(INCARNATION);
+    }
+
+    /** Whether the cluster has let this disk take part under its id. */
+    public boolean isAdmitted() {
+        return Boolean.parseBoolean(mark.getProperty(ADMITTED));
+    }
+
+    /** @param founders those with whom this node begins a cluster; none when it comes to one that is there */
+    synchronized void admit(Collection<String> founders) throws IOException {
+        mark.setProperty(ADMITTED, "true");
+        mark.setProperty(FOUNDERS, list(founders));
+        write(root.resolve(MARK), mark);
+    }
+
+    /** Whether this node has begun its cluster, and these are the members that it had then. */
+    public boolean isFoundedBy(Collection<String> members) {
+        return !members.isEmpty() && list(members).equals(mark.getProperty(FOUNDERS));
+    }
+
+    private static String list(Collection<String> ids) {
+        return String.join(",", new TreeSet<>(ids));
+    }
+
+    /** Whether this node has become a member of the cluster that it was told to join. */
+    public boolean isJoined() {
+        return Boolean.parseBoolean(mark.getProperty(JOINED));
+    }
+
+    public synchronized void markJoined() throws IOException {
+        mark.setProperty(JOINED, "true");
+        write(root.resolve(MARK), mark);
+    }
+
+    @Override
+    public @Nullable UUID cluster() {
+        String cluster = mark.getProperty(CLUSTER);
+        return cluster == null ? null : UUID.fromString(cluster);
+    }
+
+    @Override
+    public void recordCluster(UUID cluster) throws IOException {
+        update(CLUSTER, cluster.toString());
+    }
+
+    @Override
+    public boolean isFounding() {
+        return Boolean.parseBoolean(mark.getProperty(FOUNDING));
+    }
+
+    @Override
+    public void endFounding() throws IOException {
+        update(FOUNDING, "false");
+    }
+
+    @Override
+    public @Nullable String backup() {
+        return mark.getProperty(BACKUP);
+    }
+
+    void recordBackup(String checksum) throws IOException {
+        update(BACKUP, checksum);
+    }
+
+    private synchronized void update(String name, String value) throws IOException {
+        mark.setProperty(name, value);
+        write(root.resolve(MARK), mark);
+    }
+
+    /** Gives an empty directory back: the id was refused, and nothing has happened here. */
+    public void abandon() throws IOException {
+        Files.deleteIfExists(root.resolve(MARK));
+        Files.deleteIfExists(identities());
+    }
+
+    public Path identities() {
+        return root.resolve("identities.properties");
+    }
+
+    /** Whether a Raft log here has ever had an entry. */
+    @Override
+    public boolean holdsData() {
+        if (!Files.isDirectory(raft())) {
+            return false;
+        }
+        try (Stream<Path> files = Files.walk(raft(), LOG_DEPTH)) {
+            return files.map(file -> String.valueOf(file.getFileName()))
+                    .anyMatch(name -> name.startsWith("log_") || name.startsWith("snapshot."));
+        } catch (IOException | UncheckedIOException e) {
+            // A file went while it was looked at: they only go where there is data.
+            return true;
+        }
+    }
+
+    /** The size of everything that Raft keeps; roughly, while it is at work. */
+    public long bytes() {
+        try (Stream<Path> files = Files.walk(raft())) {
+            return files.map(Path::toFile)
+                    .filter(File::isFile)
+                    .mapToLong(File::length)
+                    .sum();
+        } catch (IOException | UncheckedIOException e) {
+            // A file went while it was looked at.
+            return 0;
+        }
+    }
+
+    /** How many Raft groups share the keys. */
+    public int groups() {
+        return Integer.parseInt(mark.getProperty(GROUPS, "1"));
+    }
+
+    public Path raft() {
+        return root.resolve(RAFT);
+    }
+
+    private static FileChannel lock(Path root) throws IOException, UnusableException {
+        boolean foreign = !Files.exists(root.resolve(MARK)) && !isEmpty(root);
+        if (foreign) {
+            throw new UnusableException("the data directory " + root
+                    + " is not empty and not a node's: choose an empty one, or the one that this node had");
+        }
+        FileChannel channel =
+                FileChannel.open(root.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try {
+            if (channel.tryLock() != null) {
+                return channel;
+            }
+        } catch (OverlappingFileLockException e) {
+            // Told below.
+        }
+        channel.close();
+        throw new UnusableException("the data directory " + root + " is in use by another node");
+    }
+
+    private static boolean isEmpty(Path root) throws IOException {
+        try (Stream<Path> children = Files.list(root)) {
+            return children.allMatch(
+                    child -> String.valueOf(child.getFileName()).startsWith("lock"));
+        }
+    }
+
+    /** Completes a directory into which a backup has been restored. */
+    public static void markRestored(Path root, String id, int groups, String checksum) throws IOException {
+        Properties mark = newMark(id, groups);
+        mark.setProperty(BACKUP, checksum);
+        write(root.resolve(MARK), mark);
+    }
+
+    private static Properties newMark(String id, int groups) {
+        Properties mark = new Properties();
+        mark.setProperty("format", FORMAT);
+        mark.setProperty(FOUNDING, "true");
+        mark.setProperty("id", id);
+        mark.setProperty(GROUPS, String.valueOf(Math.max(1, groups)));
+        mark.setProperty(INCARNATION, UUID.randomUUID().toString());
+        return mark;
+    }
+
+    private static Properties claim(Path root, String id, int groups) throws IOException, UnusableException {
+        Path file = root.resolve(MARK);
+        if (!Files.exists(file)) {
+            Properties fresh = newMark(id, groups);
+            write(file, fresh);
+            return fresh;
+        }
+        Properties properties = new Properties();
+        properties.load(new StringReader(Files.readString(file, StandardCharsets.UTF_8)));
+        String format = properties.getProperty("format", "?");
+        String owner = properties.getProperty("id", "?");
+        if (!format.equals(FORMAT) && !format.equals("1")) {
+            throw new UnusableException(
+                    "the data directory " + root + " has format " + format + ", this release knows format " + FORMAT);
+        }
+        if (!owner.equals(id)) {
+            throw new UnusableException("the data directory " + root + " belongs to node " + owner + ", not to " + id);
+        }
+        String number = properties.getProperty(GROUPS, "1");
+        if (!number.matches("[1-9]\\d{0,3}")) {
+            throw new UnusableException(
+                    "the data directory " + root + " names no number of groups but '" + number + "'");
+        }
+        String cluster = properties.getProperty(CLUSTER);
+        if (cluster != null && !cluster.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
+            throw new UnusableException("the data directory " + root + " has a malformed cluster identity in " + MARK);
+        }
+        boolean hasTakenPart = properties.containsKey(BACKUP)
+                || !properties.containsKey(INCARNATION)
+                || Boolean.parseBoolean(properties.getProperty(ADMITTED));
+        if (!hasTakenPart) {
+            properties.setProperty(GROUPS, String.valueOf(Math.max(1, groups)));
+            write(file, properties);
+        } else if (groups != 0 && groups != Integer.parseInt(number)) {
+            throw new UnusableException("the data directory " + root + " has --groups " + number + ", not " + groups
+                    + ": the number is fixed when a cluster starts for the first time");
+        }
+        if (!properties.containsKey(INCARNATION)) {
+            // Written by a release that knew no incarnations: it took part already.
+            properties.setProperty(INCARNATION, UUID.randomUUID().toString());
+            properties.setProperty(ADMITTED, "true");
+            properties.setProperty(JOINED, "true");
+            write(file, properties);
+        }
+        if (!format.equals(FORMAT)) {
+            properties.setProperty("format", FORMAT);
+            write(file, properties);
+        }
+        return properties;
+    }
+
+    private static void write(Path mark, Properties properties) throws IOException {
+        StringWriter text = new StringWriter();
+        properties.store(text, null);
+        Path unfinished = mark.resolveSibling("lock.mark");
+        Files.writeString(unfinished, text.toString(), StandardCharsets.UTF_8);
+        try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
+            channel.force(true);
+        }
+        Files.move(unfinished, mark, StandardCopyOption.ATOMIC_MOVE);
+        // Or the name is lost with the power, and this node would take itself for a new one.
+        try (FileChannel directory =
+                FileChannel.open(mark.toAbsolutePath().resolveSibling("."), StandardOpenOption.READ)) {
+            directory.force(true);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        lock.close();
+    }
+
+    /** The message is one sentence for whoever started the node. */
+    public static final class UnusableException extends Exception {
+        private static final long serialVersionUID = 1;
+
+        UnusableException(String message) {
+            super(message);
+        }
+    }
+}

@@ -1,0 +1,357 @@
+package dev.minos.kv.raft.internal.group;
+
+import dev.minos.kv.raft.Interference;
+import dev.minos.kv.raft.RaftSettings;
+import dev.minos.kv.raft.internal.read.AppliedIndex;
+import dev.minos.kv.raft.internal.read.ReadIndex;
+import dev.minos.kv.raft.internal.storage.AppliedMark;
+import dev.minos.kv.raft.internal.storage.Checkpoints;
+import dev.minos.kv.raft.internal.storage.LiveStore;
+import dev.minos.kv.raft.internal.storage.OvertakenEntries;
+import dev.minos.kv.raft.internal.storage.SnapshotDirectory;
+import dev.minos.kv.raft.internal.transport.Observers;
+import dev.minos.kv.store.CommandCodec;
+import dev.minos.kv.store.Position;
+import dev.minos.kv.store.Result;
+import dev.minos.kv.store.Store;
+import dev.minos.kv.store.StoreMemory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies the log to the store. Ratis' one updater thread applies, takes snapshots and installs them; reads come on any
+ * thread.
+ *
+ * <p>Outcomes that belong to the application (a condition that did not hold) travel in the reply, never as an exception,
+ * which Ratis would take for a broken replica.
+ */
+public final class KvStateMachine extends BaseStateMachine {
+    private static final int HELD_BYTES = 4 << 10;
+    /** Marks a transaction whose entry is to be taken from the log. */
+    private static final Object IN_LOG = new Object();
+
+    private static final Logger log = LoggerFactory.getLogger(KvStateMachine.class);
+
+    private final ClientId proposer = ClientId.randomId();
+    private final LiveStore store;
+    private final SnapshotDirectory snapshots = new SnapshotDirectory();
+    private final AppliedIndex applied = new AppliedIndex();
+    private final Interference interference;
+    private final Checkpoints checkpoints;
+    private final OvertakenEntries overtaken;
+    private final ReadIndex reads;
+    private final Consumer<String> fatal;
+    private @Nullable Path liveDirectory;
+    private @Nullable AppliedMark mark;
+
+    /**
+     * @param transport what it knows of the same group
+     * @param fatal told in one sentence when this replica can not go on
+     */
+    public KvStateMachine(
+            RaftSettings settings, StoreMemory memory, Observers.Group transport, Consumer<String> fatal) {
+        this.store = new LiveStore(settings.storeLimits(), memory);
+        this.interference = settings.interference();
+        this.checkpoints =
+                new Checkpoints(snapshots, store, transport.transfers(), settings.snapshotEvery(), settings.groups());
+        this.overtaken = transport.overtaken();
+        this.reads = transport.reads();
+        this.fatal = fatal;
+    }
+
+    /** Everything is in the log; Ratis only tells here that it is about to force the log to the disk. */
+    @Override
+    public DataApi data() {
+        return new DataApi() {
+            @Override
+            public CompletableFuture<Void> flush(long index) {
+                try {
+                    interference.beforeLogSync();
+                    return CompletableFuture.completedFuture(null);
+                } catch (IOException e) {
+                    return CompletableFuture.failedFuture(e);
+                }
+            }
+        };
+    }
+
+    @Override
+    public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) throws IOException {
+        super.initialize(server, group, storage);
+        getLifeCycle().startAndTransition(() -> {
+            Path home = storage.getStorageDir().getRoot().toPath();
+            liveDirectory = home.resolve("live");
+            mark = AppliedMark.open(home);
+            startFrom(checkpoints.open(storage, liveDirectory));
+        });
+    }
+
+    /** Ratis is about to put a snapshot in place and requires this state before it calls {@link #reinitialize}. */
+    @Override
+    public void pause() {
+        getLifeCycle().transition(LifeCycle.State.PAUSING);
+        getLifeCycle().transition(LifeCycle.State.PAUSED);
+    }
+
+    @Override
+    public void reinitialize() throws IOException {
+        snapshots.reload();
+        Position position = snapshots.position();
+        Path snapshot = Objects.requireNonNull(snapshots.latestDirectory(), "an installed snapshot");
+        store.replace(Objects.requireNonNull(liveDirectory), snapshot, position);
+        startFrom(position);
+        log.atInfo().addKeyValue("index", position.index()).log("snapshot installed");
+        getLifeCycle().transition(LifeCycle.State.STARTING);
+        getLifeCycle().transition(LifeCycle.State.RUNNING);
+    }
+
+    private void startFrom(Position position) {
+        if (position.index() >= 0) {
+            setLastAppliedTermIndex(TermIndex.valueOf(position.term(), position.index()));
+        }
+        overtaken.covered(position);
+        checkpoints.startFrom(position.index());
+        advance(position.index());
+    }
+
+    /** Noted before anybody is told that it is applied, and so before it is acknowledged. */
+    private void advance(long index) {
+        Objects.requireNonNull(mark, "initialised before use").advance(index);
+        applied.advance(index);
+    }
+
+    @Override
+    public TransactionContext preAppendTransaction(TransactionContext transaction) {
+        RaftClientRequest request = transaction.getClientRequest();
+        // The last statement before Ratis appends: from here on an error no longer says "not in the log".
+        if (request != null && request.getMessage() instanceof Proposal proposal) {
+            proposal.markAppending();
+        }
+        return transaction;
+    }
+
+    /**
+     * Called when a follower appends an entry. Ratis keeps the transaction until the entry has been applied, so one that
+     * held its entry would keep all that is not applied yet on the heap, though the log lets go of it: with large entries
+     * a follower that catches up would run out of memory. Large entries are taken from the log again.
+     */
+    @Override
+    public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
+        boolean held = entry.getStateMachineLogEntry().getLogData().size() <= HELD_BYTES;
+        return TransactionContext.newBuilder()
+                .setStateMachine(this)
+                .setServerRole(role)
+                .setLogEntry(held ? entry : withoutData(entry))
+                .build()
+                // The builder drops it.
+                .setStateMachineContext(held ? null : IN_LOG);
+    }
+
+    private static LogEntryProto withoutData(LogEntryProto entry) {
+        StateMachineLogEntryProto whole = entry.getStateMachineLogEntry();
+        return LogEntryProto.newBuilder()
+                .setTerm(entry.getTerm())
+                .setIndex(entry.getIndex())
+                .setStateMachineLogEntry(StateMachineLogEntryProto.newBuilder()
+                        .setClientId(whole.getClientId())
+                        .setCallId(whole.getCallId())
+                        .setType(whole.getType()))
+                .build();
+    }
+
+    private LogEntryProto entry(TransactionContext transaction) {
+        LogEntryProto entry = Objects.requireNonNull(transaction.getLogEntry());
+        if (transaction.getStateMachineContext() != IN_LOG) {
+            return entry;
+        }
+        try {
+            return Objects.requireNonNull(raftLog().get(entry.getIndex()), "an entry that is being applied");
+        } catch (IOException e) {
+            fatal.accept("log entry " + entry.getIndex() + " cannot be read: " + e.getMessage());
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private RaftLog raftLog() throws IOException {
+        return getServer().join().getDivision(getGroupId()).getRaftLog();
+    }
+
+    @Override
+    public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+        LogEntryProto entry = entry(transaction);
+        Position position = new Position(entry.getTerm(), entry.getIndex());
+        Result result = apply(position, entry);
+        boolean isOurs = entry.getStateMachineLogEntry().getClientId().equals(proposer.toByteString());
+        Message reply = isOurs ? new AppliedMessage(result) : Message.EMPTY;
+        updateLastAppliedTermIndex(position.term(), position.index());
+        advance(position.index());
+        dropOvertaken(position);
+        if (checkpoints.isDue(position.index(), entry.getSerializedSize())) {
+            shortenLog(position);
+        }
+        return CompletableFuture.completedFuture(reply);
+    }
+
+    /**
+     * Everything up to here has been applied, so that the log goes on behind whatever snapshot was put in place. A new one
+     * comes first: the file that begins behind the old one may go with those before it.
+     */
+    private void dropOvertaken(Position position) {
+        if (!overtaken.mayBe()) {
+            return;
+        }
+        try {
+            RaftLog raftLog = raftLog();
+            if (overtaken.in(raftLog) != null) {
+                checkpoints.take(position);
+                // From memory they are gone at once. Files that a kill leaves are deleted at the next start.
+                raftLog.purge(position.index());
+            }
+            overtaken.covered(Position.START);
+        } catch (IOException e) {
+            log.warn("the log still holds what a snapshot has overtaken; tried again with the next entry", e);
+        }
+    }
+
+    private void shortenLog(Position position) {
+        try {
+            if (checkpoints.takeUnlessSending(position)) {
+                checkpoints.shorten(raftLog());
+            }
+        } catch (IOException e) {
+            log.warn("no snapshot was taken, so the log stays as long as it is", e);
+        }
+    }
+
+    private Result apply(Position position, LogEntryProto entry) {
+        try {
+            byte[] command = entry.getStateMachineLogEntry().getLogData().toByteArray();
+            return store.current().apply(position, CommandCodec.decode(command));
+        } catch (IOException e) {
+            fatal.accept("log entry " + position.index() + " cannot be applied: " + e.getMessage());
+            throw new UncheckedIOException(e);
+        } catch (RuntimeException e) {
+            fatal.accept("log entry " + position.index() + " cannot be applied: " + e.getMessage());
+            throw e;
+        }
+    }
+
+    /** Entries of Ratis' own: elections, members, commit positions. */
+    @Override
+    public void notifyTermIndexUpdated(long term, long index) {
+        super.notifyTermIndexUpdated(term, index);
+        advance(index);
+        dropOvertaken(new Position(term, index));
+    }
+
+    /** Asked for by hand. */
+    @Override
+    public long takeSnapshot() throws IOException {
+        TermIndex last = getLastAppliedTermIndex();
+        boolean taken =
+                last.getIndex() >= 0 && checkpoints.takeUnlessSending(new Position(last.getTerm(), last.getIndex()));
+        return taken ? last.getIndex() : RaftLog.INVALID_LOG_INDEX;
+    }
+
+    @Override
+    public StateMachineStorage getStateMachineStorage() {
+        return snapshots;
+    }
+
+    @Override
+    public @Nullable SnapshotInfo getLatestSnapshot() {
+        return snapshots.getLatestSnapshot();
+    }
+
+    /** Whoever proposes commands here, until this process ends: nobody else waits for what comes of them. */
+    public ClientId proposer() {
+        return proposer;
+    }
+
+    /** Only Ratis' own linearizable read comes here; what is read is read from the store afterwards. */
+    @Override
+    public CompletableFuture<Message> query(Message request) {
+        return CompletableFuture.completedFuture(Message.EMPTY);
+    }
+
+    @Override
+    public void notifyLeaderChanged(RaftGroupMemberId member, @Nullable RaftPeerId leader) {
+        super.notifyLeaderChanged(member, leader);
+        log.atInfo()
+                .addKeyValue("group", member.getGroupId())
+                .addKeyValue("leader", leader)
+                .log("leader changed");
+    }
+
+    @Override
+    public void notifyNotLeader(Collection<TransactionContext> pending) throws IOException {
+        super.notifyNotLeader(pending);
+        reads.resigned();
+    }
+
+    @Override
+    public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
+        super.notifyConfigurationChanged(term, index, members);
+        log.atInfo()
+                .addKeyValue("index", index)
+                .addKeyValue(
+                        "members",
+                        members.getPeersList().stream()
+                                .map(peer -> peer.getId().toStringUtf8())
+                                .toList())
+                .log("members changed");
+    }
+
+    @Override
+    public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
+        fatal.accept("the Raft log cannot be written: " + cause.getMessage());
+    }
+
+    @Override
+    public void close() {
+        applied.close();
+        store.close();
+    }
+
+    public <T> @Nullable T read(Function<Store, @Nullable T> reader) {
+        return store.read(reader);
+    }
+
+    /** The newest log index whose effect a read sees. */
+    public long appliedIndex() {
+        return applied.current();
+    }
+
+    /** Done when a read sees all entries up to this index. */
+    public CompletableFuture<Void> awaitApplied(long index) {
+        return applied.await(index);
+    }
+}

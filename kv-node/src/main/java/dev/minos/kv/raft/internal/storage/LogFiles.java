@@ -1,0 +1,73 @@
+package dev.minos.kv.raft.internal.storage;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The files of a Raft log as they lie on the disk before Ratis opens it, oldest first. */
+record LogFiles(List<Segment> segments) {
+    private static final Pattern NAME = Pattern.compile("log_(?:(\\d+)-(\\d+)|inprogress_(\\d+))");
+
+    /** @param last the index of its last entry; unknown, and as large as can be, for the file that was being written */
+    record Segment(Path file, long first, long last) {
+        boolean isOpen() {
+            return last == Long.MAX_VALUE;
+        }
+    }
+
+    LogFiles {
+        segments = List.copyOf(segments);
+    }
+
+    static LogFiles in(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return new LogFiles(List.of());
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return new LogFiles(files.flatMap(LogFiles::segment)
+                    .sorted(Comparator.comparingLong(Segment::first))
+                    .toList());
+        }
+    }
+
+    private static Stream<Segment> segment(Path file) {
+        Matcher name = NAME.matcher(Objects.requireNonNull(file.getFileName()).toString());
+        if (!name.matches()) {
+            return Stream.empty();
+        }
+        return Stream.of(
+                name.group(3) == null
+                        ? new Segment(file, Long.parseLong(name.group(1)), Long.parseLong(name.group(2)))
+                        : new Segment(file, Long.parseLong(name.group(3)), Long.MAX_VALUE));
+    }
+
+    /**
+     * Deletes whole files that nobody needs any more, so that Ratis does not read them. It also closes gaps: Ratis drops
+     * the newest of several files first, and refuses the log of a node that was killed meanwhile. What lies before a gap
+     * goes, too, where a snapshot has all that is missing.
+     *
+     * @param dispensable the index up to which nobody needs the log
+     * @param snapshot the index up to which the newest snapshot goes
+     */
+    void drop(long dispensable, long snapshot) throws IOException {
+        long upTo = dispensable;
+        for (int i = 1; i < segments.size(); i++) {
+            long before = segments.get(i - 1).last();
+            long next = segments.get(i).first();
+            if (next > before + 1 && next <= snapshot + 1) {
+                upTo = Math.max(upTo, before);
+            }
+        }
+        for (Segment segment : segments) {
+            if (segment.last() <= upTo) {
+                Files.delete(segment.file());
+            }
+        }
+    }
+}

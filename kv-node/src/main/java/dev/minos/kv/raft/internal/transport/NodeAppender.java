@@ -1,0 +1,134 @@
+package dev.minos.kv.raft.internal.transport;
+
+import dev.minos.kv.internal.cluster.ClusterIdentity;
+import dev.minos.kv.internal.cluster.Envelopes;
+import dev.minos.kv.internal.cluster.StampingRpc;
+import dev.minos.kv.raft.ObservedGrpc;
+import java.lang.reflect.Method;
+import java.util.Iterator;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ratis' gRPC log appender for one follower. It stamps each request with the cluster's identity, skips
+ * {@code OvertakenEntries}, and reports snapshots to {@code Transfers}. The superclass is not part of Ratis' public API.
+ * Runs on the appender's own threads.
+ */
+public final class NodeAppender extends GrpcLogAppender {
+    private final Observers.Group group;
+    private final ClusterIdentity identity;
+    private final ChunkBuffers buffers;
+    private final AtomicLong chunks = new AtomicLong();
+    private volatile boolean isNewListener;
+
+    private NodeAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower, Observers observers) {
+        super(division, leader, follower);
+        this.group = observers.of(division.getMemberId().getGroupId());
+        this.identity = observers.identity();
+        this.buffers = new ChunkBuffers(GrpcConfigKeys.Server.installSnapshotRequestElementLimit(
+                division.getRaftServer().getProperties()));
+    }
+
+    public static NodeAppender create(
+            RaftServer.Division division, LeaderState leader, FollowerInfo follower, Observers observers) {
+        Observers.Group group = observers.of(division.getMemberId().getGroupId());
+        long term = division.getInfo().getCurrentTerm();
+        Consumer<AppendEntriesReplyProto> replies =
+                observers.isFirst(division.getMemberId().getGroupId())
+                        ? reply -> observers.gate().replied(follower.getId().toString(), term, reply)
+                        : reply -> {};
+        NodeAppender appender = new NodeAppender(
+                division, new ObservedGrpc.Observed(leader, group.reads(), replies), follower, observers);
+        group.reads().appending(leader, appender);
+        if (division.getRaftConf().getPeer(follower.getId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER) == null) {
+            group.joining().add(new Appenders.Staged(leader, appender, appender.chunks));
+        }
+        return appender;
+    }
+
+    /**
+     * Ratis marks only voters as caught up when it has added them. It would wait for this listener in every later join,
+     * and stop replicating to it when such a join fails. The method that ends this is not public.
+     */
+    public void endStagingOfListener() {
+        isNewListener = true;
+        try {
+            Method catchUp = getFollower().getClass().getDeclaredMethod("catchUp");
+            catchUp.setAccessible(true);
+            catchUp.invoke(getFollower());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this release of Ratis has no FollowerInfoImpl.catchUp", e);
+        }
+    }
+
+    /** The superclass needs Ratis' own transport. */
+    @Override
+    public GrpcServicesImpl getServerRpc() {
+        return (GrpcServicesImpl) ((StampingRpc) getServer().getRaftServer().getServerRpc()).grpc();
+    }
+
+    @Override
+    public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+            throws RaftLogIOException {
+        AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+        if (request == null) {
+            return null;
+        }
+        // Until it restarts, a new listener has the role of a follower. This flag keeps its election timer off.
+        return Envelopes.stamped(
+                isNewListener ? request.toBuilder().setInitializing(true).build() : request, identity);
+    }
+
+    @Override
+    public @Nullable TermIndex getPrevious(long nextIndex) {
+        TermIndex snapshot = group.overtaken().in(getRaftLog());
+        return snapshot != null && snapshot.getIndex() == nextIndex - 1 ? snapshot : super.getPrevious(nextIndex);
+    }
+
+    @Override
+    public @Nullable SnapshotInfo shouldInstallSnapshot() {
+        TermIndex snapshot = group.overtaken().in(getRaftLog());
+        return snapshot != null && getFollower().getNextIndex() <= snapshot.getIndex()
+                ? getServer().getStateMachine().getLatestSnapshot()
+                : super.shouldInstallSnapshot();
+    }
+
+    @Override
+    public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(String requestId, SnapshotInfo snapshot) {
+        Iterable<InstallSnapshotRequestProto> requests = group.transfers()
+                .noting(getFollower(), buffers.holding(super.newInstallSnapshotRequests(requestId, snapshot)));
+        return () -> stamped(requests.iterator());
+    }
+
+    private Iterator<InstallSnapshotRequestProto> stamped(Iterator<InstallSnapshotRequestProto> requests) {
+        return new Iterator<>() {
+            private long sent;
+
+            @Override
+            public boolean hasNext() {
+                return requests.hasNext();
+            }
+
+            @Override
+            public InstallSnapshotRequestProto next() {
+                // A transfer that starts over makes progress only once it gets further than before.
+                chunks.accumulateAndGet(++sent, Math::max);
+                return Envelopes.stamped(requests.next(), identity);
+            }
+        };
+    }
+}

@@ -1,0 +1,105 @@
+package dev.minos.kv.raft.internal.transport;
+
+import dev.minos.kv.internal.cluster.ClusterIdentity;
+import dev.minos.kv.internal.cluster.FormatGate;
+import dev.minos.kv.raft.internal.read.ReadIndex;
+import dev.minos.kv.raft.internal.storage.OvertakenEntries;
+import dev.minos.kv.raft.internal.storage.Transfers;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.jspecify.annotations.Nullable;
+
+/** What Ratis' transport and the Raft groups of one server know of each other. Any thread. */
+public final class Observers {
+    private final Map<RaftGroupId, Group> groups = new ConcurrentHashMap<>();
+    private final ClusterIdentity identity;
+    private final FormatGate gate;
+    private final RaftGroupId first;
+    private volatile @Nullable RaftServer server;
+
+    /** @param first group 0, whose log holds the identity */
+    public Observers(ClusterIdentity identity, RaftGroupId first) {
+        this.first = first;
+        this.identity = identity;
+        this.gate = new FormatGate(identity);
+    }
+
+    public ClusterIdentity identity() {
+        return identity;
+    }
+
+    boolean isFirst(RaftGroupId id) {
+        return first.equals(id);
+    }
+
+    public FormatGate gate() {
+        return gate;
+    }
+
+    /** The Raft address of a group's member; null if there is no such member, or no such group on this server. */
+    public @Nullable String address(RaftGroupId id, RaftPeerId member) {
+        try {
+            RaftPeer peer = division(id).getRaftConf().getPeer(member, RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER);
+            return peer == null ? null : peer.getAddress();
+        } catch (IllegalStateException e) {
+            return null;
+        }
+    }
+
+    /**
+     * What concerns one group.
+     *
+     * @param reads is told of replies
+     * @param transfers is told of snapshots that are sent
+     * @param overtaken is told of snapshots that were received
+     * @param turn see {@link SerializingInterceptor}
+     */
+    public record Group(
+            ReadIndex reads, Transfers transfers, OvertakenEntries overtaken, Lock turn, Appenders joining) {
+        Group() {
+            this(new ReadIndex(), new Transfers(), new OvertakenEntries(), new ReentrantLock(), new Appenders());
+        }
+    }
+
+    public Group of(RaftGroupId id) {
+        return groups.computeIfAbsent(id, missing -> new Group());
+    }
+
+    /** Ratis makes its transport before anything else knows of the server. */
+    public void server(RaftServer made) {
+        server = made;
+    }
+
+    /** @throws IllegalStateException when this server does not take part in the group */
+    public RaftLog log(RaftGroupId id) {
+        return division(id).getRaftLog();
+    }
+
+    public RaftPeerId self() {
+        return Objects.requireNonNull(server, "made before it is asked").getId();
+    }
+
+    /** Where a group keeps the pieces of a snapshot that is being sent to this server. */
+    public Path temporary(RaftGroupId id) {
+        return division(id).getRaftStorage().getStorageDir().getTmpDir().toPath();
+    }
+
+    private RaftServer.Division division(RaftGroupId id) {
+        try {
+            return Objects.requireNonNull(server, "made before it is asked").getDivision(id);
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

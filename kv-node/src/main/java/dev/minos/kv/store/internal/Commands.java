@@ -1,0 +1,189 @@
+package dev.minos.kv.store.internal;
+
+import dev.minos.kv.store.Change;
+import dev.minos.kv.store.Command;
+import dev.minos.kv.store.Condition;
+import dev.minos.kv.store.Entry;
+import dev.minos.kv.store.Event;
+import dev.minos.kv.store.LeaseState;
+import dev.minos.kv.store.Result;
+import dev.minos.kv.store.Result.Rejected.Reason;
+import dev.minos.kv.store.Session;
+import dev.minos.kv.store.internal.txn.Evaluation;
+import java.util.ArrayList;
+import java.util.List;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
+
+/** Decides what the command of a log entry does, and puts its changes into one batch. The applying thread alone. */
+public final class Commands {
+    /** Values that a result may carry to the proposer; larger ones stay on disk until there is memory to send them. */
+    private static final int INLINE_BYTES = 16 << 10;
+    /** Values that the refused writes of one entry may carry together. */
+    private static final int REFUSED_BYTES = 1 << 20;
+
+    private final RocksDB db;
+    private final Keys keys;
+    private final Sessions sessions;
+    private final Leases leases;
+    private final Quota quota;
+    private final Receipts receipts;
+
+    public Commands(RocksDB db, Keys keys, Sessions sessions, Leases leases, Quota quota, Receipts receipts) {
+        this.db = db;
+        this.keys = keys;
+        this.sessions = sessions;
+        this.leases = leases;
+        this.quota = quota;
+        this.receipts = receipts;
+    }
+
+    public Result apply(long index, Command command, WriteBatch batch) throws RocksDBException {
+        Result result = command instanceof Command.Together together
+                ? each(index, together, batch)
+                : once(new Event.Cursor(index, 0), command, batch);
+        keys.finish(batch);
+        sessions.finish(batch);
+        return result;
+    }
+
+    private Result each(long index, Command.Together together, WriteBatch batch) throws RocksDBException {
+        List<Result> results = new ArrayList<>();
+        int ordinal = 0;
+        long heldBytes = 0;
+        for (Command.Write write : together.writes()) {
+            Result result = once(new Event.Cursor(index, ordinal), write, batch);
+            Entry actual = result instanceof Result.Refused refused ? refused.actual() : null;
+            heldBytes += actual == null ? 0 : actual.value().length;
+            results.add(
+                    actual == null || heldBytes <= REFUSED_BYTES
+                            ? result
+                            : new Result.Refused(index, actual.withoutValue(), false));
+            ordinal += write.changes().size();
+        }
+        return new Result.Each(index, results);
+    }
+
+    /** @param first where the command's first change stands */
+    private Result once(Event.Cursor first, Command command, WriteBatch batch) throws RocksDBException {
+        Session session = command.session();
+        Result known = session == null ? null : sessions.recall(first.index(), session, command);
+        if (known != null) {
+            return known instanceof Result.Deleted
+                    ? new Result.Deleted(known.index(), receipts.count(known.index()), true)
+                    : known;
+        }
+        Result result = execute(first, command, batch);
+        if (session != null) {
+            sessions.remember(session, command, result, batch);
+        }
+        return result;
+    }
+
+    private Result execute(Event.Cursor first, Command command, WriteBatch batch) throws RocksDBException {
+        long index = first.index();
+        if (command instanceof Command.Write write) {
+            return write(first, write, batch);
+        } else if (command instanceof Command.Txn txn) {
+            return transact(index, txn, batch);
+        } else if (command instanceof Command.DeletePrefix delete) {
+            return deletePrefix(index, delete, batch);
+        } else if (command instanceof Command.GrantLease grant) {
+            return grant(index, grant, batch);
+        } else if (command instanceof Command.KeepAlive keepAlive) {
+            return keepAlive(index, keepAlive, batch);
+        } else if (command instanceof Command.RevokeLease revoke) {
+            return revoke(first, revoke, batch);
+        } else if (command instanceof Command.SetMeta meta) {
+            return setMeta(index, meta, batch);
+        } else if (command instanceof Command.SetQuota limit) {
+            quota.set(limit.bytes());
+        } else if (command instanceof Command.Expire expire) {
+            keys.expire(index, expire.nowMillis(), batch);
+        }
+        return new Result.Done(index, false, false);
+    }
+
+    private Result write(Event.Cursor first, Command.Write write, WriteBatch batch) throws RocksDBException {
+        long index = first.index();
+        Entry actual = keys.get(write.changes().get(0).key());
+        for (Condition condition : write.conditions()) {
+            if (!condition.holds(actual)) {
+                return new Result.Refused(index, actual, false);
+            }
+        }
+        Reason obstacle = keys.obstacle(write.changes());
+        if (obstacle != null) {
+            return new Result.Rejected(index, obstacle, false);
+        }
+        int ordinal = first.ordinal();
+        for (Change change : write.changes()) {
+            Entry before = ordinal == first.ordinal() ? actual : keys.get(change.key());
+            keys.change(new Event.Cursor(index, ordinal++), change, before, Event.Kind.DELETE, batch);
+        }
+        return new Result.Done(index, actual != null, false);
+    }
+
+    private Result transact(long index, Command.Txn txn, WriteBatch batch) throws RocksDBException {
+        Evaluation evaluation = new Evaluation(txn.transaction(), keys::get, index, txn.maxValueBytes());
+        List<Change> changes = evaluation.changes();
+        Reason obstacle = evaluation.rejection() != null ? evaluation.rejection() : keys.obstacle(changes);
+        if (obstacle != null) {
+            return new Result.Rejected(index, obstacle, false);
+        }
+        int ordinal = 0;
+        for (Change change : changes) {
+            keys.change(new Event.Cursor(index, ordinal++), change, keys.get(change.key()), Event.Kind.DELETE, batch);
+        }
+        boolean inline = evaluation.readBytes() <= INLINE_BYTES;
+        if (!inline || txn.session() != null) {
+            receipts.keepResults(index, evaluation.results(), batch);
+        }
+        return new Result.Transacted(index, evaluation.succeeded(), inline ? evaluation.results() : null, false);
+    }
+
+    private Result deletePrefix(long index, Command.DeletePrefix delete, WriteBatch batch) throws RocksDBException {
+        long count = keys.deletePrefix(index, delete.prefix(), batch);
+        if (delete.session() != null) {
+            receipts.keepCount(index, count, batch);
+        }
+        return new Result.Deleted(index, count, false);
+    }
+
+    private Result grant(long index, Command.GrantLease grant, WriteBatch batch) throws RocksDBException {
+        if (!quota.allows(Quota.LEASE_BYTES)) {
+            return new Result.Rejected(index, Reason.QUOTA_EXCEEDED, false);
+        }
+        long id = LeaseState.id(index, grant.group(), grant.groups());
+        leases.grant(
+                new LeaseState(id, grant.ttlMillis(), grant.nowMillis() + grant.ttlMillis(), 0, grant.owner()), batch);
+        return new Result.Done(index, false, false);
+    }
+
+    private Result keepAlive(long index, Command.KeepAlive keepAlive, WriteBatch batch) throws RocksDBException {
+        LeaseState lease = leases.current(keepAlive.lease());
+        if (lease == null) {
+            return new Result.Rejected(index, Reason.LEASE_NOT_FOUND, false);
+        }
+        leases.keepAlive(lease, keepAlive.nowMillis(), batch);
+        return new Result.KeptAlive(index, lease.ttlMillis());
+    }
+
+    private Result revoke(Event.Cursor first, Command.RevokeLease revoke, WriteBatch batch) throws RocksDBException {
+        LeaseState lease = leases.current(revoke.lease());
+        if (lease != null) {
+            keys.endLease(first, lease, Event.Kind.DELETE, batch);
+        }
+        return new Result.Done(first.index(), lease != null, false);
+    }
+
+    private Result setMeta(long index, Command.SetMeta meta, WriteBatch batch) throws RocksDBException {
+        byte[] key = Spaces.cluster(meta.name());
+        boolean existed = db.get(key) != null;
+        if (!existed) {
+            batch.put(key, meta.value());
+        }
+        return new Result.Done(index, existed, false);
+    }
+}

@@ -1,0 +1,92 @@
+package dev.minos.kv.store.internal;
+
+import dev.minos.kv.store.Change;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.WriteBatch;
+
+/**
+ * Which keys or leases expire when, in the order of their time. The applying thread changes it, any thread asks what is next.
+ *
+ * <p>A lease that is renewed leaves a deleted entry at the front, and RocksDB walks through all of these at each look until
+ * it compacts them. So looks begin where the first entry can be.
+ */
+final class Expiries {
+    private static final int REMOVED_BEFORE_A_LOOK = 1000;
+
+    private final RocksDB db;
+    private final byte space;
+    /** No entry is before this. Only the applying thread changes it. */
+    private volatile long earliestMillis;
+
+    private int removed;
+
+    Expiries(RocksDB db, byte space) {
+        this.space = space;
+        this.db = db;
+    }
+
+    void add(long expiresMillis, byte[] key, WriteBatch batch) throws RocksDBException {
+        if (expiresMillis < earliestMillis) {
+            earliestMillis = expiresMillis;
+        }
+        batch.put(Spaces.numbered(space, expiresMillis, key), new byte[0]);
+    }
+
+    void remove(long expiresMillis, byte[] key, WriteBatch batch) throws RocksDBException {
+        removed++;
+        batch.delete(Spaces.numbered(space, expiresMillis, key));
+    }
+
+    /** After a batch has been written. */
+    void written() throws RocksDBException {
+        if (removed >= REMOVED_BEFORE_A_LOOK) {
+            removed = 0;
+            long first = next();
+            earliestMillis = first == Change.NEVER ? Long.MAX_VALUE : first;
+        }
+    }
+
+    /** When the next key expires, {@link Change#NEVER} when none does. */
+    long next() throws RocksDBException {
+        try (RocksIterator stored = fromTheEarliest()) {
+            return isEntry(stored) ? millis(stored.key()) : Change.NEVER;
+        }
+    }
+
+    /** Keys whose time has come, those that expired first before the others. */
+    List<byte[]> due(long nowMillis, int most) throws RocksDBException {
+        List<byte[]> keys = new ArrayList<>();
+        try (RocksIterator stored = fromTheEarliest()) {
+            while (keys.size() < most && isEntry(stored) && millis(stored.key()) <= nowMillis) {
+                byte[] entry = stored.key();
+                keys.add(Arrays.copyOfRange(entry, 1 + Long.BYTES, entry.length));
+                stored.next();
+            }
+        }
+        return keys;
+    }
+
+    private RocksIterator fromTheEarliest() {
+        RocksIterator stored = db.newIterator();
+        stored.seek(Spaces.numbered(space, earliestMillis, new byte[0]));
+        return stored;
+    }
+
+    private boolean isEntry(RocksIterator stored) throws RocksDBException {
+        if (stored.isValid()) {
+            return stored.key()[0] == space;
+        }
+        stored.status();
+        return false;
+    }
+
+    private static long millis(byte[] entry) {
+        return ByteBuffer.wrap(entry).getLong(1);
+    }
+}

@@ -1,0 +1,88 @@
+package dev.minos.kv.store.internal;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+
+/** The parts that RocksDB's one key space is divided into: the first byte of a key says which. */
+public final class Spaces {
+    public static final byte META = 0;
+    static final byte DATA = 1;
+    static final byte EXPIRY = 2;
+    public static final byte EVENT = 3;
+    static final byte SESSION = 4;
+    static final byte SESSION_AGE = 5;
+    /** What {@code Command.SetMeta} recorded. */
+    public static final byte CLUSTER = 6;
+
+    static final byte LEASE = 7;
+    static final byte LEASE_KEY = 8;
+    static final byte LEASE_EXPIRY = 9;
+    static final byte RECEIPT = 10;
+
+    private Spaces() {}
+
+    public static byte[] data(byte[] key) {
+        return prefixed(DATA, key);
+    }
+
+    public static byte[] cluster(String name) {
+        return prefixed(CLUSTER, name.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static byte[] prefixed(byte space, byte[] key) {
+        byte[] bytes = new byte[key.length + 1];
+        bytes[0] = space;
+        System.arraycopy(key, 0, bytes, 1, key.length);
+        return bytes;
+    }
+
+    /** Sorted by the number first, which must not be negative. */
+    static byte[] numbered(byte space, long number, byte[] rest) {
+        return ByteBuffer.allocate(1 + Long.BYTES + rest.length)
+                .put(space)
+                .putLong(number)
+                .put(rest)
+                .array();
+    }
+
+    static byte[] numbered(byte space, long number) {
+        return numbered(space, number, new byte[0]);
+    }
+
+    /** The smallest key that is greater than every key with this prefix, which begins with its space. */
+    static byte[] after(byte[] prefix) {
+        int last = prefix.length - 1;
+        while (prefix[last] == (byte) 0xff) {
+            last--;
+        }
+        byte[] next = Arrays.copyOf(prefix, last + 1);
+        next[last]++;
+        return next;
+    }
+
+    /** Is shown stored keys with their records; false ends the scan. */
+    interface Visitor {
+        boolean visit(byte[] key, byte[] record) throws RocksDBException;
+    }
+
+    /** Visits what is stored under a prefix, in order. */
+    static void scan(RocksDB db, byte[] prefix, Visitor visitor) throws RocksDBException {
+        try (RocksIterator stored = db.newIterator()) {
+            for (stored.seek(prefix); stored.isValid(); stored.next()) {
+                byte[] key = stored.key();
+                if (!startsWith(key, prefix) || !visitor.visit(key, stored.value())) {
+                    break;
+                }
+            }
+            stored.status();
+        }
+    }
+
+    public static boolean startsWith(byte[] bytes, byte[] prefix) {
+        return bytes.length >= prefix.length && Arrays.equals(bytes, 0, prefix.length, prefix, 0, prefix.length);
+    }
+}

@@ -1,0 +1,126 @@
+package dev.minos.report.internal.data;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.minos.history.HistoryFormatException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Reads the small files of a run directory. A file that is absent reads as empty, and a torn last line is left out,
+ * because a run that was killed deserves a page too; anything else that is broken is named by file and line.
+ */
+public final class RunFiles {
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private final Path directory;
+
+    public RunFiles(Path directory) {
+        this.directory = directory;
+    }
+
+    public JsonNode object(String name) throws IOException {
+        Path file = directory.resolve(name);
+        if (!Files.exists(file)) {
+            return MissingNode.getInstance();
+        }
+        try {
+            return JSON.readTree(file.toFile());
+        } catch (JsonProcessingException e) {
+            throw notJson(file, e.getLocation() == null ? 1 : e.getLocation().getLineNr(), e);
+        }
+    }
+
+    private static HistoryFormatException notJson(Path file, int line, JsonProcessingException e) {
+        return new HistoryFormatException(file.toString(), line, "expected JSON: " + e.getOriginalMessage());
+    }
+
+    List<JsonNode> lines(String name) throws IOException {
+        Path file = directory.resolve(name);
+        List<JsonNode> lines = new ArrayList<>();
+        if (!Files.exists(file)) {
+            return lines;
+        }
+        try (BufferedReader reader = Files.newBufferedReader(file)) {
+            String line = reader.readLine();
+            for (int number = 1; line != null; number++) {
+                String next = reader.readLine();
+                try {
+                    lines.add(JSON.readTree(line));
+                } catch (JsonProcessingException e) {
+                    if (next != null) {
+                        throw notJson(file, number, e);
+                    }
+                }
+                line = next;
+            }
+        }
+        return lines;
+    }
+
+    /** The faults in the order in which they came; {@code endNanos} closes those that were never healed. */
+    List<FaultWindow> faults(long endNanos) throws IOException {
+        Map<Integer, FaultWindow> faults = new LinkedHashMap<>();
+        for (JsonNode line : lines("faults.jsonl")) {
+            int id = line.path("id").asInt();
+            FaultWindow installed = faults.get(id);
+            boolean heals = line.path("phase").asText().equals("healed");
+            if (installed == null && !heals) {
+                faults.put(id, fault(id, line, endNanos));
+            } else if (installed != null) {
+                faults.put(id, ended(installed, line));
+            }
+        }
+        return List.copyOf(faults.values());
+    }
+
+    private static FaultWindow fault(int id, JsonNode line, long endNanos) {
+        String phase = line.path("phase").asText();
+        long time = line.path("time").asLong();
+        long from = phase.equals("installed") ? line.path("begun").asLong(time) : time;
+        return new FaultWindow(
+                id,
+                line.path("fault").asText(),
+                VerdictFile.textOrNull(line.path("intent")),
+                phase,
+                from,
+                phase.equals("installed") ? Math.max(endNanos, from) : from,
+                RunInfo.texts(line.path("links")),
+                RunInfo.texts(line.path("nodes")),
+                evidence(line),
+                VerdictFile.textOrNull(line.path("reason")));
+    }
+
+    private static FaultWindow ended(FaultWindow fault, JsonNode line) {
+        Map<String, String> evidence = new LinkedHashMap<>(fault.evidence());
+        evidence(line).forEach((node, text) -> evidence.merge(node, text, (first, then) -> first + "; then " + then));
+        String phase = line.path("phase").asText();
+        return new FaultWindow(
+                fault.id(),
+                fault.fault(),
+                fault.intent(),
+                phase,
+                fault.fromNanos(),
+                phase.equals("healed") ? line.path("time").asLong() : fault.toNanos(),
+                fault.links(),
+                fault.nodes(),
+                evidence,
+                VerdictFile.textOrNull(line.path("reason")));
+    }
+
+    private static Map<String, String> evidence(JsonNode line) {
+        Map<String, String> evidence = new LinkedHashMap<>();
+        line.path("evidence")
+                .properties()
+                .forEach(e -> evidence.put(e.getKey(), e.getValue().asText()));
+        return evidence;
+    }
+}

@@ -1,0 +1,62 @@
+package dev.minos.report.internal.section;
+
+import dev.minos.report.internal.data.VerdictFile;
+import dev.minos.report.internal.html.Formats;
+import dev.minos.report.internal.html.Markup;
+import java.util.List;
+
+/** What a run found beside its read modes: lost writes, and responses that the system file does not explain. */
+record FindingsSection(VerdictFile judgement) {
+    private static final int MAX_KEYS = 10;
+
+    Markup markup() {
+        return Markup.of("{}{}", lostWrites(), unexplained());
+    }
+
+    private Markup lostWrites() {
+        List<VerdictFile.LostKey> keys = judgement.lost();
+        List<Markup> rows = keys.stream()
+                .limit(MAX_KEYS)
+                .map(key -> Markup.of(
+                        "<tr><th scope=\"row\"><code>{}</code></th><td class=\"n\">{}</td><td>{}</td></tr>",
+                        Formats.visible(key.key(), 60),
+                        Formats.count(key.count()),
+                        Formats.visible(key.sentence(), 400)))
+                .toList();
+        return Markup.when(
+                !keys.isEmpty(),
+                Markup.of(
+                        """
+                        <section class="lost-writes"><h3>{}</h3>
+                        <p class="hint">After all faults were healed, every node returned a state older than these
+                        writes. The count is a lower bound: a later write to the same key hides a loss.{}</p>
+                        <div class="scroll" tabindex="0" role="group" aria-label="Lost writes"><table>
+                        <thead><tr><th scope="col">key</th><th scope="col" class="n">lost</th>
+                        <th scope="col">last lost write</th></tr></thead><tbody>{}</tbody></table></div></section>
+                        """,
+                        VerdictText.lost(judgement.lostWrites()),
+                        keys.size() > MAX_KEYS ? " verdict.json lists all " + keys.size() + " keys." : "",
+                        rows));
+    }
+
+    private Markup unexplained() {
+        List<Markup> rows = judgement.unexplained().stream()
+                .map(one -> Markup.of(
+                        "<tr><th scope=\"row\">{}</th><td class=\"n\">{}</td><td class=\"n\">{}</td>"
+                                + "<td><code>{}</code></td></tr>",
+                        Formats.visible(one.request(), 40),
+                        one.status(),
+                        Formats.count(one.count()),
+                        Formats.visible(one.example(), 300)))
+                .toList();
+        return Markup.when(!rows.isEmpty(), Markup.of("""
+                <section class="unexplained"><h3>Responses that no rule explains</h3>
+                <p class="hint">Such a write counts as indeterminate and such a read as failed, which weakens the
+                verdict. A rule in the system file can say what they mean.</p>
+                <div class="scroll" tabindex="0" role="group" aria-label="Unexplained responses"><table>
+                <thead><tr><th scope="col">request</th><th scope="col" class="n">status</th>
+                <th scope="col" class="n">count</th><th scope="col">first body</th></tr></thead>
+                <tbody>{}</tbody></table></div></section>
+                """, rows));
+    }
+}

@@ -1,0 +1,133 @@
+package dev.minos.cli.internal.check;
+
+import dev.minos.history.Histories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the histories in a directory: one for each run of Minos, Jepsen or Maelstrom, and elsewhere all there are. */
+public final class HistoryFiles {
+    /** The first of these in a directory is the history of a run; the other files there were made from it. */
+    private static final List<String> PREFERRED = List.of(
+            "history.jsonl", "history.jsonl.gz", "history.edn", "history.edn.gz", "history.txt", "history.txt.gz");
+
+    /** A directory with one of these is a run of Jepsen or Maelstrom. */
+    private static final List<String> OF_JEPSEN = List.of("jepsen.log", "results.edn", "test.jepsen", "test.fressian");
+
+    private static final Pattern DATA = Pattern.compile(".*\\.(jsonl|ndjson|json|edn|csv|tsv)(\\.gz)?");
+    private static final Pattern LOG = Pattern.compile(".*\\.(log|txt)(\\.gz)?");
+    private static final Set<String> NO_HISTORIES =
+            Set.of("faults.jsonl", "status.jsonl", "results.edn", "test.edn", "jepsen.log");
+    /** Unreadable, but reading one says what it is, which helps more than "no history". */
+    private static final Set<String> NAMED = Set.of("operations.json", "test.jepsen");
+    /** Jepsen's links to its newest run. Archives of CI jobs turn them into copies. */
+    private static final Set<String> LINKS = Set.of("latest", "current");
+
+    private final List<Path> found = new ArrayList<>();
+    private final List<Path> unreadable = new ArrayList<>();
+
+    private HistoryFiles() {}
+
+    /** The file itself, or the histories below a directory in alphabetical order. */
+    public static List<Path> in(Path path) throws IOException {
+        if (!Files.isDirectory(path)) {
+            return List.of(path);
+        }
+        HistoryFiles files = new HistoryFiles();
+        files.search(path, List.of(DATA, LOG));
+        if (files.found.isEmpty()) {
+            return files.unreadable.stream().limit(1).toList();
+        }
+        List<Path> distinct = new ArrayList<>();
+        for (Path file : files.found) {
+            if (!files.isCopyOfNewest(file)) {
+                distinct.add(file);
+            }
+        }
+        distinct.sort(null);
+        return distinct;
+    }
+
+    /** The start may be a link ({@code store/latest}); links to directories below it are not followed. */
+    private void search(Path directory, List<Pattern> names) throws IOException {
+        List<Path> entries;
+        try (Stream<Path> listed = Files.list(directory)) {
+            entries = listed.sorted().toList();
+        }
+        entries.stream().filter(entry -> NAMED.contains(name(entry))).forEach(unreadable::add);
+        Path preferred = preferred(directory, names);
+        List<Path> here = preferred == null ? others(directory, entries, names) : List.of(preferred);
+        found.addAll(here);
+        boolean jepsen = OF_JEPSEN.stream().anyMatch(name -> Files.exists(directory.resolve(name)))
+                || (preferred != null && Files.isDirectory(directory.resolve("independent")));
+        // Below a run, logs are those of its nodes. Below one of Jepsen's, only another run can have a history.
+        List<Pattern> below = jepsen || names.isEmpty() ? List.of() : preferred == null ? names : List.of(DATA);
+        for (Path entry : entries) {
+            String name = name(entry);
+            boolean ofThisRun = (jepsen && !here.isEmpty() && name.equals("independent"))
+                    || (preferred != null && name.equals("nodes"));
+            if (!name.startsWith(".") && !ofThisRun && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                search(entry, below);
+            }
+        }
+    }
+
+    private static @Nullable Path preferred(Path directory, List<Pattern> names) {
+        return PREFERRED.stream()
+                .map(directory::resolve)
+                .filter(file -> names.isEmpty() ? isHistory(file) : Files.isRegularFile(file))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** A run that crashed before it wrote its history still has its log. */
+    private static List<Path> others(Path directory, List<Path> entries, List<Pattern> names) {
+        List<Path> histories = entries.stream()
+                .filter(file -> isCandidate(name(file), names) && isHistory(file))
+                .toList();
+        Path log = directory.resolve("jepsen.log");
+        return histories.isEmpty() && isHistory(log) ? List.of(log) : histories;
+    }
+
+    private static boolean isCandidate(String name, List<Pattern> names) {
+        String plain = name.toLowerCase(Locale.ROOT);
+        return !NO_HISTORIES.contains(plain.replaceFirst("\\.gz$", ""))
+                && names.stream().anyMatch(pattern -> pattern.matcher(plain).matches());
+    }
+
+    private static boolean isHistory(Path file) {
+        try {
+            return Files.isRegularFile(file) && Histories.isHistory(file);
+        } catch (IOException damaged) {
+            return true; // reading it will say what is wrong
+        }
+    }
+
+    private boolean isCopyOfNewest(Path file) throws IOException {
+        if (isInLink(file)) {
+            for (Path other : found) {
+                if (!isInLink(other) && Files.size(other) == Files.size(file) && Files.mismatch(other, file) < 0) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private static boolean isInLink(Path file) {
+        Path directory = file.getParent();
+        return directory != null && LINKS.contains(name(directory));
+    }
+
+    private static String name(Path path) {
+        return String.valueOf(path.getFileName());
+    }
+}

@@ -1,0 +1,245 @@
+package dev.minos.cli.internal.check;
+
+import dev.minos.checker.CheckOptions;
+import dev.minos.checker.Linearizability;
+import dev.minos.checker.Models;
+import dev.minos.checker.NilRead;
+import dev.minos.checker.Verdict;
+import dev.minos.checker.measure.Consistency;
+import dev.minos.checker.measure.ModeConsistency;
+import dev.minos.history.Format;
+import dev.minos.history.Histories;
+import dev.minos.history.History;
+import dev.minos.history.HistoryFormatException;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
+import dev.minos.history.ReadOptions;
+import dev.minos.scenario.WorkloadKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and judges the history of one file.
+ *
+ * @param mode the one read mode to judge; null for all
+ * @param depth whether weaker consistency is measured as well
+ * @param failOnVacuous whether a history in which nothing was observed is unknown in every format
+ */
+public record HistoryJudge(
+        ReadOptions reading,
+        ModelChoice models,
+        CheckOptions options,
+        @Nullable String mode,
+        Depth depth,
+        boolean failOnVacuous) {
+    /** How much is wanted. */
+    public enum Depth {
+        VERDICT,
+        MEASURES
+    }
+
+    private static final int READS_LOOKED_AT = 100;
+
+    /** A pipe can be read once only, and its beginning tells the format. */
+    public JudgedHistory judge(Path file) throws IOException {
+        if (!Files.exists(file) || Files.isRegularFile(file) || Files.isDirectory(file)) {
+            return judge(file, file);
+        }
+        Path copy = Files.createTempFile("history-", "");
+        try {
+            Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+            return judge(copy, file);
+        } catch (HistoryFormatException e) {
+            throw e.in(file.toString());
+        } finally {
+            Files.delete(copy);
+        }
+    }
+
+    private JudgedHistory judge(Path content, Path file) throws IOException {
+        Format format = format(content);
+        History history = Histories.read(content, reading);
+        ReadOptions.Keys keysIn = reading.forFile(file).keys();
+        ModelChoice.Chosen chosen = models.forHistory(history, format, keysIn);
+        RunExpectations expectations = RunExpectations.beside(file);
+        List<JudgedMode> judged = new ArrayList<>();
+        WorkloadKind kind = expectations.kind();
+        WorkloadKind promising = models.name() == null && kind != null && !kind.isOfRegisters() ? kind : null;
+        if (promising != null) {
+            judged.addAll(promises(history, promising, expectations));
+        } else {
+            for (String each : modes(history)) {
+                History reads = each == null ? history : history.withReadsOf(each);
+                JudgedMode one = judge(reads, each, chosen, expectations);
+                // Our own format claims to have tested something; a foreign file is what it is.
+                judged.add(format == Format.JSONL || failOnVacuous ? one.unknownIfVacuous() : one);
+            }
+        }
+        if (mode == null) {
+            judged.addAll(unseen(expectations, judged));
+        }
+        int keys = history.byKey().size();
+        List<String> notes = new ArrayList<>(history.notes());
+        notes.addAll(expectations.notes());
+        notes.addAll(chosen.notes());
+        if (Models.invariant(chosen.model())) {
+            notes.add(chosen.model().name() + " checks an invariant that is weaker than linearizability");
+        }
+        if (depth == Depth.MEASURES && (promising != null || !Models.register(chosen.model()))) {
+            notes.add("--measure says nothing here: it knows registers, and this is '"
+                    + (promising == null ? chosen.model().name() : promising.word()) + "'");
+        }
+        if (keysIn == ReadOptions.Keys.NONE
+                && format != Format.JSONL
+                && !chosen.model().name().startsWith("set")
+                && looksIndependent(history)) {
+            notes.add("every value read is a pair; if these are Jepsen's [key value], judge with --independent");
+        }
+        return new JudgedHistory(file, format.label(), history.size(), keys, judged, notes);
+    }
+
+    /** Each promise of a run whose clients used the store as something else than keys that hold values. */
+    private List<JudgedMode> promises(History history, WorkloadKind kind, RunExpectations expectations) {
+        if (mode != null && !expectations.promises().contains(mode)) {
+            throw new IllegalArgumentException("nothing of mode " + mode + " is judged; only "
+                    + String.join(", ", expectations.promises()) + " is");
+        }
+        List<JudgedMode> judged = new ArrayList<>();
+        for (String each : expectations.promises()) {
+            if (mode == null || mode.equals(each)) {
+                Verdict verdict = kind.judge(history, each, options);
+                judged.add(new JudgedMode(
+                                each,
+                                (int) verdict.operations(),
+                                verdict.keys().size(),
+                                verdict,
+                                expectations.of(each),
+                                kind.good(each).text(),
+                                null,
+                                // An order found of a part of it, or of something made of it, is none of these
+                                // operations.
+                                null,
+                                new JudgedMode.Remarks(
+                                        verdict instanceof Verdict.Violated ? null : kind.vacuity(history, each),
+                                        List.of()))
+                        .unknownIfVacuous());
+            }
+        }
+        return judged;
+    }
+
+    /** The modes of which the run expects something, but which no read has. */
+    private static List<JudgedMode> unseen(RunExpectations expectations, List<JudgedMode> judged) {
+        List<JudgedMode> unseen = new ArrayList<>();
+        for (String expected : new TreeSet<>(expectations.byMode().keySet())) {
+            if (judged.stream().noneMatch(one -> expected.equals(one.mode()))) {
+                Verdict none = new Verdict.Unknown("no read has this mode", List.of(), 0);
+                unseen.add(new JudgedMode(expected, 0, 0, none, expectations.of(expected), null, null));
+            }
+        }
+        return unseen;
+    }
+
+    /** Whether the first reads all returned pairs, as those of Jepsen's independent workloads do. */
+    private static boolean looksIndependent(History history) {
+        int reads = 0;
+        for (int i = 0; i < history.size() && reads < READS_LOOKED_AT; i++) {
+            if (history.f(i).equals(Operation.READ) && history.outcome(i) == Outcome.OK) {
+                reads++;
+                if (!(history.values().get(history.result(i)) instanceof List<?> pair) || pair.size() != 2) {
+                    return false;
+                }
+            }
+        }
+        return reads > 0;
+    }
+
+    Format format(Path file) throws IOException {
+        Format format = reading.format() == null ? Histories.format(file) : reading.format();
+        return format == null ? Format.JSONL : format; // reading it will say what is wrong
+    }
+
+    /** The options with the model for this history. */
+    public CheckOptions fitting(Path file, History history) throws IOException {
+        return options.withModel(
+                models.forHistory(history, format(file), reading.forFile(file).keys())
+                        .model());
+    }
+
+    /** The modes to judge: a single null when reads name none. */
+    private List<@Nullable String> modes(History history) {
+        List<String> modes = history.modes();
+        if (mode != null) {
+            if (!modes.contains(mode)) {
+                throw new IllegalArgumentException("no read has the mode " + mode
+                        + (modes.isEmpty() ? "; they name none" : "; their modes are " + String.join(", ", modes)));
+            }
+            return List.of(mode);
+        }
+        List<@Nullable String> all = new ArrayList<>(modes);
+        if (all.isEmpty()) {
+            all.add(null);
+        }
+        return all;
+    }
+
+    private JudgedMode judge(
+            History history, @Nullable String named, ModelChoice.Chosen chosen, RunExpectations expectations) {
+        CheckOptions fitting = options.withModel(chosen.model());
+        Verdict verdict = history.size() == 0
+                ? new Verdict.Unknown("there is nothing to judge: the file holds no operation", List.of(), 0)
+                : Linearizability.check(history, fitting);
+        ModeConsistency measures = depth == Depth.VERDICT || !Models.register(fitting.model())
+                ? null
+                : Consistency.measure(named, history, fitting, verdict);
+        int keys = history.byKey().size();
+        // The options of a run of ours are known, and it records an unknown outcome as such.
+        List<String> hints = verdict instanceof Verdict.Violated violated && expectations.kind() == null
+                ? Hints.of(history, chosen, options, violated)
+                : List.of();
+        String vacuous = verdict instanceof Verdict.Violated ? null : gap(history, named, fitting);
+        WorkloadKind kind = expectations.kind();
+        if (vacuous == null
+                && verdict instanceof Verdict.Linearizable
+                && kind != null
+                && named != null
+                && models.name() == null) {
+            vacuous = kind.vacuity(history, named);
+        }
+        boolean invariant = Models.invariant(fitting.model());
+        return new JudgedMode(
+                named,
+                history.size(),
+                keys,
+                verdict,
+                expectations.of(named),
+                invariant ? JudgedMode.VALID : "linearizable",
+                measures,
+                invariant ? null : history,
+                new JudgedMode.Remarks(vacuous, hints));
+    }
+
+    /** Why the history would pass whatever the store did; null if something was observed. */
+    private static @Nullable String gap(History history, @Nullable String named, CheckOptions fitting) {
+        History observers =
+                named == null ? history : history.select(i -> history.f(i).equals(Operation.READ));
+        if (!Linearizability.isVacuous(observers, fitting)) {
+            return null;
+        }
+        if (IntStream.range(0, history.size()).noneMatch(i -> history.outcome(i) == Outcome.OK || history.refused(i))) {
+            return "no operation is known to have happened";
+        }
+        if (!Linearizability.isVacuous(
+                observers, fitting.withModel(Models.withNilRead(NilRead.ABSENT, fitting.model())))) {
+            return "every read returned nil, which says nothing with --nil-read any";
+        }
+        return named == null ? "nothing that reads or compares was answered" : "no read of this mode was answered";
+    }
+}

@@ -1,0 +1,46 @@
+package dev.minos.cli.internal.check;
+
+import dev.minos.cli.ExitCode;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * What was found of one file.
+ *
+ * @param format the label of its format
+ * @param operations how many operations it has
+ * @param modes one for each read mode; a single one without a name when its reads name none
+ * @param notes what a person should know of how it was read
+ */
+public record JudgedHistory(
+        Path file, String format, int operations, int keys, List<JudgedMode> modes, List<String> notes) {
+    public JudgedHistory {
+        modes = List.copyOf(modes);
+        notes = List.copyOf(notes);
+    }
+
+    boolean expectationsKnown() {
+        return modes.stream().anyMatch(mode -> mode.expectation() != null);
+    }
+
+    /** The worst of the modes: violated, then unknown, then as expected. */
+    public int exitCode() {
+        int worst = worst(modes.stream().map(JudgedMode::exitCode).toList());
+        // Even a run that may end in any way must have tested something.
+        boolean testedNothing = modes.stream().allMatch(mode -> mode.vacuous() && mode.unknown());
+        return worst == ExitCode.AS_EXPECTED && testedNothing ? ExitCode.UNKNOWN : worst;
+    }
+
+    /** Of several exit codes the one that says most: violated, unreadable, the testbed failed, wrong usage, unknown. */
+    public static int worst(List<Integer> codes) {
+        int[] worstFirst = {
+            ExitCode.VIOLATED, ExitCode.UNREADABLE_INPUT, ExitCode.TESTBED, ExitCode.USAGE, ExitCode.UNKNOWN
+        };
+        for (int code : worstFirst) {
+            if (codes.contains(code)) {
+                return code;
+            }
+        }
+        return ExitCode.AS_EXPECTED;
+    }
+}

@@ -1,0 +1,163 @@
+package dev.minos.cli.internal.check;
+
+import dev.minos.checker.Counterexample;
+import dev.minos.checker.Verdict;
+import dev.minos.checker.measure.ModeConsistency;
+import dev.minos.cli.ExitCode;
+import dev.minos.history.History;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What was found of one read mode of a history: of everything that is not a read, and the reads of that mode.
+ *
+ * @param mode null when the history's reads name none
+ * @param operations how many operations were judged
+ * @param expectation what {@code run.json} expects of the mode; null without one
+ * @param good what a verdict without violation is called
+ * @param measures the weaker consistency that it had; null if nobody asked
+ * @param history what was judged; null if there was nothing, or something else than keys that hold values
+ */
+public record JudgedMode(
+        @Nullable String mode,
+        int operations,
+        int keys,
+        Verdict verdict,
+        @Nullable Expected expectation,
+        String good,
+        @Nullable ModeConsistency measures,
+        @Nullable History history,
+        Remarks remarks) {
+
+    /** The word for an invariant that holds. */
+    public static final String VALID = "valid";
+
+    private static final int KEYS_WARNED_OF = 5;
+
+    /**
+     * What a user should know beside the verdict.
+     *
+     * @param vacuous why nothing was observed; null if something was
+     * @param hints what would explain the first violation
+     */
+    record Remarks(@Nullable String vacuous, List<String> hints) {
+        static final Remarks NONE = new Remarks(null, List.of());
+    }
+
+    /** What a run expects of a mode. */
+    enum Expected {
+        LINEARIZABLE("linearizable"),
+        KEPT("kept"),
+        VIOLATION("violation"),
+        /** A violation, but the run did not come to its end: it may not have come to the violation either. */
+        VIOLATION_YET_TO_COME("violation"),
+        ANY("any");
+
+        private final String word;
+
+        Expected(String word) {
+            this.word = word;
+        }
+
+        /** By the word in {@code run.json}; null for another word. */
+        static @Nullable Expected of(String word) {
+            for (Expected expected : values()) {
+                if (expected.word().equals(word)) {
+                    return expected;
+                }
+            }
+            return null;
+        }
+
+        String word() {
+            return word;
+        }
+    }
+
+    /** Unknown instead of linearizable if nothing was observed that could have been wrong. */
+    JudgedMode unknownIfVacuous() {
+        if (!vacuous() || !(verdict instanceof Verdict.Linearizable)) {
+            return this;
+        }
+        Verdict unknown =
+                new Verdict.Unknown("there is nothing to judge: " + remarks.vacuous(), verdict.keys(), verdict.nanos());
+        return new JudgedMode(mode, operations, keys, unknown, expectation, good, measures, history, remarks);
+    }
+
+    boolean vacuous() {
+        return remarks.vacuous() != null;
+    }
+
+    /** What deserves a warning although it is no violation. */
+    List<String> warnings() {
+        if (!(verdict instanceof Verdict.Linearizable)) {
+            return List.of();
+        }
+        if (vacuous()) {
+            return List.of("vacuous history: " + remarks.vacuous()
+                    + ", so any store would pass; --fail-on-vacuous makes this exit 2");
+        }
+        return verdict.keys().stream()
+                .filter(key -> good.equals(VALID) && !key.reason().isEmpty())
+                .limit(KEYS_WARNED_OF)
+                .map(key -> (key.key() == null ? "" : "key " + key.key() + ": ") + key.reason())
+                .toList();
+    }
+
+    /** Of a model of the checker. */
+    JudgedMode(
+            @Nullable String mode,
+            int operations,
+            int keys,
+            Verdict verdict,
+            @Nullable Expected expectation,
+            @Nullable ModeConsistency measures,
+            @Nullable History history) {
+        this(mode, operations, keys, verdict, expectation, "linearizable", measures, history, Remarks.NONE);
+    }
+
+    /** The verdict in a word. */
+    String word() {
+        return verdict instanceof Verdict.Linearizable ? good : verdict.word();
+    }
+
+    boolean violated() {
+        return verdict instanceof Verdict.Violated;
+    }
+
+    boolean unknown() {
+        return verdict instanceof Verdict.Unknown;
+    }
+
+    List<Counterexample> counterexamples() {
+        return verdict instanceof Verdict.Violated violated ? violated.counterexamples() : List.of();
+    }
+
+    double millis() {
+        return Math.round(verdict.nanos() / 1e4) / 100.0;
+    }
+
+    /** What is impossible, or why it is not known; null for a linearizable history. */
+    @Nullable
+    String reason() {
+        if (verdict instanceof Verdict.Unknown unknown) {
+            return unknown.reason();
+        }
+        List<Counterexample> found = counterexamples();
+        return found.isEmpty() ? null : found.get(0).sentence();
+    }
+
+    /** The exit code for this mode alone. */
+    int exitCode() {
+        if (expectation == Expected.ANY) {
+            return ExitCode.AS_EXPECTED;
+        }
+        if (unknown()) {
+            return ExitCode.UNKNOWN;
+        }
+        if (expectation == Expected.VIOLATION_YET_TO_COME) {
+            return violated() ? ExitCode.AS_EXPECTED : ExitCode.UNKNOWN;
+        }
+        return violated() == (expectation == Expected.VIOLATION) ? ExitCode.AS_EXPECTED : ExitCode.VIOLATED;
+    }
+}

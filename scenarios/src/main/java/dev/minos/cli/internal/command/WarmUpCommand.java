@@ -1,0 +1,50 @@
+package dev.minos.cli.internal.command;
+
+import dev.minos.cli.ExitCode;
+import dev.minos.fault.Trees;
+import dev.minos.kv.NodeArchive;
+import dev.minos.scenario.Catalogue;
+import dev.minos.system.Build;
+import dev.minos.system.local.LocalCluster;
+import dev.minos.system.local.StateFile;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code minos warm-up}, for the launcher: loads what commands load, or archives what nodes do. */
+@Command(name = "warm-up", hidden = true)
+final class WarmUpCommand implements Callable<Integer> {
+    @Option(names = "--nodes")
+    private @Nullable Path nodes;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (nodes == null) {
+            Catalogue.suites();
+            rehearse();
+            return ExitCode.AS_EXPECTED;
+        }
+        String jars = String.join(File.pathSeparator, Build.jars());
+        return NodeArchive.make(nodes, jars) ? ExitCode.AS_EXPECTED : ExitCode.TESTBED;
+    }
+
+    /** A cluster's start and end: most commands do it, and a user waits for it. */
+    private static void rehearse() throws IOException, InterruptedException {
+        Path home = Files.createTempDirectory("minos-warm-up-");
+        try {
+            LocalCluster.Plan plan = new LocalCluster.Plan(1, null, Map.of("failpoints", "true"), Set.of());
+            try (LocalCluster cluster = LocalCluster.start(plan, StateFile.in(home), line -> {})) {
+                StateFile.in(home).read(); // as whoever looks for the cluster does
+            }
+        } finally {
+            Trees.remove(home);
+        }
+    }
+}

@@ -1,0 +1,162 @@
+package dev.minos.cli.internal.run;
+
+import dev.minos.cli.ExitCode;
+import dev.minos.cli.UsageException;
+import dev.minos.fault.NodeProcess;
+import dev.minos.fault.Trees;
+import dev.minos.scenario.Catalogue;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.Scenario;
+import dev.minos.system.NodeOutput;
+import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.preflight.Exchange;
+import dev.minos.system.internal.preflight.Preflight;
+import dev.minos.system.internal.preflight.Probeable;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code minos probe}. */
+@Command(
+        name = "probe",
+        mixinStandardHelpOptions = true,
+        description = "Checks a system file against a healthy cluster and prints each request and response.",
+        footer = {
+            "",
+            "Exit codes: 0 the file fits the store; 3 the cluster did not start or stay up;",
+            "64 wrong usage; 65 the file is unreadable or does not fit the responses."
+        })
+public final class ProbeCommand implements Callable<Integer> {
+    private static final Duration START_PATIENCE = Duration.ofSeconds(60);
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Option(
+            names = "--system",
+            paramLabel = "FILE.yaml",
+            required = true,
+            description = "System file to check (systems/README.md).")
+    private String file = "";
+
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "Number of nodes to start; default: 3, or the number of hosts if there are fewer.")
+    private @Nullable Integer nodes;
+
+    @Option(names = "--hosts", paramLabel = "FILE", description = "Start the nodes on these hosts, over SSH.")
+    private @Nullable Path hosts;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Directory that keeps the nodes' logs if the probe fails; default: runs.")
+    private Path out = Path.of("runs");
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (!(SystemChoice.of(file) instanceof SystemChoice.Described described)) {
+            throw new UsageException("Only a system file can be probed, such as systems/etcd.yaml.");
+        }
+        SystemChoice choice = hosts == null ? described : SystemChoice.on(hosts, described);
+        Scenario healthy = Catalogue.scenario("healthy").orElseThrow().withNodes(nodes(choice));
+        Relaunch relaunch = new Relaunch(spec);
+        relaunch.demandIf(choice.needsNamespaces());
+        if (relaunch.isDue()) {
+            return relaunch.call();
+        }
+        RunDirectory directory = new RunDirectory(Files.createTempDirectory(Files.createDirectories(out), "probe-"));
+        try (SystemUnderTest system = choice.systems(1, Links.AS_NEEDED).make(healthy, directory)) {
+            probe(system, directory);
+        } catch (IOException e) {
+            if (Files.isDirectory(directory.nodes())) {
+                spec.commandLine().getOut().println("logs     " + directory.nodes());
+            } else {
+                Trees.remove(directory.path());
+            }
+            throw e;
+        }
+        Trees.remove(directory.path());
+        return ExitCode.AS_EXPECTED;
+    }
+
+    private int nodes(SystemChoice choice) {
+        if (nodes == null) {
+            return choice instanceof SystemChoice.OnHosts remote
+                    ? Math.min(3, remote.hosts().hosts().size())
+                    : 3;
+        }
+        if (nodes < 1 || nodes > RunCommand.MOST_NODES) {
+            throw new UsageException("--nodes is " + nodes + ", expected 1 to " + RunCommand.MOST_NODES + ".");
+        }
+        return nodes;
+    }
+
+    private void probe(SystemUnderTest system, RunDirectory directory) throws IOException, InterruptedException {
+        PrintWriter terminal = spec.commandLine().getOut();
+        terminal.println("waiting for " + String.join(", ", system.nodes()));
+        terminal.flush();
+        system.start(START_PATIENCE);
+        terminal.println("ready: " + system.states());
+        Printer printer = new Printer(terminal);
+        if (!((Probeable) system).preflight(printer, () -> false)) {
+            system.fetchLogs();
+            throw new IOException(whyAborted(system, directory));
+        }
+        terminal.println();
+        terminal.println(file + " fits the store: " + printer.exchanges + " requests, " + printer.warnings
+                + (printer.warnings == 1 ? " warning." : " warnings."));
+    }
+
+    private static String whyAborted(SystemUnderTest system, RunDirectory directory) {
+        if (system.crashes().isEmpty()) {
+            return String.valueOf(system.loss());
+        }
+        NodeProcess.Exit exit = system.crashes().get(0);
+        return "Node " + exit.node() + " crashed during the probe (exit code " + exit.code() + "): "
+                + new NodeOutput(directory.nodes().resolve(exit.node())).lastWords();
+    }
+
+    /** Prints every exchange, but one that repeats while the preflight waits only once. */
+    private static final class Printer implements Preflight.Listener {
+        private final PrintWriter terminal;
+        private final Set<String> printed = new HashSet<>();
+        private int exchanges;
+        private int warnings;
+
+        Printer(PrintWriter terminal) {
+            this.terminal = terminal;
+        }
+
+        @Override
+        public void exchanged(Exchange exchange) {
+            exchanges++;
+            if (printed.add(exchange.text())) {
+                print(exchange.text());
+            }
+        }
+
+        @Override
+        public void warned(String text) {
+            warnings++;
+            print("warning: " + text);
+        }
+
+        private void print(String text) {
+            terminal.println();
+            terminal.println(text);
+            terminal.flush();
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package dev.minos.cli.internal.support;
+
+import dev.minos.cli.ExitCode;
+import dev.minos.cli.UnreadableInputException;
+import dev.minos.cli.UsageException;
+import dev.minos.history.HistoryFormatException;
+import dev.minos.scenario.Reason;
+import dev.minos.system.internal.preflight.DescriptionMismatchException;
+import java.io.IOException;
+
+/** How an exception is told to people: one sentence and an exit code, never a stack trace (unless {@code MINOS_DEBUG} is set). */
+public record Failure(String sentence, int exitCode) {
+    public static Failure of(Throwable exception) {
+        if (System.getenv("MINOS_DEBUG") != null) {
+            exception.printStackTrace();
+        }
+        if (exception instanceof UsageException) {
+            return new Failure(Reason.of(exception), ExitCode.USAGE);
+        }
+        if (exception instanceof UnreadableInputException
+                || exception instanceof HistoryFormatException
+                || exception instanceof DescriptionMismatchException) {
+            return new Failure(Reason.of(exception), ExitCode.UNREADABLE_INPUT);
+        }
+        if (exception instanceof IOException || exception instanceof IllegalStateException) {
+            return new Failure(Reason.of(exception), ExitCode.TESTBED);
+        }
+        return new Failure(
+                "The testbed failed: " + exception.getClass().getSimpleName() + ": " + Reason.of(exception)
+                        + " (set MINOS_DEBUG=1 to see where)",
+                ExitCode.TESTBED);
+    }
+}

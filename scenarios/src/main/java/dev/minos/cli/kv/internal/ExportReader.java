@@ -1,0 +1,157 @@
+package dev.minos.cli.kv.internal;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import dev.minos.cli.UnreadableInputException;
+import dev.minos.kv.client.Bytes;
+import java.io.BufferedInputStream;
+import java.io.BufferedReader;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the output of {@code minos kv export}, or of {@code list --json}, one key at a time. One thread. */
+final class ExportReader implements Closeable {
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
+    private static final List<String> FIELDS = List.of("key", "keyBase64", "value", "valueBase64", "expires");
+    /** They describe the cluster that the key came from. */
+    private static final List<String> IGNORED = List.of("version", "lease");
+
+    /** The longest time to live that a node accepts. */
+    private static final Duration LONGEST_TTL = Duration.ofDays(3650);
+
+    private final String name;
+    private final JsonParser json;
+    private int line = 1;
+
+    record Item(int line, Bytes key, Bytes value, @Nullable Instant expires) {}
+
+    /** @param name of the file, for messages */
+    ExportReader(Path file, String name) throws IOException {
+        this.name = name;
+        this.json = FACTORY.createParser(new BufferedInputStream(Files.newInputStream(file)));
+    }
+
+    /**
+     * Reads a whole file.
+     *
+     * @throws UnreadableInputException with file and line
+     */
+    static void validate(Path file, String name) throws IOException {
+        try (ExportReader reader = new ExportReader(file, name)) {
+            while (reader.next() != null) {
+                continue;
+            }
+        }
+        // Jackson decodes overlong forms, which would import other bytes than the file has.
+        try (BufferedReader lines = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1)) {
+            int number = 1;
+            for (String text = lines.readLine(); text != null; text = lines.readLine(), number++) {
+                if (!Bytes.of(text.getBytes(StandardCharsets.ISO_8859_1)).isText()) {
+                    throw wrong(name, number, "not valid UTF-8");
+                }
+            }
+        }
+    }
+
+    /**
+     * The next key, or null at the end.
+     *
+     * @throws UnreadableInputException with file and line
+     */
+    @Nullable
+    Item next() {
+        boolean begun = false;
+        try {
+            JsonToken first = json.nextToken();
+            if (first == null) {
+                return null;
+            }
+            begun = true;
+            line = json.currentTokenLocation().getLineNr();
+            if (first != JsonToken.START_OBJECT) {
+                throw wrong("expected one object a line, such as {\"key\":\"a\",\"value\":\"1\"}");
+            }
+            Map<String, String> fields = fields();
+            Bytes key = bytes(fields, "key");
+            if (key.size() == 0) {
+                throw wrong("the key is empty");
+            }
+            return new Item(line, key, bytes(fields, "value"), expires(fields.get("expires")));
+        } catch (IOException e) {
+            line = begun ? line : json.currentLocation().getLineNr();
+            throw wrong("not a complete JSON object in UTF-8 with each field once");
+        }
+    }
+
+    private Map<String, String> fields() throws IOException {
+        Map<String, String> fields = new HashMap<>();
+        while (json.nextToken() == JsonToken.FIELD_NAME) {
+            String field = json.currentName();
+            JsonToken value = json.nextToken();
+            if (IGNORED.contains(field)) {
+                json.skipChildren();
+            } else if (!FIELDS.contains(field)) {
+                throw wrong("unknown field \"" + field + "\"; the fields are " + String.join(", ", FIELDS));
+            } else if (value != JsonToken.VALUE_STRING) {
+                throw wrong("\"" + field + "\" must be a string");
+            } else {
+                fields.put(field, json.getText());
+            }
+        }
+        return fields;
+    }
+
+    private Bytes bytes(Map<String, String> fields, String field) {
+        String text = fields.get(field);
+        String base64 = fields.get(field + "Base64");
+        if ((text == null) == (base64 == null)) {
+            throw wrong("exactly one of \"" + field + "\" and \"" + field + "Base64\" is required");
+        }
+        try {
+            return text != null ? Bytes.of(text) : Bytes.of(Base64.getDecoder().decode(base64));
+        } catch (IllegalArgumentException e) {
+            throw wrong(
+                    text != null ? "\"" + field + "\" is not valid Unicode" : "\"" + field + "Base64\" is not Base64");
+        }
+    }
+
+    private @Nullable Instant expires(@Nullable String text) {
+        try {
+            Instant expires = text == null ? null : Instant.parse(text);
+            if (expires != null && expires.isAfter(Instant.now().plus(LONGEST_TTL))) {
+                throw wrong("\"expires\" is more than ten years from now");
+            }
+            return expires;
+        } catch (DateTimeParseException e) {
+            throw wrong("\"expires\" must be a time such as 2030-01-31T12:00:00Z");
+        }
+    }
+
+    private UnreadableInputException wrong(String what) {
+        return wrong(name, line, what);
+    }
+
+    private static UnreadableInputException wrong(String name, int line, String what) {
+        return new UnreadableInputException(name + ":" + line + ": " + what + ". Nothing was imported.");
+    }
+
+    @Override
+    public void close() throws IOException {
+        json.close();
+    }
+}

@@ -1,0 +1,93 @@
+package dev.minos.cli.kv.internal;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Does something for as long as a lock or a leadership lasts, and gives that up when the process is stopped.
+ *
+ * @param lost completes when it has ended without having been released
+ */
+record Holder(CompletableFuture<Void> lost, BooleanSupplier isHeld, Runnable release) {
+    private static final Duration END_PATIENCE = Duration.ofSeconds(5);
+
+    /** Waits until it is lost; so there is never an exit code. */
+    Optional<Integer> await() throws InterruptedException {
+        Thread hook = new Thread(release, "release");
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            lost.get();
+            return Optional.empty();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        } finally {
+            removed(hook);
+        }
+    }
+
+    /** Runs a command with the fencing token in a variable. Its exit code; empty if what was held was lost meanwhile. */
+    Optional<Integer> run(List<String> command, String variable, long token) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+        builder.environment().put(variable, Long.toString(token));
+        Process process = builder.start();
+        // Ctrl-C reaches the command by itself; SIGTERM to this process alone does not. Until it has ended, the lock is
+        // renewed; then it is given up here, since the main thread is not waited for.
+        Thread hook = new Thread(
+                () -> {
+                    end(process);
+                    release.run();
+                },
+                "end-command");
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            CompletableFuture<Void> ended = lost.thenRun(() -> end(process));
+            int code = process.waitFor();
+            if (!isHeld.getAsBoolean()) {
+                if (lost.isDone()) {
+                    ended.join();
+                }
+                return Optional.empty();
+            }
+            return Optional.of(code);
+        } catch (InterruptedException e) {
+            end(process);
+            throw e;
+        } finally {
+            removed(hook);
+        }
+    }
+
+    /** Ends the command and what it has started; who does not go when asked is killed. */
+    private static void end(Process process) {
+        List<ProcessHandle> all = Stream.concat(process.descendants(), Stream.of(process.toHandle()))
+                .toList();
+        all.forEach(ProcessHandle::destroy);
+        CompletableFuture<?> ended =
+                CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new));
+        try {
+            ended.get(END_PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException late) {
+            all.forEach(ProcessHandle::destroyForcibly);
+        } catch (InterruptedException e) {
+            all.forEach(ProcessHandle::destroyForcibly);
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void removed(Thread hook) throws InterruptedException {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException shuttingDown) {
+            // It runs already, and what it ends may need the lock until then.
+            hook.join();
+        }
+    }
+}

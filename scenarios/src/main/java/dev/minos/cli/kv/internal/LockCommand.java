@@ -1,0 +1,67 @@
+package dev.minos.cli.kv.internal;
+
+import dev.minos.cli.ExitCode;
+import dev.minos.kv.client.KvClient;
+import dev.minos.kv.client.Lease;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code minos kv lock}. */
+@Command(
+        name = "lock",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        synopsisHeading = "%nUsage: ",
+        customSynopsis = "minos kv lock [OPTIONS] NAME -- COMMAND [ARGUMENTS]",
+        description =
+                "Runs a command while it has a lock. The command finds the fencing token in MINOS_LOCK_TOKEN, and is"
+                        + " ended when the lock is lost. Its exit code is this one's.")
+public final class LockCommand extends KvSubcommand {
+    @Parameters(index = "0", paramLabel = "NAME", description = "The lock: a key that must not be used otherwise.")
+    private String name = "";
+
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", description = "What to run.")
+    private List<String> command = new ArrayList<>();
+
+    @Option(
+            names = "--ttl",
+            paramLabel = "10s",
+            defaultValue = "10s",
+            description = "How long the lock outlives its owner (${DEFAULT-VALUE}).")
+    private String ttl = "10s";
+
+    @Option(
+            names = "--wait",
+            paramLabel = "1m",
+            defaultValue = "1m",
+            description = "How long to wait for it (${DEFAULT-VALUE}).")
+    private String wait = "1m";
+
+    @Override
+    int with(KvClient client) throws IOException, InterruptedException {
+        String owner = "pid " + ProcessHandle.current().pid();
+        Optional<Lease> lock =
+                client.lock(name, owner, Connection.duration("--ttl", ttl), Connection.duration("--wait", wait));
+        if (lock.isEmpty()) {
+            return no("Somebody else has the lock '" + name + "'.");
+        }
+        try (Lease held = lock.get()) {
+            return new Holder(held.lost(), held::isHeld, held::close)
+                    .run(command, "MINOS_LOCK_TOKEN", held.token())
+                    .orElseGet(() -> fail(
+                            new IOException("the lock '" + name + "' was lost while the command ran"),
+                            ExitCode.UNKNOWN));
+        }
+    }
+
+    /** What the command is given is its own affair. */
+    @Override
+    List<String> words() {
+        return List.of(name);
+    }
+}

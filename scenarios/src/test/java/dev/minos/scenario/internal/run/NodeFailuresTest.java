@@ -1,0 +1,136 @@
+package dev.minos.scenario.internal.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.fault.NodeProcess;
+import dev.minos.scenario.Catalogue;
+import dev.minos.scenario.Progress;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.output.RunFacts;
+import dev.minos.scenario.internal.verdict.FaultVerbs;
+import dev.minos.system.LogRules;
+import dev.minos.system.SystemUnderTest;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A run without end, of one node on another host: its log is here only when it has been fetched. */
+final class NodeFailuresTest {
+    private static final LogRules RULES = LogRules.general()
+            .with(
+                    List.of(),
+                    List.of(new LogRules.Allowed(Pattern.compile("disk"), Set.of("disk-full"), true, "it is full")));
+
+    private final List<String> log = new ArrayList<>(List.of("ready"));
+    private final List<NodeProcess.Exit> exits = new ArrayList<>();
+    private final FaultVerbs faults = new FaultVerbs();
+    private final RunState state = new RunState();
+    private long nanos;
+    private Duration fetching = Duration.ZERO;
+    private SystemUnderTest system;
+    private NodeFailures complaints;
+
+    @BeforeEach
+    void start(@TempDir Path home) throws IOException {
+        RunDirectory directory = new RunDirectory(home);
+        Path copy = Files.createDirectories(directory.nodes().resolve("n1")).resolve("node.log");
+        system = (SystemUnderTest) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {SystemUnderTest.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "nodes" -> List.of("n1");
+                    case "logRules" -> RULES;
+                    case "crashes" -> List.copyOf(exits);
+                    case "fetchLogs" -> {
+                        nanos += fetching.toNanos();
+                        yield Files.write(copy, log);
+                    }
+                    default -> throw new UnsupportedOperationException(method.getName());
+                });
+        Progress.Display display = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+        ScenarioRun.Setup setup = new ScenarioRun.Setup(1, "soak", "run", (scenario, where) -> system, display);
+        Scenario soak = Catalogue.scenario("soak").orElseThrow();
+        complaints = new NodeFailures(new RunFacts(soak, setup, directory, Instant.EPOCH, () -> nanos), system, state);
+    }
+
+    @Test
+    void aCrashInTheLogEndsItAfterAMinute() {
+        log.add("panic: no");
+        assertFalse(endsAt(1));
+        assertFalse(endsAt(60));
+        assertTrue(endsAt(61));
+    }
+
+    @Test
+    void aCrashInTheLogCountsWhenASignalComesFirst() throws Exception {
+        log.add("panic: no");
+        assertFalse(endsAt(1));
+        assertEquals(List.of("the log of n1 tells of a crash, line 2: panic: no"), stopped());
+    }
+
+    @Test
+    void aSlowLookDoesNotPutOffTheNextOne() throws Exception {
+        fetching = Duration.ofSeconds(2);
+        assertFalse(endsAt(1));
+        log.add("panic: no");
+        assertFalse(endsAt(4));
+        assertEquals(List.of("the log of n1 tells of a crash, line 2: panic: no"), stopped());
+    }
+
+    @Test
+    void eachLineHasItsOwnMinuteToBeExcused() {
+        log.add("panic: disk");
+        assertFalse(endsAt(1));
+        faults.add("disk-full n1", List.of("n1"));
+        log.add("panic: no");
+        assertFalse(endsAt(61));
+    }
+
+    @Test
+    void neitherWhatWasExcusedLaterCountsNorWhatTheSignalDid() throws Exception {
+        log.add("panic: disk");
+        assertFalse(endsAt(1));
+        faults.add("disk-full n1", List.of("n1"));
+        state.interrupt();
+        log.add("panic: interrupted");
+        assertFalse(endsAt(2));
+        exits.add(new NodeProcess.Exit("n1", 4711, 130, false));
+        assertEquals(List.of(), stopped());
+    }
+
+    @Test
+    void aNodeThatEndedIsQuotedFromTheLogOnItsHost() throws Exception {
+        log.add("farewell");
+        exits.add(new NodeProcess.Exit("n1", 4711, 1, false));
+        assertTrue(endsAt(1));
+        assertEquals(List.of("node n1 ended by itself with exit code 1 (the end of its log: farewell)"), stopped());
+    }
+
+    private boolean endsAt(int second) {
+        nanos = Duration.ofSeconds(second).toNanos();
+        return complaints.isReasonToEnd(faults);
+    }
+
+    private List<String> stopped() throws IOException, InterruptedException {
+        state.interrupt();
+        system.fetchLogs();
+        return complaints.atTheEnd(faults);
+    }
+}
