@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.kv.security.Tokens;
+import dev.minos.testing.TakesLong;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package dev.minos.kv;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -7,6 +7,7 @@ import dev.minos.kv.client.Bytes;
 import dev.minos.kv.client.Event;
 import dev.minos.kv.client.KvClient;
 import dev.minos.kv.client.Watch;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

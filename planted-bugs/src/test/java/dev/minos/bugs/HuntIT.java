@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.bugs.client.Plain;
 import dev.minos.bugs.planted.CasWithoutCompare;
 import dev.minos.bugs.planted.ReadBeforeApply;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Path;
 import net.bytebuddy.asm.Advice;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A sample of the hunts, with real nodes; {@code planted-bugs/hunt} does all of them. */
@@ -19,10 +19,7 @@ final class HuntIT {
     private Path runs = Path.of("");
 
     @Test
-    @EnabledIfSystemProperty(
-            named = "minos.long",
-            matches = "true",
-            disabledReason = "takes long; run by -Dminos.long=true")
+    @TakesLong
     void readsOfAnOlderStateAreCaught() throws IOException, InterruptedException {
         caught(new ReadBeforeApply());
     }
@@ -39,10 +36,7 @@ final class HuntIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(
-            named = "minos.long",
-            matches = "true",
-            disabledReason = "takes long; run by -Dminos.long=true")
+    @TakesLong
     void healthyNodesGoThroughTheSameScenario() throws IOException, InterruptedException {
         Hunter.Trial trial = new Hunter(runs).once(new CasWithoutCompare().hunt(), Plain.class.getName(), 1);
         assertTrue(trial.asExpected(), trial.toString());

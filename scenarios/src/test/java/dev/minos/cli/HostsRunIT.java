@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minos.JvmUnderTest;
-import dev.minos.TakesLong;
 import dev.minos.fault.Tools;
 import dev.minos.kv.NodeMain;
+import dev.minos.testing.TakesLong;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.minos.TakesLong;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.JvmUnderTest;
-import dev.minos.TakesLong;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
 import dev.minos.fault.FaultLog;
 import dev.minos.fault.Injection;
 import dev.minos.fault.Injector;
 import dev.minos.history.Outcome;
+import dev.minos.testing.TakesLong;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -20,6 +20,7 @@ import dev.minos.fault.Network;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Trouble;
 import dev.minos.fault.ssh.internal.Firewall;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,6 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Faults on hosts behind real sshds, each in a network namespace of its own; what they do is seen from outside. */
@@ -126,10 +126,7 @@ class RemoteHostsIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(
-            named = "minos.long",
-            matches = "true",
-            disabledReason = "takes long; run by -Dminos.long=true")
+    @TakesLong
     void faultsOverSshShowOnTheHostsAndNothingOutlivesTheConnection() throws Exception {
         String obstacle = Hosts.obstacle();
         assumeTrue(obstacle == null, String.valueOf(obstacle));

@@ -8,12 +8,12 @@ import dev.minos.checker.Drafts;
 import dev.minos.checker.KeyHistory;
 import dev.minos.checker.SmallHistories;
 import dev.minos.checker.internal.order.Certificate;
+import dev.minos.testing.TakesLong;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Every engine on every small history. */
 final class ExhaustiveTest {
@@ -30,10 +30,7 @@ final class ExhaustiveTest {
 
     /** A million of them. */
     @Test
-    @EnabledIfSystemProperty(
-            named = "minos.long",
-            matches = "true",
-            disabledReason = "takes long; run by -Dminos.long=true")
+    @TakesLong
     void everyHistoryOfFourOperationsOverOneValueAndAbsent() {
         SmallHistories.visit(4, 0, 2, engines::check);
         report(1_000_000);

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.JvmUnderTest;
-import dev.minos.TakesLong;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.Linearizability;
 import dev.minos.checker.Verdict;
@@ -17,6 +16,7 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.Rig;
 import dev.minos.system.SystemClient;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;

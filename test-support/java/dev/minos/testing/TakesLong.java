@@ -1,14 +1,19 @@
-package dev.minos;
+package dev.minos.testing;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** A test of a minute or so, which {@code mvn verify} leaves to the gate: {@code -Dminos.long=true} runs it, too. */
+/**
+ * A JUnit test that {@code mvn verify} leaves to {@code .ci/nightly}. {@code -Dminos.long=true} runs these tests too,
+ * and with {@code -Dgroups=long} only these. It has no effect on a jqwik property.
+ */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
+@Tag("long")
 @EnabledIfSystemProperty(
         named = "minos.long",
         matches = "true",
