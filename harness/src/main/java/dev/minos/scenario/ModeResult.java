@@ -1,7 +1,11 @@
 package dev.minos.scenario;
 
+import dev.minos.checker.Anomaly;
 import dev.minos.checker.Counterexample;
+import dev.minos.checker.Validity;
 import dev.minos.checker.measure.ModeConsistency;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * What the judge said of the reads of one mode, with everything else that changes or orders the keys; or of another
  * promise of the workload.
  *
+ * @param violations the counterexamples to linearizability; empty for a checker that does not work key by key
+ * @param anomalies what was violated, by name and with evidence, for any workload
+ * @param details further facts that the checker reported, by name
  * @param measures how far from linearizable they were; null where nobody measured
  */
 public record ModeResult(
@@ -21,9 +28,50 @@ public record ModeResult(
         @Nullable String reason,
         List<Violation> violations,
         @Nullable StaleReads staleness,
-        @Nullable ModeConsistency measures) {
+        @Nullable ModeConsistency measures,
+        List<Anomaly> anomalies,
+        Map<String, List<String>> details) {
     public ModeResult {
         violations = List.copyOf(violations);
+        anomalies = List.copyOf(anomalies);
+        details = Collections.unmodifiableMap(new LinkedHashMap<>(details));
+    }
+
+    /** A result whose anomalies are its counterexamples. */
+    public ModeResult(
+            String mode,
+            Word verdict,
+            Expectation expectation,
+            Size size,
+            @Nullable String reason,
+            List<Violation> violations,
+            @Nullable StaleReads staleness,
+            @Nullable ModeConsistency measures) {
+        this(
+                mode,
+                verdict,
+                expectation,
+                size,
+                reason,
+                violations,
+                staleness,
+                measures,
+                violations.stream().map(ModeResult::anomaly).toList(),
+                Map.of());
+    }
+
+    private static Anomaly anomaly(Violation violation) {
+        return violation.example() != null
+                ? Anomaly.of(violation.example())
+                : Anomaly.of(
+                        "nonlinearizable",
+                        violation.sentence(),
+                        new Anomaly.Evidence("operations on " + violation.key(), violation.operations()));
+    }
+
+    /** The verdict in terms that fit every workload. */
+    public Validity validity() {
+        return verdict.isGood() ? Validity.VALID : verdict == Word.VIOLATED ? Validity.INVALID : Validity.UNKNOWN;
     }
 
     /** Three-valued: a run that could not be decided has not passed. */

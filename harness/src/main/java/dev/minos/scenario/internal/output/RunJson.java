@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.checker.online.OnlineVerdict;
+import dev.minos.scenario.AnomaliesJson;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.MeasuresJson;
@@ -138,6 +139,7 @@ public final class RunJson {
                 .put("millis", mode.size().millis())
                 .put("engine", mode.size().engine())
                 .put("reason", mode.reason());
+        AnomaliesJson.write(json, mode.validity(), mode.anomalies(), mode.details());
         ArrayNode violations = json.putArray("counterexamples");
         mode.violations().forEach(violation -> violations.add(violation(violation)));
         ModeResult.StaleReads stale = mode.staleness();

@@ -1,0 +1,130 @@
+package dev.minos.checker;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of checking a history against any guarantee: valid, invalid with named anomalies, or unknown with a reason.
+ * {@link Verdict} is the special case for linearizability, key by key. Immutable.
+ *
+ * <pre>{@code
+ * List<Anomaly> anomalies = new ArrayList<>();
+ * anomalies.add(Anomaly.of("wrong-total", "A read saw a total of 97, not 100.", Evidence.of("read 40 and 57", read)));
+ * return CheckResult.of(reads, anomalies);
+ * }</pre>
+ */
+public final class CheckResult {
+    private final Validity validity;
+    private final long operations;
+    private final List<Anomaly> anomalies;
+    private final @Nullable String reason;
+    private final Map<String, List<String>> details;
+    private final @Nullable Verdict verdict;
+
+    private CheckResult(
+            Validity validity,
+            long operations,
+            List<Anomaly> anomalies,
+            @Nullable String reason,
+            Map<String, List<String>> details,
+            @Nullable Verdict verdict) {
+        this.validity = validity;
+        this.operations = operations;
+        this.anomalies = List.copyOf(anomalies);
+        this.reason = reason;
+        this.details = Collections.unmodifiableMap(new LinkedHashMap<>(details));
+        this.verdict = verdict;
+    }
+
+    /**
+     * The result of a complete check: invalid if it found an anomaly, unknown if it had nothing to check, otherwise valid.
+     *
+     * @param operations how many operations were checked; count only those that could have shown an anomaly
+     */
+    public static CheckResult of(long operations, List<Anomaly> anomalies) {
+        if (operations < 0) {
+            throw new IllegalArgumentException("the number of checked operations is negative: " + operations);
+        }
+        if (operations == 0 && anomalies.isEmpty()) {
+            return unknown("the checker found no operation to check");
+        }
+        Validity validity = anomalies.isEmpty() ? Validity.VALID : Validity.INVALID;
+        return new CheckResult(validity, operations, anomalies, null, Map.of(), null);
+    }
+
+    /** The result of a check that could not decide, for instance because its time ran out. */
+    public static CheckResult unknown(String reason) {
+        if (reason.isBlank()) {
+            throw new IllegalArgumentException("an unknown result needs a reason");
+        }
+        return new CheckResult(Validity.UNKNOWN, 0, List.of(), reason, Map.of(), null);
+    }
+
+    /** A linearizability verdict, with one anomaly for each counterexample. */
+    public static CheckResult of(Verdict verdict) {
+        return of(verdict, Anomaly::of);
+    }
+
+    /** The same, with anomalies that the caller makes from the counterexamples. */
+    public static CheckResult of(Verdict verdict, Function<Counterexample, Anomaly> naming) {
+        if (verdict instanceof Verdict.Violated violated) {
+            List<Anomaly> found =
+                    violated.counterexamples().stream().map(naming).toList();
+            return new CheckResult(Validity.INVALID, verdict.operations(), found, null, Map.of(), verdict);
+        }
+        String reason = verdict instanceof Verdict.Unknown unknown ? unknown.reason() : null;
+        Validity validity = reason == null ? Validity.VALID : Validity.UNKNOWN;
+        return new CheckResult(validity, verdict.operations(), List.of(), reason, Map.of(), verdict);
+    }
+
+    /** The same result with one more named fact, such as the isolation levels that the history refutes. */
+    public CheckResult withDetail(String name, List<String> values) {
+        Map<String, List<String>> more = new LinkedHashMap<>(details);
+        more.put(name, List.copyOf(values));
+        return new CheckResult(validity, operations, anomalies, reason, more, verdict);
+    }
+
+    /** Whether the guarantee holds. */
+    public Validity validity() {
+        return validity;
+    }
+
+    /** How many operations were checked. */
+    public long operations() {
+        return operations;
+    }
+
+    /** The anomalies found; empty unless the result is invalid. */
+    public List<Anomaly> anomalies() {
+        return anomalies;
+    }
+
+    /** Why the result is unknown; null for the other results. */
+    public @Nullable String reason() {
+        return reason;
+    }
+
+    /** The facts added by {@link #withDetail}, in that order. */
+    public Map<String, List<String>> details() {
+        return details;
+    }
+
+    /** The linearizability verdict that this result was made from; null if there is none. */
+    public @Nullable Verdict verdict() {
+        return verdict;
+    }
+
+    @Override
+    public String toString() {
+        return switch (validity) {
+            case VALID -> "valid";
+            case UNKNOWN -> "unknown: " + reason;
+            case INVALID ->
+                "invalid: " + anomalies.stream().map(Anomaly::name).distinct().toList();
+        };
+    }
+}
