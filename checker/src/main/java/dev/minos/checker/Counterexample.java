@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key the key, null for operations without one
  * @param operations in the order of their invocations
- * @param roles what part each operation plays, by its {@link Operation#index}
+ * @param roles what part each operation plays, by its {@link Operation#index}, in words for display; programs use
+ *     {@link #roleOf}
  * @param kind what sort of thing happened
  * @param sentence what is impossible and what forces it, for a person who knows nothing of the checker
  * @param culprit the operation that should not have returned what it returned
@@ -68,6 +69,43 @@ public record Counterexample(
         ORDER_CONFLICT,
         /** None of the above by itself. */
         OTHER
+    }
+
+    /** The part that an operation plays in a counterexample. */
+    public enum Role {
+        /** The culprit of a stale read, a lost write or a resurrected value: it observed an outdated state. */
+        STALE_OBSERVATION("stale-observation"),
+        /** The write that a {@link #STALE_OBSERVATION} missed, or an earlier observation of that write. */
+        NEWER_STATE("newer-state"),
+        /** The culprit of any other kind of violation. */
+        CULPRIT("culprit"),
+        /** The evidence of any other kind of violation. */
+        EVIDENCE("evidence"),
+        /** Any other operation. */
+        CONTEXT("context");
+
+        private final String label;
+
+        Role(String label) {
+            this.label = label;
+        }
+
+        /** The name of the role in files. */
+        public String label() {
+            return label;
+        }
+    }
+
+    /** The role of the operation with this {@link Operation#index}. */
+    public Role roleOf(int index) {
+        boolean stale = kind == Kind.STALE_READ || kind == Kind.LOST_WRITE || kind == Kind.RESURRECTED_VALUE;
+        if (index == culprit.index()) {
+            return stale ? Role.STALE_OBSERVATION : Role.CULPRIT;
+        }
+        if (evidence != null && index == evidence.index()) {
+            return stale ? Role.NEWER_STATE : Role.EVIDENCE;
+        }
+        return Role.CONTEXT;
     }
 
     /** The {@link Operation#index} of each operation, ascending. */

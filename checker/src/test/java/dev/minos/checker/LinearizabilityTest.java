@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.minos.checker.Counterexample.Role;
 import dev.minos.checker.internal.knossos.Knossos;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
@@ -48,6 +49,7 @@ final class LinearizabilityTest {
                 found.sentence());
         assertEquals(List.of(0, 2, 4), found.indexes());
         assertEquals("stale read", found.roles().get(4));
+        assertEquals(List.of(Role.CONTEXT, Role.NEWER_STATE, Role.STALE_OBSERVATION), roles(found));
         assertEquals(1_800_000_000L, found.gapNanos());
     }
 
@@ -69,6 +71,7 @@ final class LinearizabilityTest {
         clients.invoke(1, "write", "x", "a").ok(1).invoke(1, "delete", "x").ok(1);
         clients.invoke(2, "read", "x").ok(2, "a");
         assertEquals(Counterexample.Kind.RESURRECTED_VALUE, counterexample().kind());
+        assertEquals(List.of(Role.CONTEXT, Role.NEWER_STATE, Role.STALE_OBSERVATION), roles(counterexample()));
     }
 
     @Test
@@ -91,6 +94,17 @@ final class LinearizabilityTest {
         clients.invoke(1, "cas", "x", List.of("a", "b")).invoke(2, "cas", "x", List.of("a", "c"));
         clients.ok(1).ok(2);
         assertEquals(Counterexample.Kind.DOUBLE_SWAP, counterexample().kind());
+        assertEquals(List.of(Role.CONTEXT, Role.EVIDENCE, Role.CULPRIT), roles(counterexample()));
+    }
+
+    @Test
+    void aRoleDoesNotDependOnTheWordsOfAValue() {
+        clients.invoke(2, "read", "x").ok(2, "stale read");
+        assertEquals(List.of(Role.CULPRIT), roles(counterexample()));
+    }
+
+    private static List<Role> roles(Counterexample found) {
+        return found.indexes().stream().map(found::roleOf).toList();
     }
 
     @Test
