@@ -11,18 +11,38 @@ import java.util.Set;
  * {@code minos run --system CLASS} and found on the class path ({@code MINOS_CLASSPATH}).
  */
 public interface SystemFactory {
-    /** Every read mode, in the order of what they promise; Minos' own nodes know them all. */
-    List<String> READ_MODES = List.of("consistent", "default", "stale");
+    /** The names of {@link ReadMode#STANDARD}, strongest first. */
+    List<String> READ_MODES = ReadMode.STANDARD.stream().map(ReadMode::name).toList();
 
-    /** The read modes that clients of the store understand: some of {@link #READ_MODES}. */
-    Set<String> modes();
+    /** The store's read modes under its own names, strongest first. Default: the modes that {@link #modes} names. */
+    default List<ReadMode> readModes() {
+        return isLikeMinos() ? ReadMode.STANDARD : ReadMode.ofNames(modes());
+    }
+
+    /** Shorthand for {@link #readModes} if the store uses some of {@link #READ_MODES}. Override one of the two. */
+    default Set<String> modes() {
+        return Set.of();
+    }
+
+    /** What the store supports beyond reads and writes. Default: cas, delete and every fault that knows of Raft. */
+    default Set<Capability> capabilities() {
+        return isLikeMinos()
+                ? Capability.STANDARD
+                : Set.of(
+                        Capability.CAS,
+                        Capability.DELETE,
+                        Capability.LEADER,
+                        Capability.MEMBERSHIP,
+                        Capability.RAFT_CONTROL,
+                        Capability.FAILPOINTS);
+    }
 
     /** The node options of scenarios that mean something to it. */
     default Set<String> options() {
         return Set.of();
     }
 
-    /** Whether it does all that Minos' own nodes do, every workload and every option, so that no scenario need be fitted. */
+    /** Shorthand for declaring {@link ReadMode#STANDARD} and {@link Capability#STANDARD}. */
     default boolean isLikeMinos() {
         return false;
     }

@@ -5,6 +5,7 @@ import dev.minos.fault.NodeProcess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A running store as the testbed sees it: nodes to break, clients to drive it. Safe for use by many threads. */
@@ -27,7 +28,17 @@ public interface SystemUnderTest extends AutoCloseable {
         return nodes();
     }
 
-    /** Whether every node answers {@code stale} reads from what it holds itself, so that replicas can be compared. */
+    /** Its read modes, strongest first. If a {@link SystemFactory} made it, the factory's declaration applies. */
+    default List<ReadMode> readModes() {
+        return ReadMode.STANDARD;
+    }
+
+    /** What it supports beyond reads and writes. If a {@link SystemFactory} made it, the factory's declaration applies. */
+    default Set<Capability> capabilities() {
+        return Capability.STANDARD;
+    }
+
+    /** Whether every node serves its node-local read mode, so that replicas can be compared. */
     default boolean showsReplicas() {
         return false;
     }
