@@ -52,7 +52,9 @@
 
     <!-- Classes of integration tests at a time: they mostly wait, for elections and for processes to start. -->
     <it.forks>2</it.forks>
-    <!-- Compiled into the tests of every module: it gives all jqwik properties their seeds and numbers of trials. -->
+    <!-- A test JVM ends before the optimizing compiler pays. .ci/nightly clears this for its long properties. -->
+    <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <!-- Compiled into the tests of every module: Await, @TakesLong, and the seeds and trials of jqwik properties. -->
     <test.support>${maven.multiModuleProjectDirectory}/test-support</test.support>
     <junit.version>5.14.4</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
@@ -176,14 +178,14 @@
             <includes><include>**/*Test.java</include><include>**/*Properties.java</include></includes>
             <trimStackTrace>true</trimStackTrace>
             <forkCount>2</forkCount>
-            <argLine>-Xmx2g -XX:+UseSerialGC</argLine>
+            <argLine>-Xmx2g -XX:+UseSerialGC ${test.jit}</argLine>
           </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId><version>3.6.1</version>
           <configuration>
             <forkCount>${it.forks}</forkCount>
-            <argLine>-Xmx2g -XX:+UseSerialGC</argLine>
+            <argLine>-Xmx2g -XX:+UseSerialGC ${test.jit}</argLine>
           </configuration>
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         </plugin>
@@ -196,7 +198,6 @@
               <removeUnusedImports/>
             </java>
           </configuration>
-          <executions><execution><phase>verify</phase><goals><goal>check</goal></goals></execution></executions>
         </plugin>
         <plugin>
           <artifactId>maven-enforcer-plugin</artifactId><version>3.7.0</version>
@@ -225,22 +226,22 @@
   </build>
 
   <profiles>
-    <!-- Error Prone and NullAway look at everything that is compiled. Only ./minos leaves them out (-Dminos.unchecked), because
-         whoever wants to run Minos would wait for them; it throws such classes away, so that the next build checks them. -->
+    <!-- Error Prone and NullAway; .ci/lint runs them. They make compiling five times slower, so they have a profile, and a
+         directory of their own in which no unchecked class counts as up to date. -->
     <profile>
-      <id>checked</id>
-      <activation><property><name>!minos.unchecked</name></property></activation>
+      <id>lint</id>
       <build>
+        <directory>${project.basedir}/target/lint</directory>
         <pluginManagement>
           <plugins>
             <plugin>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
-                <fork>true</fork>
+                <failOnWarning>true</failOnWarning>
                 <compilerArgs>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <!-- The build has no warnings, so that a new one is seen. Switched off, and why:
+                  <!-- Switched off, and why:
                        ArrayRecordComponent, EnumOrdinal: columns of histories are arrays and small numbers; nobody compares them
                        FutureReturnValueIgnored: a timer's chores, and futures whose end has its own handler, go on by themselves
                        AddressSelection: only loopback addresses are written out
@@ -250,19 +251,6 @@
                        UnnecessaryLambda, OperatorPrecedence, StringConcatToTextBlock, StatementSwitchToExpressionSwitch,
                        CanonicalDuration: a matter of taste -->
                   <arg>-Xplugin:ErrorProne -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:ERROR -XepExcludedPaths:.*/generated-.*-sources/.* -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:AddressSelection:OFF -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InvalidParam:OFF -Xep:RedundantControlFlow:OFF -Xep:UnnecessaryLambda:OFF -Xep:OperatorPrecedence:OFF -Xep:StringConcatToTextBlock:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:CanonicalDuration:OFF</arg>
-                  <!-- A compiler does not live long enough for the optimising tier to pay: half the time without it. -->
-                  <arg>-J-XX:+UseSerialGC</arg>
-                  <arg>-J-XX:TieredStopAtLevel=1</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
