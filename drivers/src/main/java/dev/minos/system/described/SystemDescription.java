@@ -1,11 +1,14 @@
 package dev.minos.system.described;
 
+import dev.minos.fault.Tools;
 import dev.minos.system.Build;
 import dev.minos.system.HttpExchange;
 import dev.minos.system.LogRules;
 import dev.minos.system.described.internal.RequestTemplate;
 import dev.minos.system.described.internal.Template;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -55,6 +58,12 @@ public record SystemDescription(
     /** The program that must be on this machine; null where none is needed. */
     public @Nullable String program() {
         return launch == null ? null : launch.program();
+    }
+
+    /** Whether this machine has what the nodes need. True if no program is needed. */
+    public boolean isInstalled() {
+        String program = program();
+        return program == null || Tools.find(program).isPresent() || Files.isExecutable(Path.of(program));
     }
 
     /** Whether its nodes find each other only by addresses of their own, as they have them inside namespaces. */

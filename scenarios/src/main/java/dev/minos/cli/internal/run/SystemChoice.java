@@ -15,14 +15,18 @@ import dev.minos.system.SystemFactory;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.described.DescribedSystem;
 import dev.minos.system.described.DrivenSystem;
+import dev.minos.system.described.ShippedSystems;
 import dev.minos.system.described.SystemDescription;
 import dev.minos.system.described.SystemFile;
 import dev.minos.system.hosts.HostsFile;
 import dev.minos.yaml.FileMistakeException;
+import dev.minos.yaml.internal.Suggestion;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -48,8 +52,11 @@ public sealed interface SystemChoice {
         if (words.contains(".") && !words.contains("/") && !words.endsWith(".json")) {
             return new Own(words, factory(words));
         }
-        throw new UsageException(
-                "There is no system '" + words + "': name a .yaml file such as systems/etcd.yaml, or a class.");
+        List<String> known = new ArrayList<>(List.of(MINOS));
+        known.addAll(ShippedSystems.names());
+        return new Described(ShippedSystems.named(words)
+                .orElseThrow(() -> new UsageException("There is no system '" + words + "'."
+                        + Suggestion.of(words, known) + " A .yaml file or a class can be named, too.")));
     }
 
     /** What a recorded run was against. */

@@ -1,0 +1,41 @@
+package dev.minos.system.described;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/** The system files that come with Minos: {@code systems/*.yaml} of the source tree, read from the class path. */
+public final class ShippedSystems {
+    private static final String ROOT = "/dev/minos/systems/";
+    private static final List<String> NAMES = List.of("consul", "etcd", "pysyncobj", "raftdb", "rqlite");
+
+    private ShippedSystems() {}
+
+    /** The names that {@code --system} accepts for them, sorted. */
+    public static List<String> names() {
+        return NAMES;
+    }
+
+    public static List<SystemDescription> all() {
+        return NAMES.stream().map(ShippedSystems::read).toList();
+    }
+
+    public static Optional<SystemDescription> named(String name) {
+        return NAMES.contains(name) ? Optional.of(read(name)) : Optional.empty();
+    }
+
+    private static SystemDescription read(String name) {
+        String file = name + ".yaml";
+        try (InputStream in = ShippedSystems.class.getResourceAsStream(ROOT + file)) {
+            if (in == null) {
+                throw new IllegalStateException(ROOT + file + " is not on the class path");
+            }
+            return SystemFile.parse(file, new String(in.readAllBytes(), StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
