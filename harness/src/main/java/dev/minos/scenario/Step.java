@@ -10,17 +10,26 @@ import org.jspecify.annotations.Nullable;
  *
  * @param faults lines as {@code dev.minos.fault.Fault} prints them; none is a step that only waits
  * @param drawn how faults are drawn from the lines during {@code hold}; null holds all of them all the time
+ * @param until prolongs the hold, or the wait of a step without faults; null if the step has a fixed length
  */
 public record Step(
         Duration before,
         List<String> faults,
         Duration hold,
-        @Nullable Drawn drawn) {
+        @Nullable Drawn drawn,
+        @Nullable Until until) {
     public Step {
         if (before.isNegative() || hold.isNegative()) {
             throw new IllegalArgumentException("time runs forwards");
         }
+        if (drawn != null && until != null) {
+            throw new IllegalArgumentException("a step with a pattern has a fixed length");
+        }
         faults = List.copyOf(faults);
+    }
+
+    public Step(Duration before, List<String> faults, Duration hold, @Nullable Drawn drawn) {
+        this(before, faults, hold, drawn, null);
     }
 
     public Step(Duration before, List<String> faults, Duration hold) {
@@ -30,6 +39,22 @@ public record Step(
     /** A shape of schedule and its rhythm; the run's seed decides the rest. */
     public record Drawn(Schedules.Pattern pattern, Schedules.Rhythm rhythm) {}
 
+    /**
+     * A condition that lets a phase last as long as the machine and the store need. The phase ends when its own time is
+     * over and the condition holds, or at the limit. Reaching the limit is not an error.
+     *
+     * @param writes how many writes must be both invoked and acknowledged during the phase
+     * @param within the limit, from the start of the phase
+     */
+    public record Until(int writes, Duration within) {
+        public Until {
+            if (writes < 1 || within.isNegative() || within.isZero()) {
+                throw new IllegalArgumentException("the number of writes and the limit must be positive");
+            }
+        }
+    }
+
+    /** The shortest time that the step takes. */
     public Duration length() {
         return before.plus(hold);
     }
