@@ -103,12 +103,6 @@ public final class HttpServer implements AutoCloseable {
         return listener.address();
     }
 
-    /** A HEAD is done like the GET whose body it leaves out (RFC 9110, section 9.3.2). */
-    public static String method(HttpServerExchange exchange) {
-        String method = exchange.getRequestMethod().toString();
-        return method.equals("HEAD") ? "GET" : method;
-    }
-
     private void route(HttpServerExchange exchange) {
         try {
             Framing.check(exchange);
@@ -121,7 +115,7 @@ public final class HttpServer implements AutoCloseable {
 
     private void route(HttpServerExchange exchange, Target target) {
         Serving now = serving;
-        String method = method(exchange);
+        String method = Route.methodOf(exchange);
         List<Route> here = new ArrayList<>();
         for (Route route : now == null ? early : now.routes()) {
             if (!route.matches(target.path())) {

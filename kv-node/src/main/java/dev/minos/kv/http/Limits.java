@@ -1,7 +1,5 @@
 package dev.minos.kv.http;
 
-import dev.minos.kv.http.internal.request.BadRequestException;
-
 /**
  * What a request may be at most. The log takes entries of 4 MB, so a whole batch must stay below; a key travels in the
  * first line of a request, percent-encoded, and that has 64 KiB.
@@ -33,22 +31,6 @@ public record Limits(int keyBytes, int valueBytes, int batchBytes, int batchKeys
     private static void require(String flag, int value, int most) {
         if (value < 1 || value > most) {
             throw new IllegalArgumentException(flag + " " + value + " is not between 1 and " + most);
-        }
-    }
-
-    public void checkKey(byte[] key) {
-        if (key.length == 0) {
-            throw new BadRequestException("the key is empty");
-        }
-        if (key.length > keyBytes) {
-            throw new BadRequestException("the key has " + key.length + " bytes; " + keyBytes + " are allowed");
-        }
-    }
-
-    public void checkValue(byte[] value) {
-        if (value.length > valueBytes) {
-            throw new BadRequestException(
-                    413, "the value has " + value.length + " bytes; " + valueBytes + " are allowed");
         }
     }
 }

@@ -24,15 +24,6 @@ public record Change(byte[] key, byte @Nullable [] value, long expiresMillis, lo
         this(key, value, expiresMillis, NO_LEASE);
     }
 
-    /** Records and log entries hold both in one number: a time, or a negated lease id. */
-    public static Change withLifetime(byte[] key, byte @Nullable [] value, long lifetime) {
-        return new Change(key, value, Math.max(0, lifetime), Math.max(0, -lifetime));
-    }
-
-    public long lifetime() {
-        return lease == NO_LEASE ? expiresMillis : -lease;
-    }
-
     public static Change put(byte[] key, byte[] value) {
         return new Change(key, value, NEVER);
     }

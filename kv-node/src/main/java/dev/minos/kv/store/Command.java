@@ -76,10 +76,8 @@ public sealed interface Command {
     /** Sets the most that keys, values and leases may take together from here on; 0 for no limit. */
     record SetQuota(long bytes) implements Command {}
 
-    /** Removes keys and leases whose time is over at this moment, about {@link #AT_ONCE} keys of each kind at most. */
-    record Expire(long nowMillis) implements Command {
-        public static final int AT_ONCE = 1000;
-    }
+    /** Removes keys and leases whose time is over at this moment, about 1,000 keys of each kind at most. */
+    record Expire(long nowMillis) implements Command {}
 
     /** Records a fact about the cluster, for {@link Store#meta}. The first value for a name stays. */
     record SetMeta(String name, byte[] value) implements Command {}

@@ -1,8 +1,5 @@
 package dev.minos.kv.store;
 
-import java.nio.ByteBuffer;
-import java.util.Arrays;
-
 /**
  * What a key holds.
  *
@@ -13,7 +10,6 @@ import java.util.Arrays;
  */
 @SuppressWarnings("ArrayRecordComponent") // identity is never asked of an entry
 public record Entry(byte[] value, long version, long expiresMillis, long lease) {
-    private static final int HEADER_BYTES = 2 * Long.BYTES;
     /** Compared by identity. */
     private static final byte[] OMITTED = new byte[0];
 
@@ -29,22 +25,5 @@ public record Entry(byte[] value, long version, long expiresMillis, long lease) 
     /** False after {@link #withoutValue}. */
     public boolean hasValue() {
         return value != OMITTED;
-    }
-
-    /** As the store holds it: version, {@link Change#lifetime}, value. */
-    public byte[] encode() {
-        return ByteBuffer.allocate(HEADER_BYTES + value.length)
-                .putLong(version)
-                .putLong(lease == Change.NO_LEASE ? expiresMillis : -lease)
-                .put(value)
-                .array();
-    }
-
-    public static Entry decode(byte[] record) {
-        ByteBuffer in = ByteBuffer.wrap(record);
-        long version = in.getLong();
-        long lifetime = in.getLong();
-        byte[] value = Arrays.copyOfRange(record, HEADER_BYTES, record.length);
-        return new Entry(value, version, Math.max(0, lifetime), Math.max(0, -lifetime));
     }
 }

@@ -1,8 +1,5 @@
 package dev.minos.kv.store;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-
 /**
  * A lease as the store holds it.
  *
@@ -17,29 +14,5 @@ public record LeaseState(long id, long ttlMillis, long expiresMillis, int keys, 
     /** The id of the lease that is granted at a log index: never used twice, and it names its Raft group. */
     public static long id(long index, int group, int groups) {
         return index * groups + group;
-    }
-
-    public LeaseState with(long newExpiresMillis, int newKeys) {
-        return new LeaseState(id, ttlMillis, newExpiresMillis, newKeys, owner);
-    }
-
-    public byte[] encode() {
-        byte[] name = owner.getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES + name.length)
-                .putLong(ttlMillis)
-                .putLong(expiresMillis)
-                .putInt(keys)
-                .put(name)
-                .array();
-    }
-
-    public static LeaseState decode(long id, byte[] record) {
-        ByteBuffer in = ByteBuffer.wrap(record);
-        return new LeaseState(
-                id,
-                in.getLong(),
-                in.getLong(),
-                in.getInt(),
-                StandardCharsets.UTF_8.decode(in).toString());
     }
 }

@@ -7,10 +7,9 @@ import java.util.UUID;
 /**
  * Makes a write safe to send again: the same client and sequence number happen once.
  *
- * @param sequence grows with every write of the client; the last {@link #WINDOW} may be under way at once
+ * @param sequence grows with every write of the client; the last 64 may be under way at once
  */
 public record Session(String client, long sequence) {
-    public static final int WINDOW = 64;
 
     public Session {
         if (!client.matches("[A-Za-z0-9_.-]{1,64}") || sequence < 1) {

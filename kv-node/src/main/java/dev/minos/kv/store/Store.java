@@ -6,6 +6,7 @@ import dev.minos.kv.store.internal.Keys;
 import dev.minos.kv.store.internal.Leases;
 import dev.minos.kv.store.internal.Quota;
 import dev.minos.kv.store.internal.Receipts;
+import dev.minos.kv.store.internal.Records;
 import dev.minos.kv.store.internal.Sessions;
 import dev.minos.kv.store.internal.Spaces;
 import dev.minos.kv.store.internal.txn.OperationResult;
@@ -104,7 +105,7 @@ public final class Store implements AutoCloseable {
     public @Nullable Entry get(byte[] key) {
         try {
             byte[] record = db.get(Spaces.data(key));
-            return record == null ? null : Entry.decode(record);
+            return record == null ? null : Records.entry(record);
         } catch (RocksDBException e) {
             throw new StoreException("reading a key failed", e);
         }
@@ -193,7 +194,7 @@ public final class Store implements AutoCloseable {
                 if (items.size() == limit || (bytes > maxBytes && !items.isEmpty())) {
                     return new Page(items, true, index(db.get(options, APPLIED)));
                 }
-                items.add(new Page.Item(Arrays.copyOfRange(at, 1, at.length), Entry.decode(record)));
+                items.add(new Page.Item(Arrays.copyOfRange(at, 1, at.length), Records.entry(record)));
             }
             stored.status();
             return new Page(items, false, index(db.get(options, APPLIED)));

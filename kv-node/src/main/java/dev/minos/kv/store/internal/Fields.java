@@ -57,11 +57,14 @@ public final class Fields {
     public static void writeChange(Change change, DataOutputStream out) throws IOException {
         writeBytes(change.key(), out);
         writeBytes(change.value(), out);
-        out.writeLong(change.lifetime());
+        out.writeLong(Records.lifetime(change.expiresMillis(), change.lease()));
     }
 
     public static Change readChange(DataInputStream in) throws IOException {
-        return Change.withLifetime(requiredBytes(in), readBytes(in), in.readLong());
+        byte[] key = requiredBytes(in);
+        byte[] value = readBytes(in);
+        long lifetime = in.readLong();
+        return new Change(key, value, Records.expiresMillis(lifetime), Records.leaseId(lifetime));
     }
 
     public static void writeSession(@Nullable Session session, DataOutputStream out) throws IOException {

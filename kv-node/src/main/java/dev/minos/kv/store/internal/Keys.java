@@ -1,7 +1,6 @@
 package dev.minos.kv.store.internal;
 
 import dev.minos.kv.store.Change;
-import dev.minos.kv.store.Command;
 import dev.minos.kv.store.Entry;
 import dev.minos.kv.store.Event;
 import dev.minos.kv.store.LeaseState;
@@ -22,6 +21,9 @@ import org.rocksdb.WriteBatch;
  * watchers. The applying thread alone, except for {@link #nextExpiryMillis}.
  */
 public final class Keys {
+    /** Part of the log's meaning: it must not change. */
+    private static final int EXPIRED_AT_ONCE = 1000;
+
     private final RocksDB db;
     private final Function<byte[], @Nullable Entry> stored;
     private final EventLog events;
@@ -96,7 +98,7 @@ public final class Keys {
         if (value != null) {
             batch.put(
                     Spaces.data(key),
-                    new Entry(value, cursor.index(), change.expiresMillis(), change.lease()).encode());
+                    Records.encode(new Entry(value, cursor.index(), change.expiresMillis(), change.lease())));
             quota.add(growth(change, null));
             if (change.expiresMillis() != Change.NEVER) {
                 expiries.add(change.expiresMillis(), key, batch);
@@ -130,7 +132,7 @@ public final class Keys {
         long[] count = {0};
         Spaces.scan(db, range, (at, record) -> {
             byte[] key = Arrays.copyOfRange(at, 1, at.length);
-            Entry entry = Entry.decode(record);
+            Entry entry = Records.entry(record);
             if (withEvents) {
                 change(new Event.Cursor(index, (int) count[0]), Change.delete(key), entry, Event.Kind.DELETE, batch);
             } else {
@@ -173,13 +175,13 @@ public final class Keys {
 
     void expire(long index, long nowMillis, WriteBatch batch) throws RocksDBException {
         int ordinal = 0;
-        for (byte[] key : expiries.due(nowMillis, Command.Expire.AT_ONCE)) {
+        for (byte[] key : expiries.due(nowMillis, EXPIRED_AT_ONCE)) {
             change(new Event.Cursor(index, ordinal++), Change.delete(key), get(key), Event.Kind.EXPIRE, batch);
         }
         Event.Cursor next = new Event.Cursor(index, ordinal);
-        for (LeaseState lease : leases.due(nowMillis, Command.Expire.AT_ONCE)) {
+        for (LeaseState lease : leases.due(nowMillis, EXPIRED_AT_ONCE)) {
             next = endLease(next, lease, Event.Kind.EXPIRE, batch);
-            if (next.ordinal() - ordinal >= Command.Expire.AT_ONCE) {
+            if (next.ordinal() - ordinal >= EXPIRED_AT_ONCE) {
                 break;
             }
         }

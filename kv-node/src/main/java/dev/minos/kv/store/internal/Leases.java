@@ -29,7 +29,7 @@ public final class Leases {
 
     public @Nullable LeaseState stored(long id) throws RocksDBException {
         byte[] record = db.get(Spaces.numbered(Spaces.LEASE, id));
-        return record == null ? null : LeaseState.decode(id, record);
+        return record == null ? null : Records.lease(id, record);
     }
 
     /** With the changes of the entry that is being applied. */
@@ -62,7 +62,7 @@ public final class Leases {
         long expires = Math.max(lease.expiresMillis(), nowMillis + lease.ttlMillis());
         deadlines.remove(lease.expiresMillis(), name(lease), batch);
         deadlines.add(expires, name(lease), batch);
-        changed.put(lease.id(), lease.with(expires, lease.keys()));
+        changed.put(lease.id(), with(lease, expires, lease.keys()));
     }
 
     void attach(long id, byte[] key, WriteBatch batch) throws RocksDBException {
@@ -77,7 +77,7 @@ public final class Leases {
 
     private void count(long id, int more) throws RocksDBException {
         LeaseState lease = Objects.requireNonNull(current(id), "the lease of a key");
-        changed.put(id, lease.with(lease.expiresMillis(), lease.keys() + more));
+        changed.put(id, with(lease, lease.expiresMillis(), lease.keys() + more));
     }
 
     /** After its keys have been removed. */
@@ -105,7 +105,7 @@ public final class Leases {
     /** After the commands of one log entry. */
     void finish(WriteBatch batch) throws RocksDBException {
         for (LeaseState lease : changed.values()) {
-            batch.put(Spaces.numbered(Spaces.LEASE, lease.id()), lease.encode());
+            batch.put(Spaces.numbered(Spaces.LEASE, lease.id()), Records.encode(lease));
         }
         changed.clear();
     }
@@ -117,5 +117,9 @@ public final class Leases {
 
     private static byte[] name(LeaseState lease) {
         return ByteBuffer.allocate(Long.BYTES).putLong(lease.id()).array();
+    }
+
+    private static LeaseState with(LeaseState lease, long expiresMillis, int keys) {
+        return new LeaseState(lease.id(), lease.ttlMillis(), expiresMillis, keys, lease.owner());
     }
 }

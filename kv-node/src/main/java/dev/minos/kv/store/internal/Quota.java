@@ -1,6 +1,5 @@
 package dev.minos.kv.store.internal;
 
-import dev.minos.kv.store.Entry;
 import java.nio.ByteBuffer;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -73,7 +72,7 @@ public final class Quota {
     private long measure() throws RocksDBException {
         long[] bytes = {0};
         Spaces.scan(db, Spaces.data(new byte[0]), (key, record) -> {
-            bytes[0] += key.length - 1 + Entry.decode(record).value().length;
+            bytes[0] += key.length - 1 + Records.entry(record).value().length;
             return true;
         });
         Spaces.scan(db, new byte[] {Spaces.LEASE}, (key, record) -> {

@@ -50,7 +50,7 @@ public final class Receipts {
             for (OperationResult result : results) {
                 Entry read = result.read();
                 out.writeBoolean(result.existed());
-                Fields.writeBytes(read == null ? null : read.encode(), out);
+                Fields.writeBytes(read == null ? null : Records.encode(read), out);
             }
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
@@ -68,7 +68,7 @@ public final class Receipts {
             while (in.available() > 0) {
                 boolean existed = in.readBoolean();
                 byte[] read = Fields.readBytes(in);
-                results.add(new OperationResult(existed, read == null ? null : Entry.decode(read)));
+                results.add(new OperationResult(existed, read == null ? null : Records.entry(read)));
             }
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);

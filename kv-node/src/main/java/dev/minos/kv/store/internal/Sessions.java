@@ -32,6 +32,9 @@ import org.rocksdb.WriteBatch;
  * client had been told that it did not.
  */
 public final class Sessions {
+    /** How many of a client's latest sequence numbers are remembered. */
+    private static final int WINDOW = 64;
+
     private static final byte[] COUNT = {Spaces.META, 's'};
 
     private final RocksDB db;
@@ -74,7 +77,7 @@ public final class Sessions {
                     ? memory.result()
                     : new Result.BadSequence(index, Result.BadSequence.Problem.REUSED);
         }
-        boolean forgotten = session.sequence() <= known.lastKey() - Session.WINDOW;
+        boolean forgotten = session.sequence() <= known.lastKey() - WINDOW;
         return forgotten ? new Result.BadSequence(index, Result.BadSequence.Problem.TOO_OLD) : null;
     }
 
@@ -88,7 +91,7 @@ public final class Sessions {
         }
         present.add(session.client());
         known.put(session.sequence(), Memory.of(result, checksum(command)));
-        known.headMap(known.lastKey() - Session.WINDOW, true).clear();
+        known.headMap(known.lastKey() - WINDOW, true).clear();
         batch.put(key(session.client()), encode(known));
         batch.put(age(latest(known), session.client()), new byte[0]);
     }

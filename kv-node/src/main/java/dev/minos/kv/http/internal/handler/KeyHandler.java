@@ -8,6 +8,7 @@ import dev.minos.kv.http.internal.request.Conditions;
 import dev.minos.kv.http.internal.request.Json;
 import dev.minos.kv.http.internal.request.Level;
 import dev.minos.kv.http.internal.request.Lifetimes;
+import dev.minos.kv.http.internal.request.SizeCheck;
 import dev.minos.kv.http.internal.request.Target;
 import dev.minos.kv.http.internal.response.ReadConditions;
 import dev.minos.kv.http.internal.response.Replies;
@@ -57,7 +58,7 @@ final class KeyHandler {
     }
 
     void put(HttpServerExchange exchange, Target target, byte[] body) {
-        limits.checkValue(body);
+        SizeCheck.value(body, limits);
         Change change = Lifetimes.put(key(target), body, target.text("ttl"), target.text("lease"), clock);
         write(exchange, List.of(change), Conditions.of(exchange, target));
     }
@@ -73,8 +74,8 @@ final class KeyHandler {
         Json.batch(body, limits.batchKeys()).forEach((name, value) -> {
             byte[] key = Json.utf8(name);
             byte[] bytes = Json.utf8(value);
-            limits.checkKey(key);
-            limits.checkValue(bytes);
+            SizeCheck.key(key, limits);
+            SizeCheck.value(bytes, limits);
             changes.add(Change.put(key, bytes));
         });
         if (changes.isEmpty()) {
@@ -93,7 +94,7 @@ final class KeyHandler {
 
     private byte[] key(Target target) {
         byte[] key = target.pathAfter("/key/");
-        limits.checkKey(key);
+        SizeCheck.key(key, limits);
         return key;
     }
 

@@ -51,4 +51,10 @@ public record Route(String method, String path, Access access, List<String> para
         int parameter = path.indexOf('{');
         return parameter < 0 ? requested.equals(path) : requested.regionMatches(0, path, 0, parameter);
     }
+
+    /** A HEAD is done like the GET whose body it leaves out (RFC 9110, section 9.3.2). */
+    public static String methodOf(HttpServerExchange exchange) {
+        String method = exchange.getRequestMethod().toString();
+        return method.equals("HEAD") ? "GET" : method;
+    }
 }

@@ -183,14 +183,14 @@ public final class TxnParser {
         if (key == null) {
             throw new BadRequestException("\"key\" is missing");
         }
-        limits.checkKey(key);
+        SizeCheck.key(key, limits);
         return key;
     }
 
     private byte @Nullable [] value(Map<String, String> fields) {
         byte[] value = bytes(fields, "value");
         if (value != null) {
-            limits.checkValue(value);
+            SizeCheck.value(value, limits);
         }
         return value;
     }

@@ -1,6 +1,6 @@
 package dev.minos.kv.http.internal.response;
 
-import dev.minos.kv.http.HttpServer;
+import dev.minos.kv.http.internal.request.Route;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.Headers;
 
@@ -13,7 +13,7 @@ public final class Caching {
 
     /** Called when a request arrives, so that errors, redirects and forwarded responses have the headers too. */
     public static void forbid(HttpServerExchange exchange) {
-        if (HttpServer.method(exchange).equals("GET")) {
+        if (Route.methodOf(exchange).equals("GET")) {
             exchange.getResponseHeaders().put(Headers.CACHE_CONTROL, "no-store").put(Headers.VARY, "Accept");
         }
     }

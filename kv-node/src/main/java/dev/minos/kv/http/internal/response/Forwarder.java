@@ -1,8 +1,8 @@
 package dev.minos.kv.http.internal.response;
 
-import dev.minos.kv.http.HttpServer;
 import dev.minos.kv.http.PeerHttp;
 import dev.minos.kv.http.internal.request.BadRequestException;
+import dev.minos.kv.http.internal.request.Route;
 import dev.minos.kv.http.internal.request.Target;
 import dev.minos.kv.internal.memory.Heap;
 import io.undertow.server.HttpServerExchange;
@@ -137,7 +137,7 @@ public final class Forwarder {
         HttpRequest.Builder request = HttpRequest.newBuilder(
                         peers.uri(leaderAddress, Target.of(exchange).path() + query))
                 .method(
-                        HttpServer.method(exchange),
+                        Route.methodOf(exchange),
                         body == null || body.length == 0
                                 ? HttpRequest.BodyPublishers.noBody()
                                 : HttpRequest.BodyPublishers.ofByteArray(body));
@@ -170,7 +170,7 @@ public final class Forwarder {
     }
 
     private static void lost(HttpServerExchange exchange, Throwable failure, String leaderAddress) {
-        boolean read = HttpServer.method(exchange).equals("GET");
+        boolean read = Route.methodOf(exchange).equals("GET");
         if (failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException) {
             Replies.sendError(
                     exchange,

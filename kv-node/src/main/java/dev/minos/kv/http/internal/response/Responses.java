@@ -1,8 +1,8 @@
 package dev.minos.kv.http.internal.response;
 
-import dev.minos.kv.http.HttpServer;
 import dev.minos.kv.http.internal.request.BadRequestException;
 import dev.minos.kv.http.internal.request.ClientTimeouts;
+import dev.minos.kv.http.internal.request.Route;
 import dev.minos.kv.internal.body.Body;
 import dev.minos.kv.internal.body.JsonBody;
 import dev.minos.kv.internal.body.Transfer;
@@ -51,7 +51,7 @@ public final class Responses {
 
     /** Sends 503 in place of a response with this status for which no memory is free. */
     static void dropped(HttpServerExchange exchange, int status) {
-        if (status != 412 && !HttpServer.method(exchange).equals("GET")) {
+        if (status != 412 && !Route.methodOf(exchange).equals("GET")) {
             markEffect(exchange);
         }
         overloaded(exchange);

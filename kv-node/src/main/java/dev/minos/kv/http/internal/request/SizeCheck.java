@@ -1,0 +1,25 @@
+package dev.minos.kv.http.internal.request;
+
+import dev.minos.kv.http.Limits;
+
+/** Rejects keys and values outside the node's {@link Limits} with a {@link BadRequestException}. */
+public final class SizeCheck {
+    private SizeCheck() {}
+
+    public static void key(byte[] key, Limits limits) {
+        if (key.length == 0) {
+            throw new BadRequestException("the key is empty");
+        }
+        if (key.length > limits.keyBytes()) {
+            throw new BadRequestException(
+                    "the key has " + key.length + " bytes; " + limits.keyBytes() + " are allowed");
+        }
+    }
+
+    public static void value(byte[] value, Limits limits) {
+        if (value.length > limits.valueBytes()) {
+            throw new BadRequestException(
+                    413, "the value has " + value.length + " bytes; " + limits.valueBytes() + " are allowed");
+        }
+    }
+}
