@@ -11,6 +11,7 @@ import java.util.List;
  * @param operations that clients began, without the last ones behind all faults
  * @param lostWrites what the final reads prove lost
  * @param unexplained the responses that no rule of the system file explains
+ * @param conditions the machine's load, and what the cluster was used for before
  */
 public record RunResult(
         Scenario scenario,
@@ -23,11 +24,40 @@ public record RunResult(
         OnlineResult online,
         Duration took,
         LostWrites lostWrites,
-        List<UnexplainedResponses> unexplained) {
+        List<UnexplainedResponses> unexplained,
+        RunConditions conditions) {
     public RunResult {
         modes = List.copyOf(modes);
         windows = List.copyOf(windows);
         unexplained = List.copyOf(unexplained);
+    }
+
+    /** A result whose conditions are not known. */
+    public RunResult(
+            Scenario scenario,
+            Path directory,
+            Conclusion conclusion,
+            String sentence,
+            long operations,
+            List<ModeResult> modes,
+            List<Window> windows,
+            OnlineResult online,
+            Duration took,
+            LostWrites lostWrites,
+            List<UnexplainedResponses> unexplained) {
+        this(
+                scenario,
+                directory,
+                conclusion,
+                sentence,
+                operations,
+                modes,
+                windows,
+                online,
+                took,
+                lostWrites,
+                unexplained,
+                RunConditions.NONE);
     }
 
     /** A result without lost writes or unexplained responses. */

@@ -45,7 +45,7 @@ public final class ScenarioFile {
             "evidence",
             "seed");
     private static final String STOP = "stop-at-violation";
-    static final List<String> STEP_KEYS = List.of("wait", "fault", "faults", "for", "pattern", "rest", "hold");
+    static final List<String> STEP_KEYS = List.of("wait", "fault", "faults", "for", "pattern", "rest", "hold", "until");
     static final List<String> WORKLOAD_KEYS = List.of("kind", "keys", "timeout", "clients");
     static final List<String> GROUP_KEYS = List.of("count", "rate", "mix");
 
@@ -296,13 +296,28 @@ public final class ScenarioFile {
                 throw step.mistake("for", "'for' says how long a fault is held, but there is no 'fault'.");
             }
             Duration hold = faults.isEmpty() ? Duration.ZERO : step.duration("for");
-            Step parsed = new Step(step.duration("wait", Duration.ZERO), faults, hold, drawn(step, faults, hold));
+            Duration wait = step.duration("wait", Duration.ZERO);
+            Step.Until until = step.has("until") ? until(step, faults.isEmpty() ? wait : hold) : null;
+            Step parsed = new Step(wait, faults, hold, drawn(step, faults, hold), until);
             if (parsed.length().isZero()) {
                 throw step.mistake("wait", "This step takes no time.");
             }
             steps.add(parsed);
         }
         return steps;
+    }
+
+    /** @param least the length of the phase that the condition prolongs */
+    private static Step.Until until(YamlMap step, Duration least) {
+        if (step.has("pattern")) {
+            throw step.mistake("until", "A step with a 'pattern' has a fixed length; remove 'until'.");
+        }
+        YamlMap until = step.map("until").allowing(List.of("writes", "within"));
+        Duration within = until.duration("within");
+        if (within.compareTo(least) <= 0) {
+            throw until.mistake("within", "'within' must be longer than the 'for' or 'wait' that it prolongs.");
+        }
+        return new Step.Until(until.number("writes", 1), within);
     }
 
     /** {@code pattern}, {@code rest} and {@code hold}: how faults are drawn while the step lasts. */

@@ -79,8 +79,12 @@ public final class ScenarioYaml {
 
     private static String step(Step step) {
         String before = "wait: " + Durations.text(step.before());
+        Step.Until until = step.until();
+        String end = until == null
+                ? "}"
+                : ", until: {writes: " + until.writes() + ", within: " + Durations.text(until.within()) + "}}";
         if (step.faults().isEmpty()) {
-            return "{" + before + "}";
+            return "{" + before + end;
         }
         String faults = step.faults().stream().map(ScenarioYaml::quoted).collect(Collectors.joining(", "));
         Step.Drawn drawn = step.drawn();
@@ -89,7 +93,7 @@ public final class ScenarioYaml {
                 : ", pattern: " + drawn.pattern().text() + ", rest: "
                         + Durations.text(drawn.rhythm().quiet()) + ", hold: "
                         + Durations.text(drawn.rhythm().hold());
-        return "{" + before + ", faults: [" + faults + "]" + pattern + ", for: " + Durations.text(step.hold()) + "}";
+        return "{" + before + ", faults: [" + faults + "]" + pattern + ", for: " + Durations.text(step.hold()) + end;
     }
 
     private static String quoted(String text) {

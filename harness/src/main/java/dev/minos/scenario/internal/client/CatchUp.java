@@ -7,12 +7,13 @@ import org.jspecify.annotations.Nullable;
 public final class CatchUp {
     private CatchUp() {}
 
-    /** What is wrong still when that while is over, or the run was stopped; null as soon as nothing is. */
+    /** What is wrong still when that while is over, or the run was stopped or has failed; null as soon as nothing is. */
     public static @Nullable String after(ClientContext shift, Supplier<@Nullable String> wrong)
             throws InterruptedException {
         long deadline = System.nanoTime() + shift.settleWithin().toNanos();
         String found = wrong.get();
-        while (found != null && System.nanoTime() < deadline && !shift.state().interrupted()) {
+        RunState state = shift.state();
+        while (found != null && System.nanoTime() < deadline && !state.interrupted() && !state.hasFailed()) {
             Thread.sleep(100);
             found = wrong.get();
         }

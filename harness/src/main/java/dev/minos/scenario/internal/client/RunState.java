@@ -20,6 +20,7 @@ public final class RunState {
     private volatile boolean clientsShallStop;
     private volatile boolean interrupted;
     private volatile boolean enough;
+    private volatile boolean failed;
     private volatile String phase = "starting";
     private volatile long begunNanos;
 
@@ -76,6 +77,15 @@ public final class RunState {
     /** What the run was to find has been seen: heal, let the cluster recover, judge. */
     public void enough() {
         enough = true;
+    }
+
+    /** A required guarantee is violated: nothing that the final checks find can change the outcome. */
+    public void fail() {
+        failed = true;
+    }
+
+    public boolean hasFailed() {
+        return failed;
     }
 
     /** Whether nothing more is to be broken, nor anything waited for. */

@@ -12,8 +12,10 @@ import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.MeasuresJson;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.OnlineResult;
+import dev.minos.scenario.RunConditions;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Saturation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Suite;
 import dev.minos.scenario.Window;
@@ -93,7 +95,19 @@ public final class RunJson {
         if (!result.online().modes().isEmpty()) {
             online(root.putObject("online"), result.online());
         }
+        conditions(root, result.conditions());
         return root;
+    }
+
+    private static void conditions(ObjectNode root, RunConditions conditions) {
+        Saturation saturation = conditions.saturation();
+        if (saturation != null) {
+            root.putObject("saturation")
+                    .put("saturated", saturation.saturated())
+                    .put("cpuUtilization", saturation.cpuUtilization())
+                    .put("schedulingDelayMillis", saturation.schedulingDelayMillis());
+        }
+        texts(root.putArray("earlierScenarios"), conditions.earlierScenarios());
     }
 
     private static void lostWrites(ObjectNode json, LostWrites lost) {
