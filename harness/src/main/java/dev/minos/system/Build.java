@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 public record Build(String classPath, Path archive, List<String> flags) {
     /** The node option that names the build of every start but the first. */
-    public static final String UPGRADE = "upgrade-to";
+    public static final String UPGRADE = SystemFactory.UPGRADE_OPTION;
 
     private static final Path NO_ARCHIVE = Path.of("no-archive.jsa");
 

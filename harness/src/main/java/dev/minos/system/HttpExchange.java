@@ -49,12 +49,12 @@ public final class HttpExchange implements AutoCloseable {
     private long usedNanos;
 
     /** Makes a socket that is not connected yet. */
-    public interface Sockets {
+    private interface Sockets {
         Socket make() throws IOException;
     }
 
     public HttpExchange(InetSocketAddress address, Duration timeout) {
-        this(address, timeout, Socket::new);
+        this(address, timeout, Socket::new, null);
     }
 
     /** @param tls for HTTPS; null for HTTP */
@@ -62,8 +62,8 @@ public final class HttpExchange implements AutoCloseable {
         this(address, timeout, Socket::new, tls);
     }
 
-    public HttpExchange(InetSocketAddress address, Duration timeout, Sockets sockets) {
-        this(address, timeout, sockets, null);
+    public HttpExchange(SocketRoute route, Duration timeout) {
+        this(route.address(), timeout, route::newSocket, null);
     }
 
     private HttpExchange(InetSocketAddress address, Duration timeout, Sockets sockets, @Nullable SSLContext tls) {

@@ -1,5 +1,6 @@
 package dev.minos.system;
 
+import dev.minos.system.internal.host.PortPlan;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Disk;
 import dev.minos.fault.DiskTrouble;
@@ -42,19 +43,28 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
     private final Wiring wiring;
     private final Means means;
 
-    /** @param directory gets a directory a node, with its log and its data */
+    /** Nodes with the {@linkplain Port#STANDARD standard ports}. */
     protected ProcessSystem(List<String> nodes, Path directory, long seed, Rig rig) throws IOException {
+        this(nodes, Port.STANDARD, directory, seed, rig);
+    }
+
+    /**
+     * @param ports what each node listens on, at least one client port; {@link #wiring} has their addresses
+     * @param directory gets a directory for each node, with its log and its data
+     */
+    protected ProcessSystem(List<String> nodes, List<Port> ports, Path directory, long seed, Rig rig)
+            throws IOException {
         this.nodes = List.copyOf(nodes);
         this.directory = directory.toAbsolutePath();
-        this.wiring = Wiring.of(nodes, directory, seed, rig);
+        this.wiring = Wiring.of(nodes, new PortPlan(ports), directory, seed, rig);
         this.means = means(rig, seed);
     }
 
     private Means means(Rig rig, long seed) throws IOException {
         try {
-            return Means.open(rig.needs(), nodes, wiring.ground(), seed);
+            return Means.open(rig.needs(), nodes, wiring.hosts(), seed);
         } catch (IOException | RuntimeException e) {
-            try (NodeHosts ground = wiring.ground();
+            try (NodeHosts ground = wiring.hosts();
                     Network links = wiring.network()) {
                 throw e;
             }
@@ -68,7 +78,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
         Map<String, String> whole = new HashMap<>(environment);
         whole.putAll(means.environment(node));
         NodeProcess.Spec spec = new NodeProcess.Spec(node, words(node, command), whole, home, home.resolve("node.log"));
-        processes.put(node, wiring.ground().process(spec, this::ended));
+        processes.put(node, wiring.hosts().process(spec, this::ended));
     }
 
     /** A process that was started while its disk was in trouble was not expected to end, and does well to. */
@@ -100,14 +110,14 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
 
     /** Where a node's log and data are. */
     protected final Path home(String node) {
-        return wiring.ground().home(node);
+        return wiring.hosts().home(node);
     }
 
     protected final Wiring wiring() {
         return wiring;
     }
 
-    /** Where clients reach a node. */
+    /** Where clients reach a node: its first client port. */
     public final InetSocketAddress httpOf(String node) {
         return wiring.httpOf(node);
     }
@@ -220,12 +230,12 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
 
     @Override
     public void fetchLogs() throws IOException {
-        wiring.ground().fetchLogs(directory);
+        wiring.hosts().fetchLogs(directory);
     }
 
     @Override
     public @Nullable String loss() {
-        return wiring.ground().loss();
+        return wiring.hosts().loss();
     }
 
     @Override
@@ -276,7 +286,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
     @Override
     public String clockObstacle(String node) {
         try {
-            String obstacle = wiring.ground().clockObstacle(node);
+            String obstacle = wiring.hosts().clockObstacle(node);
             return obstacle == null
                     ? "node " + node
                             + " has not been started with a clock that can be wrong (minos cluster up --clocks)"
@@ -294,7 +304,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
     @Override
     public String diskObstacle(String node) {
         try {
-            String obstacle = wiring.ground().diskObstacle(node);
+            String obstacle = wiring.hosts().diskObstacle(node);
             return obstacle == null ? Cluster.super.diskObstacle(node) : obstacle;
         } catch (IOException e) {
             return String.valueOf(e.getMessage());
@@ -312,7 +322,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
 
     @Override
     public void close() throws IOException {
-        try (NodeHosts ground = wiring.ground();
+        try (NodeHosts ground = wiring.hosts();
                 Network links = wiring.network();
                 means) {
             if (ground.loss() != null) {

@@ -14,6 +14,9 @@ public interface SystemFactory {
     /** The names of {@link ReadMode#STANDARD}, strongest first. */
     List<String> READ_MODES = ReadMode.STANDARD.stream().map(ReadMode::name).toList();
 
+    /** The node option that names the program or build that nodes restart as; {@code --upgrade-to} sets it. */
+    String UPGRADE_OPTION = "upgrade-to";
+
     /** The store's read modes under its own names, strongest first. Default: the modes that {@link #modes} names. */
     default List<ReadMode> readModes() {
         return isLikeMinos() ? ReadMode.STANDARD : ReadMode.ofNames(modes());

@@ -9,11 +9,14 @@ import dev.minos.fault.namespace.NamespaceTestbed;
 import dev.minos.system.hosts.HostsFile;
 import dev.minos.system.internal.host.LocalHosts;
 import dev.minos.system.internal.host.NodeHosts;
+import dev.minos.system.internal.host.PortPlan;
 import dev.minos.system.internal.host.RemoteHosts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,103 +24,92 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where the nodes of a cluster listen and how they are joined.
- *
- * @param http where clients reach each node; no fault ever stands in between
- * @param doors where nodes reach each other's HTTP; the faults of the link hold there
- * @param raft where each node listens for its peers
- * @param prefix what stands before a node's command
- * @param ground what the nodes run on
- */
-public record Wiring(
-        Kind kind,
-        Map<String, InetSocketAddress> http,
-        Map<String, InetSocketAddress> raft,
-        Network network,
-        Doors doors,
-        Function<String, List<String>> prefix,
-        NodeHosts ground) {
-    private static final int HTTP_PORT = 8081;
-    private static final int RAFT_PORT = 9091;
+/** Where the nodes of a cluster listen and how they reach each other. Safe for use by many threads. */
+public final class Wiring {
+    private static final int CLIENT_BASE = 8081;
+    private static final int PEER_BASE = 9091;
 
-    /** Where one node reaches an address of another. */
-    interface Doors {
-        InetSocketAddress address(String from, String to, InetSocketAddress target);
-    }
+    private final Kind kind;
+    private final PortPlan ports;
+    /** By port, then by node. */
+    private final Map<String, Map<String, InetSocketAddress>> addresses;
+
+    private final Network network;
+    private final NodeHosts hosts;
 
     /** The networks. */
     public enum Kind {
         PROXY,
         NAMESPACE,
-        /** That of hosts of somebody's own. */
+        /** The network between the user's own hosts. */
         HOSTS
     }
 
+    private Wiring(
+            Kind kind,
+            PortPlan ports,
+            Map<String, Map<String, InetSocketAddress>> addresses,
+            Network network,
+            NodeHosts hosts) {
+        this.kind = kind;
+        this.ports = ports;
+        this.addresses = addresses;
+        this.network = network;
+        this.hosts = hosts;
+    }
+
     /** As the rig says; nodes of this machine get a directory each in the one that is given. */
-    static Wiring of(List<String> nodes, Path directory, long seed, Rig rig) throws IOException {
+    static Wiring of(List<String> nodes, PortPlan ports, Path directory, long seed, Rig rig) throws IOException {
         HostsFile hosts = rig.hosts();
         if (hosts != null) {
-            return hosts(nodes, hosts);
+            return onHosts(nodes, ports, hosts);
         }
         return rig.network() == Kind.NAMESPACE
-                ? namespaces(nodes, directory, seed, rig.capture())
-                : proxies(nodes, directory, seed);
+                ? inNamespaces(nodes, ports, directory, seed, rig.capture())
+                : behindProxies(nodes, ports, directory, seed);
     }
 
     /** Ports on loopback, and a proxy for each directed link. */
-    static Wiring proxies(List<String> nodes, Path directory, long seed) throws IOException {
+    private static Wiring behindProxies(List<String> nodes, PortPlan ports, Path directory, long seed)
+            throws IOException {
         if (NamespaceTestbed.inside()) {
             Interface.LOOPBACK.up();
         }
-        List<InetSocketAddress> free = Ports.free(2 * nodes.size());
-        Map<String, InetSocketAddress> http = new LinkedHashMap<>();
-        Map<String, InetSocketAddress> raft = new LinkedHashMap<>();
-        for (int i = 0; i < nodes.size(); i++) {
-            http.put(nodes.get(i), free.get(2 * i));
-            raft.put(nodes.get(i), free.get(2 * i + 1));
-        }
-        ProxyNetwork network = ProxyNetwork.open(raft, seed);
-        return new Wiring(
-                Kind.PROXY, http, raft, network, network::address, node -> List.of(), new LocalHosts(directory, null));
+        Iterator<InetSocketAddress> free =
+                Ports.free(ports.ports().size() * nodes.size()).iterator();
+        Map<String, Map<String, InetSocketAddress>> addresses = new LinkedHashMap<>();
+        ports.ports().forEach(port -> addresses.put(port.name(), byNode(nodes, node -> free.next())));
+        ProxyNetwork network = ProxyNetwork.open(Objects.requireNonNull(addresses.get(ports.peer())), seed);
+        return new Wiring(Kind.PROXY, ports, addresses, network, new LocalHosts(directory, null));
     }
 
     /** An address of its own for each node; only inside a testbed that runs in namespaces itself. */
-    static Wiring namespaces(List<String> nodes, Path directory, long seed, @Nullable Path capture) throws IOException {
+    private static Wiring inNamespaces(
+            List<String> nodes, PortPlan ports, Path directory, long seed, @Nullable Path capture) throws IOException {
+        Map<String, Integer> numbers = ports.numbered(CLIENT_BASE, PEER_BASE);
+        int peerPort = Objects.requireNonNull(numbers.get(ports.peer()));
         NamespaceNetwork network =
-                NamespaceNetwork.open(new NamespaceNetwork.Settings(nodes, RAFT_PORT, Carrier.best(), seed, capture));
-        Map<String, InetSocketAddress> http = new LinkedHashMap<>();
-        Map<String, InetSocketAddress> raft = new LinkedHashMap<>();
-        for (String node : nodes) {
-            http.put(node, new InetSocketAddress(network.address(node), HTTP_PORT));
-            raft.put(node, new InetSocketAddress(network.address(node), RAFT_PORT));
-        }
+                NamespaceNetwork.open(new NamespaceNetwork.Settings(nodes, peerPort, Carrier.best(), seed, capture));
         return new Wiring(
                 Kind.NAMESPACE,
-                http,
-                raft,
+                ports,
+                at(nodes, network::address, numbers),
                 network,
-                (from, to, target) -> target,
-                network::prefix,
                 new LocalHosts(directory, network));
     }
 
     /** The addresses of hosts; clients use the same network as nodes do, from another address. */
-    static Wiring hosts(List<String> nodes, HostsFile file) throws IOException {
-        RemoteHosts ground = RemoteHosts.open(file, nodes);
+    private static Wiring onHosts(List<String> nodes, PortPlan ports, HostsFile file) throws IOException {
+        Map<String, Integer> numbers = ports.numbered(file.httpPort(), file.raftPort());
+        RemoteHosts hosts = RemoteHosts.open(file, nodes);
         try {
-            Map<String, InetSocketAddress> http = new LinkedHashMap<>();
-            Map<String, InetSocketAddress> raft = new LinkedHashMap<>();
-            for (int i = 0; i < nodes.size(); i++) {
-                InetAddress address = file.hosts().get(i).login().address();
-                http.put(nodes.get(i), new InetSocketAddress(address, file.httpPort()));
-                raft.put(nodes.get(i), new InetSocketAddress(address, file.raftPort()));
-            }
-            Network network = ground.network(file.raftPort());
-            return new Wiring(Kind.HOSTS, http, raft, network, (from, to, target) -> target, node -> List.of(), ground);
+            Function<String, InetAddress> address =
+                    node -> file.hosts().get(nodes.indexOf(node)).login().address();
+            Network network = hosts.network(Objects.requireNonNull(numbers.get(ports.peer())));
+            return new Wiring(Kind.HOSTS, ports, at(nodes, address, numbers), network, hosts);
         } catch (IOException | RuntimeException e) {
             try {
-                ground.close();
+                hosts.close();
             } catch (IOException leftover) {
                 e.addSuppressed(leftover);
             }
@@ -125,16 +117,98 @@ public record Wiring(
         }
     }
 
+    private static Map<String, Map<String, InetSocketAddress>> at(
+            List<String> nodes, Function<String, InetAddress> address, Map<String, Integer> numbers) {
+        Map<String, Map<String, InetSocketAddress>> addresses = new LinkedHashMap<>();
+        numbers.forEach((port, number) ->
+                addresses.put(port, byNode(nodes, node -> new InetSocketAddress(address.apply(node), number))));
+        return addresses;
+    }
+
+    private static Map<String, InetSocketAddress> byNode(
+            List<String> nodes, Function<String, InetSocketAddress> address) {
+        Map<String, InetSocketAddress> byNode = new LinkedHashMap<>();
+        nodes.forEach(node -> byNode.put(node, address.apply(node)));
+        return Collections.unmodifiableMap(byNode);
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    public Network network() {
+        return network;
+    }
+
+    /** The ports of every node, as they were declared. */
+    public List<Port> ports() {
+        return ports.ports();
+    }
+
+    /** Where each node listens on a port. */
+    public Map<String, InetSocketAddress> addresses(String port) {
+        Map<String, InetSocketAddress> byNode = addresses.get(port);
+        if (byNode == null) {
+            throw new IllegalArgumentException("no port '" + port + "' is declared, only " + addresses.keySet());
+        }
+        return byNode;
+    }
+
+    /** Where a node listens on a port. The testbed reaches it there whatever faults are active. */
+    public InetSocketAddress address(String node, String port) {
+        return Objects.requireNonNull(addresses(port).get(node), node);
+    }
+
+    /**
+     * Where one node must connect to reach a port of another, so that the faults of their link apply. Behind proxies each
+     * pair of nodes has its own address; a node reaches itself directly.
+     */
+    public InetSocketAddress between(String from, String to, String port) {
+        InetSocketAddress target = address(to, port);
+        return network instanceof ProxyNetwork proxies ? proxies.address(from, to, target) : target;
+    }
+
+    /** {@link #addresses} of the first client port. */
+    public Map<String, InetSocketAddress> http() {
+        return addresses(ports.client());
+    }
+
+    /** {@link #address} of the first client port. */
     public InetSocketAddress httpOf(String node) {
-        return Objects.requireNonNull(http.get(node), node);
+        return address(node, ports.client());
     }
 
-    /** Where one node reaches the HTTP of another. */
+    /** {@link #between} for the first client port. */
     public InetSocketAddress httpBetween(String from, String to) {
-        return doors.address(from, to, httpOf(to));
+        return between(from, to, ports.client());
     }
 
+    /** {@link #addresses} of the first peer port. */
+    public Map<String, InetSocketAddress> raft() {
+        return addresses(ports.peer());
+    }
+
+    /** {@link #address} of the first peer port. */
     public InetSocketAddress raftOf(String node) {
-        return Objects.requireNonNull(raft.get(node), node);
+        return address(node, ports.peer());
+    }
+
+    /** By node, the words before its command that put it into its network namespace. */
+    public Function<String, List<String>> prefix() {
+        return network instanceof NamespaceNetwork namespaces ? namespaces::prefix : node -> List.of();
+    }
+
+    /** The {@code command} that the hosts file gives for a node's host; null for a node on this machine. */
+    public @Nullable List<String> program(String node) {
+        return hosts.program(node);
+    }
+
+    /** The way to an address on the loopback interface of a node's own namespace or host. */
+    public SocketRoute loopback(String node, InetSocketAddress address) throws IOException {
+        return hosts.inside(node, address);
+    }
+
+    NodeHosts hosts() {
+        return hosts;
     }
 }

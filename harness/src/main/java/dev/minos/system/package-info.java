@@ -1,7 +1,8 @@
 /**
  * The system under test, as the testbed sees it: its nodes, who leads them, and what their answers mean.
  *
- * <p>Start at {@link dev.minos.system.SystemUnderTest}; {@link dev.minos.system.MinosSystem} is Minos' own nodes.
+ * <p>Start at {@link dev.minos.system.SystemUnderTest}; a {@link dev.minos.system.SystemFactory} declares a
+ * system and makes its clusters, usually as a {@link dev.minos.system.ProcessSystem}.
  */
 @NullMarked
 package dev.minos.system;

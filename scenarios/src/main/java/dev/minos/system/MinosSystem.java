@@ -1,5 +1,6 @@
 package dev.minos.system;
 
+import dev.minos.system.internal.minos.MinosLogRules;
 import dev.minos.fault.RaftControl;
 import dev.minos.kv.store.StoreLimits;
 import dev.minos.system.internal.minos.Memory;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Minos' own nodes, each a JVM of its own. */
 public final class MinosSystem extends ProcessSystem {
     private static final int FAILPOINT_PORT = 7091;
+    private static final Duration FAILPOINT_TIMEOUT = Duration.ofSeconds(15);
 
     private final Map<String, String> options;
     private final Map<String, InetSocketAddress> failpoints = new LinkedHashMap<>();
@@ -93,11 +95,12 @@ public final class MinosSystem extends ProcessSystem {
     }
 
     private HttpExchange rules(String node) throws IOException {
-        return wiring().ground().inside(node, Objects.requireNonNull(failpoints.get(node), node));
+        InetSocketAddress address = Objects.requireNonNull(failpoints.get(node), node);
+        return new HttpExchange(wiring().loopback(node, address), FAILPOINT_TIMEOUT);
     }
 
     private List<String> words(String node, Build of) {
-        List<String> program = wiring().ground().program(node);
+        List<String> program = wiring().program(node);
         return command(node).words(program == null ? NodeCommandLine.jvm(of) : program, options(node));
     }
 
@@ -167,7 +170,7 @@ public final class MinosSystem extends ProcessSystem {
 
     @Override
     public LogRules logRules() {
-        return LogRules.minos();
+        return MinosLogRules.rules();
     }
 
     @Override

@@ -7,21 +7,18 @@ import dev.minos.fault.NodeProcess;
 import dev.minos.fault.ProcessGuard;
 import dev.minos.fault.disk.VolatileDisk;
 import dev.minos.fault.namespace.NamespaceNetwork;
-import dev.minos.system.HttpExchange;
+import dev.minos.system.SocketRoute;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** This machine; with a network of packets each node has a loopback of its own. */
 public final class LocalHosts implements NodeHosts {
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
-
     private final Path directory;
     private final @Nullable NamespaceNetwork network;
     private final ProcessGuard guard;
@@ -66,20 +63,27 @@ public final class LocalHosts implements NodeHosts {
 
     /** A socket that is made in the node's namespace stands there, whoever uses it. */
     @Override
-    public HttpExchange inside(String node, InetSocketAddress address) {
+    public SocketRoute inside(String node, InetSocketAddress address) {
         NamespaceNetwork packets = network;
         if (packets == null) {
-            return new HttpExchange(address, TIMEOUT);
+            return () -> address;
         }
-        return new HttpExchange(
-                address,
-                TIMEOUT,
-                () -> packets.call(node, () -> {
+        return new SocketRoute() {
+            @Override
+            public InetSocketAddress address() {
+                return address;
+            }
+
+            @Override
+            public Socket newSocket() throws IOException {
+                return packets.call(node, () -> {
                     Socket socket = new Socket();
                     // Not before it is bound is it one of the kernel's, and so of the namespace.
                     socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
                     return socket;
-                }));
+                });
+            }
+        };
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.minos.system.internal.host;
 import dev.minos.fault.Disk;
 import dev.minos.fault.FakeClock;
 import dev.minos.fault.NodeProcess;
-import dev.minos.system.HttpExchange;
+import dev.minos.system.SocketRoute;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -39,8 +39,8 @@ public interface NodeHosts extends AutoCloseable {
     /** A disk that can fail under {@code data} in the node's home, which must exist; the seed decides which requests fail. */
     Disk disk(String node, long seed) throws IOException;
 
-    /** A connection to what a node has opened on the loopback of its own machine. */
-    HttpExchange inside(String node, InetSocketAddress address) throws IOException;
+    /** The way to what a node has opened on the loopback of its own machine. */
+    SocketRoute inside(String node, InetSocketAddress address) throws IOException;
 
     /** Brings the nodes' logs into a directory of this machine, where they are not there already. */
     default void fetchLogs(Path directory) throws IOException {}

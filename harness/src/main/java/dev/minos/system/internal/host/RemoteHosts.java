@@ -9,14 +9,13 @@ import dev.minos.fault.ssh.HostDisk;
 import dev.minos.fault.ssh.RemoteNetwork;
 import dev.minos.fault.ssh.RemoteProcess;
 import dev.minos.fault.ssh.SshConnection;
-import dev.minos.system.HttpExchange;
+import dev.minos.system.SocketRoute;
 import dev.minos.system.NodeOutput;
 import dev.minos.system.hosts.HostsFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +30,6 @@ import org.jspecify.annotations.Nullable;
  * the other end of each connection deletes it when the connection ends, however it ends.
  */
 public final class RemoteHosts implements NodeHosts {
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
-
     private final Map<String, SshConnection> connections = new LinkedHashMap<>();
     private final Map<String, HostsFile.Host> hosts = new LinkedHashMap<>();
     private final Map<String, InetSocketAddress> forwarded = new ConcurrentHashMap<>();
@@ -125,13 +122,14 @@ public final class RemoteHosts implements NodeHosts {
     }
 
     @Override
-    public HttpExchange inside(String node, InetSocketAddress address) throws IOException {
+    public SocketRoute inside(String node, InetSocketAddress address) throws IOException {
         InetSocketAddress here = forwarded.get(node);
         if (here == null) {
             here = ssh(node).forwarded(address.getPort());
             forwarded.put(node, here);
         }
-        return new HttpExchange(here, TIMEOUT);
+        InetSocketAddress tunnel = here;
+        return () -> tunnel;
     }
 
     @Override

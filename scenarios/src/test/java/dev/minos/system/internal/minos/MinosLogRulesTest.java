@@ -1,18 +1,19 @@
-package dev.minos.system;
+package dev.minos.system.internal.minos;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.system.LogRules;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-final class LogRulesTest {
+final class MinosLogRulesTest {
     private static final String ACCEPT =
             "level=error at=listener msg=\"XNIO001009: Failed to accept a connection on QueuedNioTcpServer2@1\" error=\"";
 
     @Test
     void aListenerThatIsClosedIsNoCrashAndOneThatFailsIs() {
-        LogRules rules = LogRules.minos();
+        LogRules rules = MinosLogRules.rules();
         assertFalse(rules.isCrash(ACCEPT + "java.nio.channels.ClosedChannelException: null\"", Set.of(), Set.of()));
         assertFalse(rules.isCrash(
                 "level=error at=nio msg=\"XNIO000011: Task QueuedNioTcpServer2$$Lambda failed with an exception\""
@@ -29,7 +30,7 @@ final class LogRulesTest {
                 + " error=\"java.lang.IllegalStateException: available = -1 < 0\""
                 + " stack=\"org.apache.ratis.util.ResourceSemaphore.release(ResourceSemaphore.java:51)"
                 + " < org.apache.ratis.server.impl.PendingRequests$RequestMap.remove(PendingRequests.java:176)\"";
-        LogRules rules = LogRules.minos();
+        LogRules rules = MinosLogRules.rules();
         assertFalse(rules.isCrash(line, Set.of(), Set.of()));
         assertTrue(rules.isCrash(line.replace("available = -1 < 0", "permits = 9 > limit = 8"), Set.of(), Set.of()));
         assertTrue(rules.isCrash(line.replace("RequestMap.remove", "RequestMap.tryAcquire"), Set.of(), Set.of()));
