@@ -10,6 +10,7 @@
   </parent>
 
   <artifactId>drivers</artifactId>
+  <name>drivers</name>
   <description>Runs and speaks to stores that a system file describes.</description>
 
   <dependencies>

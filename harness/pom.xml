@@ -10,6 +10,7 @@
   </parent>
 
   <artifactId>harness</artifactId>
+  <name>harness</name>
   <description>The contracts for systems and workloads; fault schedules, the runner and verdicts.</description>
 
   <dependencies>
