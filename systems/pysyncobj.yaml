@@ -6,6 +6,7 @@ description: A dictionary replicated by PySyncObj; consistent reads go through i
 network: namespace
 peers: {each: '{raft}', separator: ' '}
 program: /usr/bin/python3
+requires: [/usr/bin/python3, -c, 'import pysyncobj']
 command:
   - /usr/bin/python3
   - -c

@@ -1,6 +1,11 @@
 package dev.minos.system.described;
 
-import dev.minos.system.Build;
+import dev.minos.system.SystemFactory;
+import dev.minos.system.described.internal.launch.Launch;
+import dev.minos.system.described.internal.launch.Placeholders;
+import dev.minos.system.Capability;
+import dev.minos.system.ReadMode;
+import java.util.Set;
 import dev.minos.system.HttpExchange;
 import dev.minos.system.LogRules;
 import dev.minos.system.NodeStatus;
@@ -32,14 +37,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A cluster of somebody else's nodes, started as their file says. */
 public final class DescribedSystem extends ProcessSystem implements Probeable {
-    /** Where nodes reach each other's HTTP; behind proxies each pair has an address of its own, opened when it is asked for. */
-    private static final String PEER_HTTP = "peer-http";
-
     private static final Duration ANSWER_PATIENCE = Duration.ofSeconds(5);
     /** A node that has just started may be unable to join yet. */
     private static final Duration STEP_PATIENCE = Duration.ofSeconds(15);
@@ -47,9 +48,11 @@ public final class DescribedSystem extends ProcessSystem implements Probeable {
     private static final long PAUSE_NANOS = Duration.ofMillis(200).toNanos();
 
     private final SystemDescription description;
-    private final SystemDescription.Launch launch;
+    private final Launch launch;
     private final DescribedStatus statuses;
     private final UnexplainedTally unexplained = new UnexplainedTally();
+    /** What the placeholders stand for at each node. */
+    private final Map<String, Map<String, String>> valuesByNode = new HashMap<>();
     /** Of every start but the first. */
     private final Map<String, List<String>> laterCommands = new LinkedHashMap<>();
 
@@ -79,15 +82,17 @@ public final class DescribedSystem extends ProcessSystem implements Probeable {
             long seed,
             Rig rig)
             throws IOException {
-        super(nodes, directory, seed, rig);
+        super(nodes, description.ports(), directory, seed, rig);
         this.description = description;
         this.launch =
                 Objects.requireNonNull(description.launch(), "a system that is only driven has no nodes to start");
-        this.statuses = new DescribedStatus(description);
-        String upgrade = nodeOptions.get(Build.UPGRADE);
+        this.statuses = new DescribedStatus(description.api());
+        String upgrade = nodeOptions.get(SystemFactory.UPGRADE_OPTION);
+        Placeholders placeholders = new Placeholders(launch, wiring(), nodes);
         for (String node : nodes) {
             Files.createDirectories(directory(node));
-            Map<String, String> values = values(node);
+            Map<String, String> values = placeholders.values(node, directory(node));
+            valuesByNode.put(node, values);
             Map<String, String> environment = new HashMap<>();
             launch.environment().forEach((name, value) -> environment.put(name, value.fill(values)));
             List<Template> words = isFirst(node) ? launch.first() : launch.others();
@@ -104,7 +109,7 @@ public final class DescribedSystem extends ProcessSystem implements Probeable {
         List<String> words = new ArrayList<>(Template.fill(launch.command(), values));
         words.addAll(Template.fill(more, values));
         nodeOptions.forEach((name, value) -> {
-            if (name.equals(Build.UPGRADE)) {
+            if (name.equals(SystemFactory.UPGRADE_OPTION)) {
                 return;
             }
             Map<String, String> withValue = new HashMap<>(values);
@@ -118,40 +123,8 @@ public final class DescribedSystem extends ProcessSystem implements Probeable {
         return node.equals(nodes().get(0));
     }
 
-    /** What the names in a template stand for at this node. */
     private Map<String, String> values(String node) {
-        String first = nodes().get(0);
-        Map<String, String> values = new HashMap<>(member(node, node));
-        values.put("count", Integer.toString(nodes().size()));
-        values.put("data", directory(node).toString());
-        values.put("here", SystemFile.HERE);
-        values.put("first-host", host(wiring().httpOf(first)));
-        values.put("first-http", text(wiring().httpOf(first)));
-        values.put("first-raft", text(network().address(node, first)));
-        values.put(
-                "peers",
-                nodes().stream()
-                        .map(peer -> launch.peer().each().fill(member(node, peer)))
-                        .collect(Collectors.joining(launch.peer().separator())));
-        return values;
-    }
-
-    /** A member as this node reaches it. */
-    private Map<String, String> member(String node, String member) {
-        InetSocketAddress http = wiring().httpOf(member);
-        InetSocketAddress raft =
-                node.equals(member) ? wiring().raftOf(member) : network().address(node, member);
-        Map<String, String> values = new HashMap<>(Map.of(
-                "id", member,
-                "host", host(http),
-                "http", text(http),
-                "http-port", Integer.toString(http.getPort()),
-                "raft", text(raft),
-                "raft-port", Integer.toString(raft.getPort())));
-        if (launch.peer().each().names().contains(PEER_HTTP)) {
-            values.put(PEER_HTTP, text(wiring().httpBetween(node, member)));
-        }
-        return values;
+        return Objects.requireNonNull(valuesByNode.get(node), node);
     }
 
     @Override
@@ -165,7 +138,7 @@ public final class DescribedSystem extends ProcessSystem implements Probeable {
         await(() -> isUp(first), deadlineNanos);
         for (String node : nodes().subList(1, nodes().size())) {
             process(node).start();
-            RequestTemplate join = launch.join();
+            Launch.Step join = launch.join();
             if (join != null) {
                 insist(join, first, values(node), "Node " + node + " could not join");
             }
@@ -192,7 +165,7 @@ public final class DescribedSystem extends ProcessSystem implements Probeable {
     @Override
     protected void whenReady() throws IOException {
         laterCommands.forEach(this::command);
-        RequestTemplate setup = launch.setup();
+        Launch.Step setup = launch.setup();
         if (setup != null) {
             String first = nodes().get(0);
             insist(setup, first, values(first), "The cluster could not be set up");
@@ -200,10 +173,11 @@ public final class DescribedSystem extends ProcessSystem implements Probeable {
     }
 
     /** Asks until it is done, whoever the node sends it to. */
-    private void insist(RequestTemplate ask, String node, Map<String, String> values, String otherwise)
+    private void insist(Launch.Step step, String node, Map<String, String> values, String otherwise)
             throws IOException {
+        RequestTemplate ask = step.request();
         long deadline = System.nanoTime() + STEP_PATIENCE.toNanos();
-        Redirect home = new Redirect(wiring().httpOf(node), ask.path().fill(values));
+        Redirect home = new Redirect(wiring().address(node, step.port()), ask.path().fill(values));
         Redirect next = home;
         String last;
         do {
@@ -225,7 +199,7 @@ public final class DescribedSystem extends ProcessSystem implements Probeable {
                 && crashes().isEmpty()
                 && !Thread.currentThread().isInterrupted());
         throw new IOException(otherwise + ": " + node + " " + last + ". The request (" + ask.location() + ") was "
-                + ask.shown(description.url(home.target(), home.path()), values));
+                + ask.shown(description.api().url(home.target(), home.path()), values));
     }
 
     @Override
@@ -244,13 +218,23 @@ public final class DescribedSystem extends ProcessSystem implements Probeable {
     }
 
     @Override
+    public List<ReadMode> readModes() {
+        return description.readModes();
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return description.capabilities();
+    }
+
+    @Override
     public boolean showsReplicas() {
-        return description.modes().contains("stale");
+        return ReadMode.withRole(readModes(), ReadMode.Role.NODE_LOCAL).isPresent();
     }
 
     @Override
     public boolean preflight(Preflight.Listener listener, BooleanSupplier stopped) throws DescriptionMismatchException {
-        return new DescribedTarget(description, this, this::describedClient, stopped)
+        return new DescribedTarget(description.api().requests(), this, this::describedClient, stopped)
                 .preflight(listener, Preflight.Time.REAL);
     }
 
@@ -267,19 +251,11 @@ public final class DescribedSystem extends ProcessSystem implements Probeable {
     private DescribedClient describedClient(String node, Duration timeout) {
         Map<String, InetSocketAddress> addresses = new HashMap<>();
         nodes().forEach(each -> addresses.put(each, wiring().httpOf(each)));
-        return new DescribedClient(description, "", addresses, node, timeout);
+        return new DescribedClient(description.api(), "", addresses, node, timeout);
     }
 
     @Override
     public NodeStatus status(String node) throws IOException {
-        return statuses.ask(node, wiring().httpOf(node), values(node));
-    }
-
-    private static String host(InetSocketAddress address) {
-        return address.getAddress().getHostAddress();
-    }
-
-    private static String text(InetSocketAddress address) {
-        return host(address) + ":" + address.getPort();
+        return statuses.ask(node, wiring().address(node, description.api().status().port()), values(node));
     }
 }

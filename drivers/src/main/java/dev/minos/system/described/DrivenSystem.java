@@ -1,5 +1,7 @@
 package dev.minos.system.described;
 
+import dev.minos.system.Capability;
+import dev.minos.system.ReadMode;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
@@ -50,7 +52,7 @@ public final class DrivenSystem implements SystemUnderTest, Cluster, Network, Pr
 
     public DrivenSystem(SystemDescription description) {
         this.description = description;
-        this.statuses = new DescribedStatus(description);
+        this.statuses = new DescribedStatus(description.api());
     }
 
     @Override
@@ -121,13 +123,23 @@ public final class DrivenSystem implements SystemUnderTest, Cluster, Network, Pr
     }
 
     @Override
+    public List<ReadMode> readModes() {
+        return description.readModes();
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return description.capabilities();
+    }
+
+    @Override
     public boolean showsReplicas() {
-        return description.modes().contains("stale");
+        return ReadMode.withRole(readModes(), ReadMode.Role.NODE_LOCAL).isPresent();
     }
 
     @Override
     public boolean preflight(Preflight.Listener listener, BooleanSupplier stopped) throws DescriptionMismatchException {
-        return new DescribedTarget(description, this, this::describedClient, stopped)
+        return new DescribedTarget(description.api().requests(), this, this::describedClient, stopped)
                 .preflight(listener, Preflight.Time.REAL);
     }
 
@@ -137,7 +149,7 @@ public final class DrivenSystem implements SystemUnderTest, Cluster, Network, Pr
     }
 
     private DescribedClient describedClient(String node, Duration timeout) {
-        return new DescribedClient(description, prefix, description.endpoints(), node, timeout);
+        return new DescribedClient(description.api(), prefix, description.endpoints(), node, timeout);
     }
 
     @Override
@@ -244,7 +256,7 @@ public final class DrivenSystem implements SystemUnderTest, Cluster, Network, Pr
     /** It goes on, without what the run has written, if that can be had. */
     @Override
     public void close() {
-        for (String node : description.deletes() ? nodes() : List.<String>of()) {
+        for (String node : description.api().requests().delete() != null ? nodes() : List.<String>of()) {
             try (SystemClient client = client(node, CLEANING_PATIENCE)) {
                 for (String key : List.copyOf(written)) {
                     if (client.execute(new Request.Delete(key)).outcome() != Outcome.OK) {

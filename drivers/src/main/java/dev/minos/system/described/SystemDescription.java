@@ -1,15 +1,18 @@
 package dev.minos.system.described;
 
 import dev.minos.fault.Tools;
-import dev.minos.system.Build;
-import dev.minos.system.HttpExchange;
+import dev.minos.system.Capability;
 import dev.minos.system.LogRules;
-import dev.minos.system.described.internal.RequestTemplate;
-import dev.minos.system.described.internal.Template;
+import dev.minos.system.Port;
+import dev.minos.system.ReadMode;
+import dev.minos.system.SystemFactory;
+import dev.minos.system.described.internal.HttpApi;
+import dev.minos.system.described.internal.file.EndpointReader;
+import dev.minos.system.described.internal.launch.Launch;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,38 +22,65 @@ import java.util.TreeSet;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Somebody's store as its file describes it.
- *
- * @param launch how a node is started; null for a cluster that is there already and only driven
- * @param endpoints where the nodes of such a cluster are; empty otherwise
- * @param tls how they are asked over HTTPS; null for HTTP
- * @param log what in the nodes' logs tells of a crash
- * @param text the file itself, which is kept with every run
- */
-public record SystemDescription(
-        String name,
-        String description,
-        @Nullable Launch launch,
-        Map<String, InetSocketAddress> endpoints,
-        @Nullable SSLContext tls,
-        Status status,
-        Requests requests,
-        LogRules log,
-        String text) {
-    public SystemDescription {
-        endpoints = Collections.unmodifiableMap(new LinkedHashMap<>(endpoints));
+/** A store as its system file describes it. Immutable. */
+public final class SystemDescription {
+    private final String name;
+    private final String description;
+    private final @Nullable Launch launch;
+    private final Map<String, InetSocketAddress> endpoints;
+    private final HttpApi api;
+    private final Set<Capability> capabilities;
+    private final LogRules log;
+    private final String text;
+
+    SystemDescription(
+            String name,
+            String description,
+            @Nullable Launch launch,
+            Map<String, InetSocketAddress> endpoints,
+            HttpApi api,
+            Set<Capability> capabilities,
+            LogRules log,
+            String text) {
+        this.name = name;
+        this.description = description;
+        this.launch = launch;
+        this.endpoints = Collections.unmodifiableMap(new LinkedHashMap<>(endpoints));
+        this.api = api;
+        this.capabilities = Set.copyOf(capabilities);
+        this.log = log;
+        this.text = text;
     }
 
-    public HttpExchange exchange(InetSocketAddress node, Duration timeout) {
-        return new HttpExchange(node, timeout, tls);
+    public String name() {
+        return name;
     }
 
-    public String url(InetSocketAddress node, String path) {
-        return (tls == null ? "http://" : "https://") + node.getHostString() + ":" + node.getPort() + path;
+    public String description() {
+        return description;
     }
 
-    /** Whether its nodes are somebody else's, so that nothing may be broken. */
+    /** The addresses of a cluster that is already running; empty if Minos starts the nodes. */
+    public Map<String, InetSocketAddress> endpoints() {
+        return endpoints;
+    }
+
+    /** How the endpoints are reached over HTTPS; null for HTTP. */
+    public @Nullable SSLContext tls() {
+        return api.tls();
+    }
+
+    /** The log lines that show a crash. */
+    public LogRules log() {
+        return log;
+    }
+
+    /** The file itself, which is kept with every run. */
+    public String text() {
+        return text;
+    }
+
+    /** Whether the cluster is already running, so that no fault may be injected. */
     public boolean isOnlyDriven() {
         return launch == null;
     }
@@ -60,10 +90,29 @@ public record SystemDescription(
         return launch == null ? null : launch.program();
     }
 
-    /** Whether this machine has what the nodes need. True if no program is needed. */
+    /** Whether this machine has what the nodes need. Runs the file's {@code requires} command, if it has one. */
     public boolean isInstalled() {
-        String program = program();
-        return program == null || Tools.find(program).isPresent() || Files.isExecutable(Path.of(program));
+        return obstacle() == null;
+    }
+
+    /** A sentence that says what this machine lacks to start the nodes; null if nothing. */
+    public @Nullable String obstacle() {
+        if (launch == null) {
+            return null;
+        }
+        String program = launch.program();
+        if (Tools.find(program).isEmpty() && !Files.isExecutable(Path.of(program))) {
+            return "There is no program '" + program + "' on this machine, which " + name + " needs."
+                    + (program.contains(" ") ? " Write 'command' as a list, one entry for each argument." : "");
+        }
+        if (!launch.requires().isEmpty()) {
+            try {
+                String ignored = Tools.run(launch.requires());
+            } catch (IOException e) {
+                return name + " is not installed on this machine: " + e.getMessage();
+            }
+        }
+        return null;
     }
 
     /** Whether its nodes find each other only by addresses of their own, as they have them inside namespaces. */
@@ -71,22 +120,35 @@ public record SystemDescription(
         return launch != null && launch.needsNamespaces();
     }
 
-    /** Whether its nodes say who leads. */
-    public boolean tellsLeader() {
-        return status.leader() != null;
+    /** The ports of each node. */
+    public List<Port> ports() {
+        return launch == null ? EndpointReader.PORTS : launch.ports();
     }
 
-    /** The read modes that it has. */
+    /** Its read modes, strongest first. */
+    public List<ReadMode> readModes() {
+        return api.requests().modes();
+    }
+
+    /** The names of its read modes. */
     public Set<String> modes() {
-        return new TreeSet<>(requests.reads().keySet());
+        return new TreeSet<>(api.requests().reads().keySet());
+    }
+
+    public Set<Capability> capabilities() {
+        return capabilities;
+    }
+
+    public boolean tellsLeader() {
+        return capabilities.contains(Capability.LEADER);
     }
 
     public boolean deletes() {
-        return requests.delete() != null;
+        return capabilities.contains(Capability.DELETE);
     }
 
     public boolean compares() {
-        return requests.cas() != null;
+        return capabilities.contains(Capability.CAS);
     }
 
     /** The node options of scenarios that mean something to it. */
@@ -95,82 +157,17 @@ public record SystemDescription(
             return Set.of();
         }
         Set<String> options = new TreeSet<>(launch.options().keySet());
-        options.add(Build.UPGRADE);
+        options.add(SystemFactory.UPGRADE_OPTION);
         return options;
     }
 
-    /**
-     * How a node is started.
-     *
-     * @param first more words for the first node, before there is a cluster
-     * @param others more words for every other node
-     * @param again more words for every node that starts once more, in place of those; null for the same
-     * @param setup asked of the first node once, when the cluster serves; null where nothing is to be set up
-     * @param join asked of the first node once for every other one; null where the command is enough
-     * @param options words for a node option of a scenario, with {@code {value}} in them
-     * @param peer how {@code {peers}} is written: each member, and what stands between two
-     */
-    record Launch(
-            String program,
-            boolean needsNamespaces,
-            List<Template> command,
-            Map<String, Template> environment,
-            List<Template> first,
-            List<Template> others,
-            @Nullable List<Template> again,
-            @Nullable RequestTemplate setup,
-            @Nullable RequestTemplate join,
-            Map<String, List<Template>> options,
-            Peers peer) {
-        Launch {
-            command = List.copyOf(command);
-            environment = Map.copyOf(environment);
-            first = List.copyOf(first);
-            others = List.copyOf(others);
-            again = again == null ? null : List.copyOf(again);
-            options = Map.copyOf(options);
-        }
-
-        /** Whether the other nodes wait until the first one serves. */
-        boolean isStepwise() {
-            return join != null || !others.isEmpty();
-        }
+    /** Null for a cluster that is already running. */
+    @Nullable
+    Launch launch() {
+        return launch;
     }
 
-    /** How the members are written into a command. */
-    record Peers(Template each, String separator) {}
-
-    /**
-     * How a node is asked how it is. It is ready when it answers 200, meets {@code where}, and knows a leader if there is a
-     * place for one.
-     *
-     * @param id what a node is called where a leader is named: a place in the answer, or a template
-     * @param leader the place of the leader's name; null for a system that tells none
-     * @param locations file and line by key
-     */
-    public record Status(
-            RequestTemplate ask,
-            Map<String, String> where,
-            Template id,
-            @Nullable String leader,
-            @Nullable String term,
-            @Nullable String commit,
-            @Nullable String applied,
-            Map<String, String> locations) {
-        public Status {
-            locations = Map.copyOf(locations);
-            where = Map.copyOf(where);
-        }
-    }
-
-    /** How a client asks. */
-    public record Requests(
-            Map<String, RequestTemplate> reads,
-            RequestTemplate write,
-            @Nullable RequestTemplate delete,
-            @Nullable RequestTemplate cas) {
-        public Requests {
-            reads = Map.copyOf(reads);
-        }
+    HttpApi api() {
+        return api;
     }
 }

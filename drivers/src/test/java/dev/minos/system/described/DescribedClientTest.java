@@ -71,7 +71,7 @@ final class DescribedClientTest {
         server = serve();
         other = serve();
         client = new DescribedClient(
-                SystemFile.parse("mine.yaml", SYSTEM),
+                SystemFile.parse("mine.yaml", SYSTEM).api(),
                 "",
                 Map.of("n1", server.getAddress(), "n2", other.getAddress()),
                 "n1",

@@ -1,5 +1,6 @@
 package dev.minos.system.described;
 
+import dev.minos.system.described.internal.file.RequestReader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -68,7 +69,7 @@ final class SystemFileTest {
             value = {
                 "description: A store.  ^ descripton: A store.  ^ 2 ^ There is no 'descripton' here. Did you mean 'description'?",
                 "'{id}={raft}'          ^ '{id}={raff}'         ^ 4 ^ '{raff}' has no meaning here. Did you mean 'raft'?",
-                "stale:                 ^ linearizable:         ^ 8 ^ There is no 'linearizable' here.",
+                "stale:                 ^ linearizable:         ^ 8 ^ The read mode 'linearizable' needs a 'guarantee'",
                 "{key|url}              ^ {key|ulr}             ^ 9 ^ There is no form 'ulr'. Did you mean 'url'?",
                 "value: /value          ^ value: value          ^ 11 ^ 'value' is no place in an answer",
                 "means: ok, value       ^ means: okay, value    ^ 11 ^ 'okay' is not known here. Did you mean 'ok'?",
@@ -116,12 +117,12 @@ final class SystemFileTest {
                 .readTree(SYSTEMS.resolve("system.schema.json").toFile());
         JsonNode terms = schema.path("$defs");
         assertEquals(Set.copyOf(SystemFile.KEYS), names(schema));
-        assertEquals(Set.copyOf(SystemFile.ASK_STATUS), names(terms.path("request")));
+        assertEquals(Set.copyOf(RequestReader.REQUEST), names(terms.path("request")));
         Set<String> ask = new HashSet<>(names(terms.path("request")));
         ask.addAll(names(terms.path("ask")));
-        assertEquals(Set.copyOf(SystemFile.ASK), ask);
-        assertEquals(Set.copyOf(SystemFile.STATUS), names(schema.at("/properties/status")));
-        assertEquals(Set.copyOf(SystemFile.RULE), names(terms.path("rule")));
+        assertEquals(Set.copyOf(RequestReader.ASK), ask);
+        assertEquals(Set.copyOf(RequestReader.STATUS), names(schema.at("/properties/status")));
+        assertEquals(Set.copyOf(RequestReader.RULE), names(terms.path("rule")));
         assertEquals(Set.copyOf(SystemFactory.READ_MODES), names(schema.at("/properties/requests/properties/read")));
         for (ResponseRule.Meaning meaning : ResponseRule.Meaning.values()) {
             assertTrue(terms.at("/rule/properties/means/enum").toString().contains('"' + meaning.text() + '"'));

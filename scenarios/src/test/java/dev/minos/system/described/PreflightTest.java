@@ -161,9 +161,9 @@ final class PreflightTest {
     private boolean preflight(String text, boolean isStopped) throws DescriptionMismatchException {
         SystemDescription description = SystemFile.parse("mock.yaml", text);
         return new DescribedTarget(
-                        description,
+                        description.api().requests(),
                         new DrivenSystem(description),
-                        (node, timeout) -> new DescribedClient(description, "", description.endpoints(), node, timeout),
+                        (node, timeout) -> new DescribedClient(description.api(), "", description.endpoints(), node, timeout),
                         () -> isStopped)
                 .preflight(warnings::add, time);
     }

@@ -4,7 +4,6 @@ import dev.minos.system.HttpExchange;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
-import dev.minos.system.described.SystemDescription;
 import dev.minos.system.internal.preflight.Exchange;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -21,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class DescribedClient implements SystemClient {
     private static final int MOST_REDIRECTS = 3;
 
-    private final SystemDescription description;
-    private final SystemDescription.Requests requests;
+    private final HttpApi api;
+    private final HttpApi.Requests requests;
     private final String prefix;
     private final Map<String, InetSocketAddress> nodes;
     private final String home;
@@ -36,13 +35,13 @@ public final class DescribedClient implements SystemClient {
      * @param home the one that is asked
      */
     public DescribedClient(
-            SystemDescription description,
+            HttpApi api,
             String prefix,
             Map<String, InetSocketAddress> nodes,
             String home,
             Duration timeout) {
-        this.description = description;
-        this.requests = description.requests();
+        this.api = api;
+        this.requests = api.requests();
         this.prefix = prefix;
         this.nodes = Map.copyOf(nodes);
         this.home = home;
@@ -90,7 +89,7 @@ public final class DescribedClient implements SystemClient {
                 request,
                 home,
                 ask.location(),
-                ask.shown(description.url(attempt.target(), attempt.path()), values(request)),
+                ask.shown(api.url(attempt.target(), attempt.path()), values(request)),
                 attempt.response(),
                 rule == null ? null : rule.shown(),
                 attempt.reply());
@@ -104,7 +103,7 @@ public final class DescribedClient implements SystemClient {
             HttpExchange.Answer answer;
             try {
                 answer = exchanges
-                        .computeIfAbsent(target, unused -> description.exchange(unused, timeout))
+                        .computeIfAbsent(target, unused -> api.exchange(unused, timeout))
                         .send(ask.request(path, values));
             } catch (HttpExchange.NotSentException e) {
                 return unanswered(target, path, Reply.fail("not sent: " + HttpExchange.reason(e), null));

@@ -3,7 +3,6 @@ package dev.minos.system.described.internal;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.minos.system.HttpExchange;
 import dev.minos.system.NodeStatus;
-import dev.minos.system.described.SystemDescription;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.preflight.Exchange;
 import dev.minos.system.internal.startup.StartupWatch;
@@ -24,17 +23,17 @@ import org.jspecify.annotations.Nullable;
 public final class DescribedStatus {
     private static final Duration PATIENCE = Duration.ofMillis(800);
 
-    private final SystemDescription description;
-    private final SystemDescription.Status status;
+    private final HttpApi api;
+    private final HttpApi.Status status;
     /** The node that a name stands for where a leader is named. */
     private final Map<String, String> nodes = new ConcurrentHashMap<>();
 
     private final Map<String, StatusResponse> latest = new ConcurrentHashMap<>();
     private final StartupWatch watch;
 
-    public DescribedStatus(SystemDescription description) {
-        this.description = description;
-        this.status = description.status();
+    public DescribedStatus(HttpApi api) {
+        this.api = api;
+        this.status = api.status();
         Map<String, String> locations = new HashMap<>(status.locations());
         locations.put(StatusRules.REQUEST, status.ask().location());
         String id = status.id().text();
@@ -48,9 +47,9 @@ public final class DescribedStatus {
 
     public NodeStatus ask(String node, InetSocketAddress address, Map<String, String> values) throws IOException {
         String shown =
-                status.ask().shown(description.url(address, status.ask().path().fill(values)), values);
+                status.ask().shown(api.url(address, status.ask().path().fill(values)), values);
         HttpExchange.Answer answer;
-        try (HttpExchange exchange = description.exchange(address, PATIENCE)) {
+        try (HttpExchange exchange = api.exchange(address, PATIENCE)) {
             ClassicHttpRequest request = status.ask().request(values);
             request.setHeader("Connection", "close");
             answer = exchange.send(request);

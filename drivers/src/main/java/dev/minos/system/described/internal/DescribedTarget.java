@@ -1,8 +1,9 @@
 package dev.minos.system.described.internal;
 
+import dev.minos.system.Capability;
+import dev.minos.system.ReadMode;
 import dev.minos.system.Request;
 import dev.minos.system.SystemUnderTest;
-import dev.minos.system.described.SystemDescription;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.preflight.Exchange;
 import dev.minos.system.internal.preflight.Preflight;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param stopped whether the user has stopped the command
  */
 public record DescribedTarget(
-        SystemDescription description,
+        HttpApi.Requests requests,
         SystemUnderTest system,
         BiFunction<String, Duration, DescribedClient> clients,
         BooleanSupplier stopped)
@@ -33,15 +33,15 @@ public record DescribedTarget(
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     public boolean preflight(Preflight.Listener listener, Preflight.Time time) throws DescriptionMismatchException {
-        checkModes(description, listener);
-        checkFailures(description.requests(), listener);
+        checkModes(requests, listener);
+        checkFailures(requests, listener);
         return Preflight.run(this, listener, time);
     }
 
     /** Finds the mistakes in read modes that a healthy cluster does not reveal. */
-    private static void checkModes(SystemDescription description, Preflight.Listener listener)
+    private static void checkModes(HttpApi.Requests requests, Preflight.Listener listener)
             throws DescriptionMismatchException {
-        for (RequestTemplate read : new TreeMap<>(description.requests().reads()).values()) {
+        for (RequestTemplate read : new TreeMap<>(requests.reads()).values()) {
             Spelling.Typo typo = Spelling.find(read.parameters());
             if (typo != null) {
                 throw new DescriptionMismatchException(read.location() + ": '" + typo.word() + "' in '"
@@ -50,16 +50,21 @@ public record DescribedTarget(
                         + " spells it this way, use 'minos run --no-preflight'.");
             }
         }
-        RequestTemplate consistent = description.requests().reads().get("consistent");
-        RequestTemplate stale = description.requests().reads().get("stale");
-        if (consistent != null && stale != null && consistent.sendsTheSameAs(stale)) {
-            listener.warned(consistent.location() + ": The consistent read and the stale read are the same request."
-                    + " Check that neither lacks a parameter.");
+        for (ReadMode strong : requests.modes()) {
+            for (ReadMode weak : requests.modes()) {
+                RequestTemplate read = Objects.requireNonNull(requests.reads().get(strong.name()));
+                if (strong.role() == ReadMode.Role.STRONGEST
+                        && weak.role() == ReadMode.Role.NODE_LOCAL
+                        && read.sendsTheSameAs(Objects.requireNonNull(requests.reads().get(weak.name())))) {
+                    listener.warned(read.location() + ": The " + strong.name() + " read and the " + weak.name()
+                            + " read are the same request. Check that neither lacks a parameter.");
+                }
+            }
         }
     }
 
     /** Only faults would show that such a rule is wrong, as a violation. */
-    private static void checkFailures(SystemDescription.Requests requests, Preflight.Listener listener) {
+    private static void checkFailures(HttpApi.Requests requests, Preflight.Listener listener) {
         Stream.of(requests.write(), requests.delete(), requests.cas())
                 .filter(Objects::nonNull)
                 .flatMap(ask -> ask.answers().stream())
@@ -74,7 +79,7 @@ public record DescribedTarget(
     @Override
     public List<String> nodes() {
         List<String> nodes = new ArrayList<>(system.nodes());
-        String leader = description.tellsLeader() ? system.cluster().leader() : null;
+        String leader = system.capabilities().contains(Capability.LEADER) ? system.cluster().leader() : null;
         if (leader != null && nodes.remove(leader)) {
             nodes.add(0, leader);
         }
@@ -82,18 +87,18 @@ public record DescribedTarget(
     }
 
     @Override
-    public Set<String> modes() {
-        return description.modes();
+    public List<ReadMode> modes() {
+        return requests.modes();
     }
 
     @Override
     public boolean deletes() {
-        return description.deletes();
+        return requests.delete() != null;
     }
 
     @Override
     public boolean compares() {
-        return description.compares();
+        return requests.cas() != null;
     }
 
     @Override

@@ -1,16 +1,16 @@
 package dev.minos.system.internal.preflight;
 
+import dev.minos.system.ReadMode;
 import dev.minos.system.Request;
 import java.util.List;
-import java.util.Set;
 
 /** A running cluster and its system file, as the preflight sees them. */
 public interface ProbeTarget {
     /** All nodes, the leader first if one is known. */
     List<String> nodes();
 
-    /** The read modes that the file describes. */
-    Set<String> modes();
+    /** The read modes that the file describes, strongest first. */
+    List<ReadMode> modes();
 
     boolean deletes();
 

@@ -89,7 +89,7 @@ final class ReadWriteCheck {
         return first;
     }
 
-    private static Duration patience(String mode, Exchange miss) {
+    private Duration patience(String mode, Exchange miss) {
         if (miss.isTransient()) {
             return STARTUP_PATIENCE;
         }
@@ -97,7 +97,7 @@ final class ReadWriteCheck {
         if (!miss.returned(null)) {
             return Duration.ofSeconds(3);
         }
-        return mode.equals("consistent") ? STRONG_PATIENCE : WEAK_PATIENCE;
+        return session.isStrongest(mode) ? STRONG_PATIENCE : WEAK_PATIENCE;
     }
 
     private static Finding notReadBack(Written written, Exchange read) {

@@ -1,5 +1,6 @@
 package dev.minos.system.internal.preflight;
 
+import dev.minos.system.ReadMode;
 import dev.minos.system.Request;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,9 +52,11 @@ final class Session {
 
     /** The described read modes, strongest first. */
     List<String> modes() {
-        return List.of("consistent", "default", "stale").stream()
-                .filter(target.modes()::contains)
-                .toList();
+        return target.modes().stream().map(ReadMode::name).toList();
+    }
+
+    boolean isStrongest(String mode) {
+        return ReadMode.named(target.modes(), mode).orElseThrow().role() == ReadMode.Role.STRONGEST;
     }
 
     String freshKey() {

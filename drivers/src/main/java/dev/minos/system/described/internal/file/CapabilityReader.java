@@ -1,0 +1,53 @@
+package dev.minos.system.described.internal.file;
+
+import dev.minos.system.Capability;
+import dev.minos.system.described.internal.HttpApi;
+import dev.minos.yaml.YamlMap;
+import dev.minos.yaml.internal.Suggestion;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Reads {@code capabilities}. A file can claim only what its requests provide, and by default it claims all of that. */
+public final class CapabilityReader {
+    /** The capabilities that have a request of the same name. */
+    public static final List<Capability> OF_REQUESTS = List.of(Capability.CAS, Capability.DELETE);
+
+    private static final String KEY = "capabilities";
+
+    private CapabilityReader() {}
+
+    public static Set<Capability> capabilities(YamlMap file, HttpApi api) {
+        Set<Capability> capabilities = new HashSet<>(OF_REQUESTS);
+        capabilities.removeIf(capability -> !file.map("requests").has(capability.name()));
+        if (api.status().leader() != null) {
+            capabilities.add(Capability.LEADER);
+        }
+        if (file.has(KEY)) {
+            List<String> names = file.texts(KEY);
+            for (int i = 0; i < names.size(); i++) {
+                String name = names.get(i);
+                if (capabilities.stream().noneMatch(provided -> provided.name().equals(name))) {
+                    throw file.mistake(KEY, i, whyNot(name));
+                }
+            }
+            capabilities.removeIf(capability -> OF_REQUESTS.contains(capability) && !names.contains(capability.name()));
+        }
+        return Set.copyOf(capabilities);
+    }
+
+    private static String whyNot(String name) {
+        List<String> known =
+                Capability.STANDARD.stream().map(Capability::name).sorted().toList();
+        if (!known.contains(name)) {
+            return "There is no capability '" + name + "'." + Suggestion.of(name, known);
+        }
+        Capability capability = new Capability(name);
+        if (OF_REQUESTS.contains(capability)) {
+            return "The capability '" + name + "' needs a request '" + name + "' under 'requests'.";
+        }
+        return capability.equals(Capability.LEADER)
+                ? "The capability 'leader' needs a 'leader' pointer under 'status'."
+                : "A system file has no request for '" + name + "'; a SystemFactory class can provide it.";
+    }
+}

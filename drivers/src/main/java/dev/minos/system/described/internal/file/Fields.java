@@ -1,0 +1,114 @@
+package dev.minos.system.described.internal.file;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import dev.minos.system.described.internal.Template;
+import dev.minos.yaml.YamlMap;
+import dev.minos.yaml.internal.Suggestion;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The kinds of values in a system file: templates, JSON pointers, words from a list, maps. */
+final class Fields {
+    private Fields() {}
+
+    static Map<String, String> where(YamlMap yaml) {
+        return named(yaml, "where", key -> {
+            YamlMap map = yaml.map("where");
+            checkedPlace(map, key, key);
+            return map.text(key);
+        });
+    }
+
+    static List<String> places(YamlMap yaml, String key) {
+        List<String> places = yaml.has(key) ? yaml.texts(key) : List.of();
+        places.forEach(place -> checkedPlace(yaml, key, place));
+        return places;
+    }
+
+    static @Nullable String placeOrNull(YamlMap yaml, String key) {
+        return yaml.has(key) ? place(yaml, key) : null;
+    }
+
+    static String place(YamlMap yaml, String key) {
+        return checkedPlace(yaml, key, yaml.text(key));
+    }
+
+    private static String checkedPlace(YamlMap yaml, String key, String place) {
+        try {
+            checked(yaml, key, place, List.of("key"));
+            return JsonPointer.compile(place).toString();
+        } catch (IllegalArgumentException e) {
+            throw yaml.mistake(
+                    key, "'" + place + "' is no place in an answer: write a JSON pointer such as /kvs/0/value.");
+        }
+    }
+
+    static <T> T word(YamlMap yaml, String key, T[] values, Function<T, String> text, @Nullable T otherwise) {
+        if (otherwise != null && !yaml.has(key)) {
+            return otherwise;
+        }
+        String word = yaml.text(key);
+        for (T value : values) {
+            if (text.apply(value).equals(word)) {
+                return value;
+            }
+        }
+        throw yaml.mistake(
+                key,
+                "'" + word + "' is not known here."
+                        + Suggestion.of(word, Arrays.stream(values).map(text).toList()));
+    }
+
+    static <T> Map<String, T> named(YamlMap yaml, String key, Function<String, T> value) {
+        Map<String, T> named = new LinkedHashMap<>();
+        if (yaml.has(key)) {
+            yaml.map(key).keys().forEach(name -> named.put(name, value.apply(name)));
+        }
+        return named;
+    }
+
+    /** As many as there are, and be it none. */
+    static List<Template> words(YamlMap yaml, String key, List<String> names) {
+        return yaml.texts(key).stream()
+                .map(text -> checked(yaml, key, text, names))
+                .toList();
+    }
+
+    static List<Template> templates(YamlMap yaml, String key, List<String> names) {
+        List<Template> templates = words(yaml, key, names);
+        if (templates.isEmpty()) {
+            throw yaml.mistake(key, "'" + key + "' is empty.");
+        }
+        return templates;
+    }
+
+    static Template template(YamlMap yaml, String key, List<String> names) {
+        return checked(yaml, key, yaml.text(key), names);
+    }
+
+    private static Template checked(YamlMap yaml, String key, String text, List<String> names) {
+        Template template = new Template(text);
+        for (String name : template.names()) {
+            if (!names.contains(name)) {
+                throw yaml.mistake(key, "'{" + name + "}' has no meaning here." + Suggestion.of(name, names));
+            }
+        }
+        for (String form : template.forms()) {
+            if (!Template.FORM_NAMES.contains(form)) {
+                throw yaml.mistake(key, "There is no form '" + form + "'." + Suggestion.of(form, Template.FORM_NAMES));
+            }
+        }
+        return template;
+    }
+
+    static List<String> concat(List<String> first, List<String> second) {
+        List<String> all = new ArrayList<>(first);
+        all.addAll(second);
+        return all;
+    }
+}

@@ -1,0 +1,40 @@
+package dev.minos.system.described.internal.file;
+
+import dev.minos.system.LogRules;
+import dev.minos.yaml.YamlMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+
+/** Reads {@code log}. */
+public final class LogReader {
+    private LogReader() {}
+
+    public static LogRules log(YamlMap yaml) {
+        yaml.allowing(List.of("crash", "allow"));
+        List<Pattern> crashes = new ArrayList<>();
+        if (yaml.has("crash")) {
+            yaml.texts("crash").forEach(text -> crashes.add(pattern(yaml, "crash", text)));
+        }
+        List<LogRules.Allowed> allowed = new ArrayList<>();
+        if (yaml.has("allow")) {
+            for (YamlMap one : yaml.maps("allow")) {
+                one.allowing(List.of("line", "because", "faults"));
+                Set<String> faults = one.has("faults") ? Set.copyOf(one.texts("faults")) : Set.of();
+                allowed.add(new LogRules.Allowed(
+                        pattern(one, "line", one.text("line")), faults, false, one.text("because")));
+            }
+        }
+        return LogRules.general().with(crashes, allowed);
+    }
+
+    private static Pattern pattern(YamlMap yaml, String key, String text) {
+        try {
+            return Pattern.compile(text);
+        } catch (PatternSyntaxException e) {
+            throw yaml.mistake(key, "'" + text + "' is no regular expression: " + e.getDescription() + ".");
+        }
+    }
+}

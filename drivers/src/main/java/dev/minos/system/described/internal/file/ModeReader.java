@@ -1,0 +1,61 @@
+package dev.minos.system.described.internal.file;
+
+import dev.minos.system.Guarantee;
+import dev.minos.system.ReadMode;
+import dev.minos.system.ReadMode.Role;
+import dev.minos.system.SystemFactory;
+import dev.minos.yaml.YamlMap;
+import java.util.Comparator;
+import java.util.List;
+
+/** Reads the name, {@code guarantee} and {@code role} of each read mode. */
+public final class ModeReader {
+    public static final List<String> KEYS = List.of("guarantee", "role");
+
+    private ModeReader() {}
+
+    /** The modes under {@code read}: by role, strongest first, and within a role in the order of the file. */
+    static List<ReadMode> modes(YamlMap reads) {
+        boolean declares = reads.keys().stream()
+                .anyMatch(name -> KEYS.stream().anyMatch(reads.map(name)::has));
+        List<ReadMode> standard = declares
+                ? ReadMode.STANDARD
+                : ReadMode.ofNames(reads.keys().stream()
+                        .filter(SystemFactory.READ_MODES::contains)
+                        .toList());
+        return reads.keys().stream()
+                .map(name -> mode(reads, name, standard))
+                .sorted(Comparator.comparing(ReadMode::role))
+                .toList();
+    }
+
+    private static ReadMode mode(YamlMap reads, String name, List<ReadMode> standards) {
+        YamlMap yaml = reads.map(name);
+        ReadMode standard = ReadMode.named(standards, name).orElse(null);
+        if (standard == null && !yaml.has("guarantee")) {
+            throw reads.mistake(
+                    name,
+                    "The read mode '" + name + "' needs a 'guarantee', such as linearizable or none. Only "
+                            + String.join(", ", SystemFactory.READ_MODES) + " have one by default.");
+        }
+        Guarantee guarantee = Fields.word(
+                yaml, "guarantee", Guarantee.values(), Guarantee::text, standard == null ? null : standard.guarantee());
+        Role usual = standard != null && !yaml.has("guarantee") ? standard.role() : usualRole(name, guarantee);
+        Role role = Fields.word(yaml, "role", Role.values(), Role::text, usual);
+        try {
+            return new ReadMode(name, guarantee, role);
+        } catch (IllegalArgumentException e) {
+            throw reads.mistake(name, "Invalid read mode: " + e.getMessage() + ".");
+        }
+    }
+
+    /** Many stores call some read "default"; that does not make it one that the leader serves. */
+    private static Role usualRole(String name, Guarantee guarantee) {
+        if (name.equals(Role.LEADER_LOCAL.text())) {
+            return Role.LEADER_LOCAL;
+        }
+        return Role.referredToBy(name)
+                .filter(role -> role != Role.LEADER_LOCAL)
+                .orElse(guarantee.impliesLinearizability() ? Role.STRONGEST : Role.OTHER);
+    }
+}

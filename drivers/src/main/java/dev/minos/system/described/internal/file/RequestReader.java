@@ -1,0 +1,167 @@
+package dev.minos.system.described.internal.file;
+
+import static dev.minos.system.described.internal.file.Fields.concat;
+import static dev.minos.system.described.internal.file.Fields.named;
+import static dev.minos.system.described.internal.file.Fields.place;
+import static dev.minos.system.described.internal.file.Fields.placeOrNull;
+import static dev.minos.system.described.internal.file.Fields.places;
+import static dev.minos.system.described.internal.file.Fields.template;
+import static dev.minos.system.described.internal.file.Fields.where;
+import static dev.minos.system.described.internal.file.Fields.word;
+
+import dev.minos.system.Port;
+import dev.minos.system.SystemFactory;
+import dev.minos.system.described.internal.Encoding;
+import dev.minos.system.described.internal.HttpApi;
+import dev.minos.system.described.internal.RequestTemplate;
+import dev.minos.system.described.internal.ResponseRule;
+import dev.minos.system.described.internal.Template;
+import dev.minos.system.described.internal.launch.Launch;
+import dev.minos.system.described.internal.launch.Placeholders;
+import dev.minos.yaml.YamlMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reads HTTP requests and the rules for their responses. */
+public final class RequestReader {
+    private static final List<String> METHODS = List.of("get", "put", "post", "delete");
+
+    public static final List<String> REQUEST = List.of("get", "put", "post", "delete", "headers", "body");
+    public static final List<String> ASK = List.of("get", "put", "post", "delete", "headers", "body", "answers");
+    public static final List<String> STATUS = List.of("port", "where", "id", "leader", "term", "commit", "applied");
+    public static final List<String> RULE =
+            List.of("status", "has", "lacks", "where", "contains", "means", "value", "encoding", "version");
+
+    private RequestReader() {}
+
+    /** @param names the placeholders that describe a node */
+    public static HttpApi.Status status(YamlMap yaml, List<Port> ports, List<String> names) {
+        yaml.allowing(concat(REQUEST, STATUS));
+        String id = yaml.textOrNull("id");
+        return new HttpApi.Status(
+                ask(yaml, names, List.of(), false),
+                PortReader.of(yaml, ports),
+                where(yaml),
+                id == null
+                        ? new Template("{id}")
+                        : id.startsWith("/") ? new Template(place(yaml, "id")) : template(yaml, "id", names),
+                placeOrNull(yaml, "leader"),
+                placeOrNull(yaml, "term"),
+                placeOrNull(yaml, "commit"),
+                placeOrNull(yaml, "applied"),
+                yaml.keys().stream().collect(Collectors.toMap(key -> key, yaml::location)));
+    }
+
+    /** Reads {@code requests}; the rules under {@code errors} follow each request's own. */
+    public static HttpApi.Requests requests(YamlMap file) {
+        List<ResponseRule> errors = file.has("errors") ? rules(file, "errors") : List.of();
+        YamlMap yaml = file.map("requests").allowing(List.of("read", "write", "delete", "cas"));
+        YamlMap reads = yaml.map("read");
+        if (reads.keys().isEmpty() || METHODS.stream().anyMatch(reads::has)) {
+            throw yaml.mistake(
+                    "read",
+                    "'read' needs at least one read mode, with its request under it. Use "
+                            + String.join(", ", SystemFactory.READ_MODES) + " or the store's own name.");
+        }
+        List<String> keys = concat(ASK, ModeReader.KEYS);
+        Map<String, RequestTemplate> requests =
+                named(yaml, "read", mode -> ask(reads.map(mode).allowing(keys), List.of("key"), errors, true));
+        return new HttpApi.Requests(
+                ModeReader.modes(reads),
+                requests,
+                ask(yaml.map("write").allowing(ASK), List.of("key", "value"), errors, true),
+                optional(yaml, "delete", List.of("key"), errors),
+                optional(yaml, "cas", List.of("key", "value", "expected"), errors));
+    }
+
+    /** Reads {@code join} or {@code setup}; null if the file has no such key. */
+    static Launch.@Nullable Step step(YamlMap file, String key, List<Port> ports) {
+        if (!file.has(key)) {
+            return null;
+        }
+        YamlMap yaml = file.map(key).allowing(concat(ASK, List.of("port")));
+        return new Launch.Step(ask(yaml, Placeholders.ofNode(ports), List.of(), false), PortReader.of(yaml, ports));
+    }
+
+    private static @Nullable RequestTemplate optional(
+            YamlMap yaml, String key, List<String> names, List<ResponseRule> errors) {
+        return yaml.has(key) ? ask(yaml.map(key).allowing(ASK), names, errors, true) : null;
+    }
+
+    private static RequestTemplate ask(
+            YamlMap yaml, List<String> names, List<ResponseRule> errors, boolean needsAnswers) {
+        List<String> methods = METHODS.stream().filter(yaml::has).toList();
+        if (methods.size() != 1) {
+            throw yaml.mistake(
+                    methods.isEmpty() ? "answers" : methods.get(1),
+                    "Give one of get, put, post or delete, with the path.");
+        }
+        String method = methods.get(0);
+        if (!yaml.text(method).startsWith("/")) {
+            throw yaml.mistake(method, "A path begins with '/'.");
+        }
+        if (yaml.text(method).chars().anyMatch(Character::isWhitespace)) {
+            throw yaml.mistake(method, "A path cannot contain spaces: write %20.");
+        }
+        List<ResponseRule> answers = new ArrayList<>();
+        boolean isExplained = errors.stream().anyMatch(rule -> rule.means() == ResponseRule.Meaning.OK);
+        if (yaml.has("answers") || (needsAnswers && !isExplained)) {
+            answers.addAll(rules(yaml, "answers"));
+        }
+        answers.addAll(errors);
+        RequestTemplate ask = new RequestTemplate(
+                method.toUpperCase(Locale.ROOT),
+                template(yaml, method, names),
+                named(yaml, "headers", key -> template(yaml.map("headers"), key, names)),
+                yaml.has("body") ? template(yaml, "body", names) : null,
+                answers,
+                yaml.location(method));
+        for (String name : needsAnswers ? names : List.<String>of()) {
+            if (!ask.names().contains(name)) {
+                throw yaml.mistake(method, "This request does not say its " + name + ": write {" + name + "} in it.");
+            }
+        }
+        return ask;
+    }
+
+    private static List<ResponseRule> rules(YamlMap yaml, String key) {
+        List<ResponseRule> rules = new ArrayList<>();
+        for (YamlMap rule : yaml.maps(key)) {
+            rule.allowing(RULE);
+            rules.add(new ResponseRule(
+                    statuses(rule),
+                    places(rule, "has"),
+                    places(rule, "lacks"),
+                    where(rule),
+                    rule.textOrNull("contains"),
+                    word(rule, "means", ResponseRule.Meaning.values(), ResponseRule.Meaning::text, null),
+                    placeOrNull(rule, "value"),
+                    word(rule, "encoding", Encoding.values(), Encoding::text, Encoding.PLAIN),
+                    version(rule),
+                    rule.location("means")));
+        }
+        if (rules.isEmpty()) {
+            throw yaml.mistake(key, "There is no rule: say what an answer means.");
+        }
+        return rules;
+    }
+
+    private static List<String> statuses(YamlMap rule) {
+        List<String> statuses = rule.has("status") ? rule.texts("status") : List.of();
+        for (String status : statuses) {
+            if (!status.matches("[1-5](\\d\\d|xx)")) {
+                throw rule.mistake("status", "'" + status + "' is no status: write 200 or 4xx.");
+            }
+        }
+        return statuses;
+    }
+
+    private static @Nullable String version(YamlMap rule) {
+        String text = rule.textOrNull("version");
+        return text != null && text.startsWith("header:") ? text : placeOrNull(rule, "version");
+    }
+}
