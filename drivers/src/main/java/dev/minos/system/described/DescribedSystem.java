@@ -1,17 +1,14 @@
 package dev.minos.system.described;
 
-import dev.minos.system.SystemFactory;
-import dev.minos.system.described.internal.launch.Launch;
-import dev.minos.system.described.internal.launch.Placeholders;
 import dev.minos.system.Capability;
-import dev.minos.system.ReadMode;
-import java.util.Set;
 import dev.minos.system.HttpExchange;
 import dev.minos.system.LogRules;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.ProcessSystem;
+import dev.minos.system.ReadMode;
 import dev.minos.system.Rig;
 import dev.minos.system.SystemClient;
+import dev.minos.system.SystemFactory;
 import dev.minos.system.UnexplainedResponses;
 import dev.minos.system.described.internal.DescribedClient;
 import dev.minos.system.described.internal.DescribedStatus;
@@ -20,6 +17,8 @@ import dev.minos.system.described.internal.Redirect;
 import dev.minos.system.described.internal.RequestTemplate;
 import dev.minos.system.described.internal.Template;
 import dev.minos.system.described.internal.UnexplainedTally;
+import dev.minos.system.described.internal.launch.Launch;
+import dev.minos.system.described.internal.launch.Placeholders;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.preflight.Excerpt;
 import dev.minos.system.internal.preflight.Preflight;
@@ -35,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -177,7 +177,8 @@ public final class DescribedSystem extends ProcessSystem implements Probeable {
             throws IOException {
         RequestTemplate ask = step.request();
         long deadline = System.nanoTime() + STEP_PATIENCE.toNanos();
-        Redirect home = new Redirect(wiring().address(node, step.port()), ask.path().fill(values));
+        Redirect home =
+                new Redirect(wiring().address(node, step.port()), ask.path().fill(values));
         Redirect next = home;
         String last;
         do {
@@ -256,6 +257,7 @@ public final class DescribedSystem extends ProcessSystem implements Probeable {
 
     @Override
     public NodeStatus status(String node) throws IOException {
-        return statuses.ask(node, wiring().address(node, description.api().status().port()), values(node));
+        return statuses.ask(
+                node, wiring().address(node, description.api().status().port()), values(node));
     }
 }

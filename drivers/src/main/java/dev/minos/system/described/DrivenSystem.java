@@ -1,14 +1,14 @@
 package dev.minos.system.described;
 
-import dev.minos.system.Capability;
-import dev.minos.system.ReadMode;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Trouble;
 import dev.minos.history.Outcome;
+import dev.minos.system.Capability;
 import dev.minos.system.NodeStatus;
+import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;

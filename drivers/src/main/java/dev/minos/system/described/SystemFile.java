@@ -22,8 +22,28 @@ import java.util.Map;
  */
 public final class SystemFile {
     static final List<String> KEYS = List.of(
-            "name", "description", "program", "requires", "network", "ports", "command", "environment", "peers", "first", "others", "again",
-            "join", "options", "endpoints", "tls", "setup", "status", "capabilities", "requests", "errors", "log");
+            "name",
+            "description",
+            "program",
+            "requires",
+            "network",
+            "ports",
+            "command",
+            "environment",
+            "peers",
+            "first",
+            "others",
+            "again",
+            "join",
+            "options",
+            "endpoints",
+            "tls",
+            "setup",
+            "status",
+            "capabilities",
+            "requests",
+            "errors",
+            "log");
 
     private SystemFile() {}
 

@@ -111,8 +111,9 @@ final class DeclarationsTest {
             guarantee: linearizable | garantee: linearizable | 15 | Did you mean 'guarantee'?
             """)
     void mistakesAreReportedWithTheirLine(String right, String wrong, int line, String words) {
-        String message = String.valueOf(assertThrows(FileMistakeException.class, () -> parse(FILE.replace(right, wrong)))
-                .getMessage());
+        String message =
+                String.valueOf(assertThrows(FileMistakeException.class, () -> parse(FILE.replace(right, wrong)))
+                        .getMessage());
         assertTrue(message.startsWith("mine.yaml:" + line + ": ") && message.contains(words), message);
     }
 
@@ -120,7 +121,8 @@ final class DeclarationsTest {
     void aStoreIsInstalledIfItsProgramExistsAndItsCheckSucceeds() {
         assertTrue(parse(FILE + "requires: [sh, -c, 'exit 0']\n").isInstalled());
         assertFalse(parse(FILE.replace("[sh,", "[no-such-program,")).isInstalled());
-        String obstacle = parse(FILE + "requires: [sh, -c, 'echo no library; exit 1']\n").obstacle();
+        String obstacle =
+                parse(FILE + "requires: [sh, -c, 'echo no library; exit 1']\n").obstacle();
         assertTrue(String.valueOf(obstacle).endsWith("failed: no library"), obstacle);
     }
 
@@ -144,7 +146,8 @@ final class DeclarationsTest {
         JsonNode read =
                 mapper.readTree(SYSTEMS.resolve("system.schema.json").toFile()).at("/$defs/read/properties");
         assertEquals(
-                mapper.valueToTree(Stream.of(Guarantee.values()).map(Guarantee::text).toList()),
+                mapper.valueToTree(
+                        Stream.of(Guarantee.values()).map(Guarantee::text).toList()),
                 read.at("/guarantee/enum"));
         assertEquals(mapper.valueToTree(Stream.of(Role.values()).map(Role::text).toList()), read.at("/role/enum"));
     }

@@ -1,6 +1,5 @@
 package dev.minos.system.described;
 
-import dev.minos.system.described.internal.file.RequestReader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.system.LogRules;
 import dev.minos.system.SystemFactory;
 import dev.minos.system.described.internal.ResponseRule;
+import dev.minos.system.described.internal.file.RequestReader;
 import dev.minos.yaml.FileMistakeException;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -163,7 +163,8 @@ final class PreflightTest {
         return new DescribedTarget(
                         description.api().requests(),
                         new DrivenSystem(description),
-                        (node, timeout) -> new DescribedClient(description.api(), "", description.endpoints(), node, timeout),
+                        (node, timeout) ->
+                                new DescribedClient(description.api(), "", description.endpoints(), node, timeout),
                         () -> isStopped)
                 .preflight(warnings::add, time);
     }

@@ -35,11 +35,7 @@ public final class DescribedClient implements SystemClient {
      * @param home the one that is asked
      */
     public DescribedClient(
-            HttpApi api,
-            String prefix,
-            Map<String, InetSocketAddress> nodes,
-            String home,
-            Duration timeout) {
+            HttpApi api, String prefix, Map<String, InetSocketAddress> nodes, String home, Duration timeout) {
         this.api = api;
         this.requests = api.requests();
         this.prefix = prefix;

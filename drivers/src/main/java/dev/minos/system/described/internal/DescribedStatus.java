@@ -46,8 +46,7 @@ public final class DescribedStatus {
     }
 
     public NodeStatus ask(String node, InetSocketAddress address, Map<String, String> values) throws IOException {
-        String shown =
-                status.ask().shown(api.url(address, status.ask().path().fill(values)), values);
+        String shown = status.ask().shown(api.url(address, status.ask().path().fill(values)), values);
         HttpExchange.Answer answer;
         try (HttpExchange exchange = api.exchange(address, PATIENCE)) {
             ClassicHttpRequest request = status.ask().request(values);

@@ -55,7 +55,8 @@ public record DescribedTarget(
                 RequestTemplate read = Objects.requireNonNull(requests.reads().get(strong.name()));
                 if (strong.role() == ReadMode.Role.STRONGEST
                         && weak.role() == ReadMode.Role.NODE_LOCAL
-                        && read.sendsTheSameAs(Objects.requireNonNull(requests.reads().get(weak.name())))) {
+                        && read.sendsTheSameAs(
+                                Objects.requireNonNull(requests.reads().get(weak.name())))) {
                     listener.warned(read.location() + ": The " + strong.name() + " read and the " + weak.name()
                             + " read are the same request. Check that neither lacks a parameter.");
                 }
@@ -79,7 +80,9 @@ public record DescribedTarget(
     @Override
     public List<String> nodes() {
         List<String> nodes = new ArrayList<>(system.nodes());
-        String leader = system.capabilities().contains(Capability.LEADER) ? system.cluster().leader() : null;
+        String leader = system.capabilities().contains(Capability.LEADER)
+                ? system.cluster().leader()
+                : null;
         if (leader != null && nodes.remove(leader)) {
             nodes.add(0, leader);
         }

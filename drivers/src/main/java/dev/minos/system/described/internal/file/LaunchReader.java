@@ -19,7 +19,18 @@ import java.util.Map;
 public final class LaunchReader {
     /** The keys that only a file with a {@code command} may have. */
     public static final List<String> KEYS = List.of(
-            "program", "requires", "network", "ports", "environment", "peers", "first", "others", "again", "join", "options", "setup");
+            "program",
+            "requires",
+            "network",
+            "ports",
+            "environment",
+            "peers",
+            "first",
+            "others",
+            "again",
+            "join",
+            "options",
+            "setup");
 
     private LaunchReader() {}
 

@@ -16,8 +16,7 @@ public final class ModeReader {
 
     /** The modes under {@code read}: by role, strongest first, and within a role in the order of the file. */
     static List<ReadMode> modes(YamlMap reads) {
-        boolean declares = reads.keys().stream()
-                .anyMatch(name -> KEYS.stream().anyMatch(reads.map(name)::has));
+        boolean declares = reads.keys().stream().anyMatch(name -> KEYS.stream().anyMatch(reads.map(name)::has));
         List<ReadMode> standard = declares
                 ? ReadMode.STANDARD
                 : ReadMode.ofNames(reads.keys().stream()

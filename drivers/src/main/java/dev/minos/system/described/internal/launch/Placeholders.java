@@ -80,7 +80,10 @@ public final class Placeholders {
             }
             put(values, name, wiring.address(member, name));
             // Behind proxies every such address is one more listening socket.
-            put(values, PEER + name, isUsed(PEER + name) ? wiring.between(node, member, name) : wiring.address(member, name));
+            put(
+                    values,
+                    PEER + name,
+                    isUsed(PEER + name) ? wiring.between(node, member, name) : wiring.address(member, name));
         }
         return values;
     }
