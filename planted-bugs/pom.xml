@@ -12,6 +12,13 @@
   <artifactId>planted-bugs</artifactId>
   <description>Nodes with one bug each, which the testbed must find. Nobody depends on it.</description>
 
+  <properties>
+    <maven.install.skip>true</maven.install.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.source.skip>true</maven.source.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.minos</groupId><artifactId>scenarios</artifactId></dependency>
     <!-- Changes one method of a node while its class is loaded. -->

@@ -1,6 +1,7 @@
 package dev.minos.scenario;
 
 import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.run.RunDisplays.ProgressSources;
 import dev.minos.system.NodeStatus;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -34,13 +35,7 @@ public final class Progress implements AutoCloseable {
     /** Where the line goes, and whether it can be written over. */
     public record Display(PrintWriter out, boolean terminal) {}
 
-    /** What to ask for the leader, for the faults in force, and for a word on a run without end. */
-    public record Sources(
-            Supplier<Optional<NodeStatus>> leader,
-            Supplier<@Nullable String> faults,
-            Supplier<@Nullable String> soFar) {}
-
-    private Progress(Scenario scenario, RunState state, Sources sources, Display display) {
+    private Progress(Scenario scenario, RunState state, ProgressSources sources, Display display) {
         this.scenario = scenario.name();
         this.expected = scenario.timing().all();
         this.state = state;
@@ -52,7 +47,7 @@ public final class Progress implements AutoCloseable {
         thread.setDaemon(true);
     }
 
-    public static Progress start(Scenario scenario, RunState state, Sources sources, Display display) {
+    static Progress start(Scenario scenario, RunState state, ProgressSources sources, Display display) {
         Progress progress = new Progress(scenario, state, sources, display);
         progress.thread.start();
         return progress;

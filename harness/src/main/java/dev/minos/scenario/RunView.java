@@ -6,6 +6,7 @@ import dev.minos.fault.Link;
 import dev.minos.fault.Network;
 import dev.minos.fault.Trouble;
 import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.run.LiveRun;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.system.NodeStatus;
 import java.time.Duration;
@@ -21,33 +22,13 @@ import org.jspecify.annotations.Nullable;
 /** A run that goes on, for those who look at it and may step in. Safe for use by many threads. */
 public final class RunView {
     private final Scenario scenario;
-    private final List<String> nodes;
-    private final Network network;
     private final RunState state;
-    private final FaultTimeline timeline;
-    private final Samples samples;
-    private volatile @Nullable Injector injector;
+    private final LiveRun run;
 
-    /** Where the newest samples and verdicts are to be had. */
-    public record Samples(
-            Supplier<Map<String, NodeStatus>> statuses,
-            Supplier<Map<Link, Long>> bytes,
-            Supplier<Map<String, OnlineVerdict>> verdicts,
-            LongSupplier nanos) {}
-
-    public RunView(
-            Scenario scenario,
-            List<String> nodes,
-            Network network,
-            RunState state,
-            FaultTimeline timeline,
-            Samples samples) {
+    RunView(Scenario scenario, RunState state, LiveRun run) {
         this.scenario = scenario;
-        this.nodes = List.copyOf(nodes);
-        this.network = network;
         this.state = state;
-        this.timeline = timeline;
-        this.samples = samples;
+        this.run = run;
     }
 
     /**
@@ -69,7 +50,7 @@ public final class RunView {
     }
 
     public List<String> nodes() {
-        return nodes;
+        return run.nodes();
     }
 
     public String phase() {
@@ -78,7 +59,7 @@ public final class RunView {
 
     /** The run's clock, by which faults are dated. */
     public long nowNanos() {
-        return samples.nanos().getAsLong();
+        return run.nanos().getAsLong();
     }
 
     /** Since clients started. */
@@ -93,7 +74,7 @@ public final class RunView {
 
     /** What each node last said of itself; those that do not answer are missing. */
     public Map<String, NodeStatus> statuses() {
-        return samples.statuses().get();
+        return run.statuses().get();
     }
 
     /** By read mode and {@code write}. */
@@ -102,7 +83,7 @@ public final class RunView {
     }
 
     public List<FaultSpan> faults() {
-        return timeline.spans().stream()
+        return run.timeline().spans().stream()
                 .map(span -> new FaultSpan(
                         span.id(),
                         span.fault(),
@@ -113,19 +94,19 @@ public final class RunView {
 
     /** Faults that did not apply or did not show, a sentence each. */
     public List<String> troubles() {
-        return timeline.troubles();
+        return run.timeline().troubles();
     }
 
     public List<LinkState> links() {
         Set<Link> cut = new TreeSet<>();
         Set<Link> troubled = new TreeSet<>();
-        for (Network.Rule rule : network.rules()) {
+        for (Network.Rule rule : run.network().rules()) {
             (rule.trouble() instanceof Trouble.Cut ? cut : troubled).addAll(rule.links());
         }
-        Map<Link, Long> bytes = samples.bytes().get();
+        Map<Link, Long> bytes = run.bytes().get();
         List<LinkState> links = new ArrayList<>();
-        for (String from : nodes) {
-            for (String to : nodes) {
+        for (String from : run.nodes()) {
+            for (String to : run.nodes()) {
                 if (!from.equals(to)) {
                     Link link = new Link(from, to);
                     String trouble = cut.contains(link) ? "cut" : troubled.contains(link) ? "troubled" : "";
@@ -138,18 +119,11 @@ public final class RunView {
 
     /** What is decided of the reads of each mode so far, a little behind what clients see; at first of none. */
     public Map<String, OnlineVerdict> verdictsSoFar() {
-        return samples.verdicts().get();
+        return run.verdicts().get();
     }
 
     /** Heals every fault in force; the schedule goes on with its next one at its time. */
     public void heal() {
-        Injector its = injector;
-        if (its != null) {
-            its.healAll();
-        }
-    }
-
-    public void breaksBy(Injector its) {
-        injector = its;
+        run.heal().run();
     }
 }

@@ -7,6 +7,9 @@ import dev.minos.fault.Need;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
+import dev.minos.scenario.internal.reuse.SharedCluster;
+import dev.minos.scenario.internal.run.LiveRun;
+import dev.minos.scenario.internal.run.RunDisplays;
 import dev.minos.scenario.internal.run.RunExecution;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.scenario.internal.verdict.Judge;
@@ -39,6 +42,10 @@ import org.jspecify.annotations.Nullable;
 public final class ScenarioRun {
     private final RunFacts facts;
     private final RunState state = new RunState();
+    /** Null if the run has a cluster of its own. */
+    private final @Nullable SharedCluster shared;
+
+    private RunConditions conditions = RunConditions.NONE;
     private @Nullable IOException unwritten;
 
     /** Makes the cluster that a scenario wants, not yet started. */
@@ -83,7 +90,7 @@ public final class ScenarioRun {
             return new Setup(seed, suite, command, systems, display, watcher, true);
         }
 
-        public boolean isWatched() {
+        boolean isWatched() {
             return watcher != NOBODY;
         }
 
@@ -93,6 +100,11 @@ public final class ScenarioRun {
     }
 
     public ScenarioRun(Scenario scenario, Setup setup, RunDirectory directory) {
+        this(scenario, setup, directory, null);
+    }
+
+    ScenarioRun(Scenario scenario, Setup setup, RunDirectory directory, @Nullable SharedCluster shared) {
+        this.shared = shared;
         long originNanos = System.nanoTime();
         LongSupplier clock = () -> System.nanoTime() - originNanos;
         this.facts = new RunFacts(scenario, setup, directory, Instant.now(), clock);
@@ -109,13 +121,18 @@ public final class ScenarioRun {
     public RunResult run() throws IOException, InterruptedException, CannotInjectException {
         Observed observed;
         RunDirectory directory = facts.directory();
-        try (SystemUnderTest system = facts.setup().systems().make(facts.scenario(), directory)) {
+        List<String> earlier = shared == null ? List.of() : shared.scenarios();
+        try (SystemUnderTest system = shared == null
+                ? facts.setup().systems().make(facts.scenario(), directory)
+                : shared.lease(facts.scenario(), directory)) {
             RunDirectory.write(directory.scenario(), ScenarioYaml.text(facts.scenario()));
             if (!facts.setup().drawn()) {
                 requireBearable(system.cluster());
             }
             RunJson.describe(facts, system, 0, 0, 0);
-            observed = new RunExecution(facts, system, state).observe();
+            RunExecution execution = new RunExecution(facts, system, state, new Displays());
+            observed = execution.observe();
+            conditions = new RunConditions(execution.saturation(), earlier);
             written(() -> RunJson.describe(
                     facts,
                     system,
@@ -127,9 +144,30 @@ public final class ScenarioRun {
         RunResult result = conclude(observed);
         written(() -> RunDirectory.write(directory.verdict(), RunJson.verdict(result)));
         if (result.conclusion() == Conclusion.EXPECTED) {
-            directory.forgetData();
+            if (shared == null) {
+                directory.forgetData();
+            } else {
+                shared.passed();
+            }
         }
         return result;
+    }
+
+    private final class Displays implements RunDisplays {
+        @Override
+        public Progress progress(ProgressSources sources) {
+            return Progress.start(facts.scenario(), state, sources, facts.setup().display());
+        }
+
+        @Override
+        public boolean isWatched() {
+            return facts.setup().isWatched();
+        }
+
+        @Override
+        public void show(LiveRun run) {
+            facts.setup().watcher().accept(new RunView(facts.scenario(), state, run));
+        }
     }
 
     private interface Writing {
@@ -243,7 +281,8 @@ public final class ScenarioRun {
                 observed.online(),
                 Duration.ofNanos(facts.clock().getAsLong()),
                 observed.lostWrites(),
-                observed.unexplained());
+                observed.unexplained(),
+                conditions);
     }
 
     /** Times in which the cluster should have gone on and did not. */

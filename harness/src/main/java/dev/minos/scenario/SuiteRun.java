@@ -3,6 +3,8 @@ package dev.minos.scenario;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.scenario.internal.output.JUnitXml;
 import dev.minos.scenario.internal.output.RunJson;
+import dev.minos.scenario.internal.reuse.ReusePolicy;
+import dev.minos.scenario.internal.reuse.SharedCluster;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,6 +35,10 @@ public final class SuiteRun {
     /** Why the system file does not fit its store, which ends the suite; null while it does. */
     private @Nullable DescriptionMismatchException mismatch;
 
+    private boolean reusesClusters;
+    /** The cluster of the current scenario or for the next one; null if that gets its own. */
+    private @Nullable SharedCluster shared;
+
     private volatile boolean interrupted;
     private volatile @Nullable ScenarioRun current;
 
@@ -42,6 +48,16 @@ public final class SuiteRun {
         this.setup = setup;
         this.directory = directory;
         this.onResult = onResult;
+    }
+
+    /**
+     * Lets consecutive scenarios share a running cluster, each with keys of its own. They must have the same nodes and
+     * options, the register workload, and only faults that leave nothing behind. A scenario that does not end as expected
+     * is followed by a fresh cluster. For systems whose nodes are processes of this machine.
+     */
+    public SuiteRun reusingClusters() {
+        reusesClusters = true;
+        return this;
     }
 
     public void interrupt() {
@@ -54,10 +70,27 @@ public final class SuiteRun {
 
     /** @throws IOException when the results could not be written, unless they tell of something worse; or when the system file does not fit its store */
     public List<RunResult> run() throws IOException, InterruptedException {
+        try {
+            runAll();
+        } finally {
+            stopSharedCluster();
+        }
+        if (!unwritten.isEmpty() && results.stream().allMatch(result -> result.conclusion() == Conclusion.EXPECTED)) {
+            throw unwritten.values().iterator().next();
+        }
+        return List.copyOf(results);
+    }
+
+    private void runAll() throws IOException, InterruptedException {
         Instant started = Instant.now();
         long startedNanos = System.nanoTime();
         for (Scenario scenario : suite.scenarios()) {
+            boolean sharesWithNext = sharesWithNext(results.size());
+            chooseCluster(scenario, sharesWithNext);
             RunResult result = interrupted ? notRun(scenario) : one(scenario);
+            if (shared != null && !(sharesWithNext && shared.isClean())) {
+                stopSharedCluster();
+            }
             results.add(result);
             if (mismatch == null) {
                 onResult.accept(result);
@@ -73,10 +106,38 @@ public final class SuiteRun {
                 throw mismatch;
             }
         }
-        if (!unwritten.isEmpty() && results.stream().allMatch(result -> result.conclusion() == Conclusion.EXPECTED)) {
-            throw unwritten.values().iterator().next();
+    }
+
+    private boolean sharesWithNext(int index) {
+        List<Scenario> scenarios = suite.scenarios();
+        return reusesClusters
+                && !setup.drawn()
+                && index + 1 < scenarios.size()
+                && ReusePolicy.canShare(scenarios.get(index), scenarios.get(index + 1));
+    }
+
+    /** Keeps the previous scenario's cluster only if it is still healthy. */
+    private void chooseCluster(Scenario scenario, boolean sharesWithNext) {
+        String problem = shared == null || interrupted ? null : shared.problem();
+        if (problem != null) {
+            setup.display().out().printf("%-16s starts a fresh cluster: %s%n", scenario.name(), problem);
+            stopSharedCluster();
         }
-        return List.copyOf(results);
+        if (shared == null && sharesWithNext) {
+            shared = new SharedCluster(setup.systems());
+        }
+    }
+
+    private void stopSharedCluster() {
+        SharedCluster cluster = shared;
+        shared = null;
+        if (cluster != null) {
+            try {
+                cluster.close();
+            } catch (IOException e) {
+                unwritten.put(directory.path(), e);
+            }
+        }
     }
 
     /** What has been found must not be lost with a disk that is full. */
@@ -132,7 +193,7 @@ public final class SuiteRun {
                 return skipped(scenario, own, obstacle);
             }
             long seed = scenario.seedOr(seedOf(scenario));
-            ScenarioRun run = new ScenarioRun(scenario.withSeed(seed), setup.withSeed(seed), own);
+            ScenarioRun run = new ScenarioRun(scenario.withSeed(seed), setup.withSeed(seed), own, shared);
             current = run;
             if (interrupted) {
                 run.interrupt();

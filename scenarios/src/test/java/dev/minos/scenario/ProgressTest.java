@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.run.RunDisplays.ProgressSources;
 import dev.minos.system.NodeStatus;
+import dev.minos.testing.Await;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -22,16 +24,12 @@ class ProgressTest {
         return Progress.start(
                 Catalogue.scenario("healthy").orElseThrow(),
                 state,
-                new Progress.Sources(() -> Optional.of(LEADER), () -> null, () -> null),
+                new ProgressSources(() -> Optional.of(LEADER), () -> null, () -> null),
                 new Progress.Display(new PrintWriter(out, true), terminal));
     }
 
-    private void await(String text) throws InterruptedException {
-        long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-        while (!out.toString().contains(text)) {
-            assertTrue(System.nanoTime() < deadline, out::toString);
-            Thread.sleep(10);
-        }
+    private void await(String text) {
+        Await.until(() -> "'" + text + "' in " + out, Duration.ofSeconds(60), () -> out.toString().contains(text));
     }
 
     @Test

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /** With everything healed and the clients gone, every node must serve again, and all must come to hold the same. */
 record FinalChecks(ClientContext shift, Supervisor supervisor, LongSupplier clock) {
     private static final Duration WRITE_PATIENCE = Duration.ofSeconds(5);
+    /** Enough for an election, so that the final reads can still count lost writes. */
+    private static final Duration AFTER_VIOLATION = Duration.ofSeconds(5);
     /** So many that every Raft group of a cluster has one. */
     private static final List<String> KEYS =
             IntStream.range(0, 16).mapToObj(i -> "final-" + i).toList();
@@ -29,7 +31,8 @@ record FinalChecks(ClientContext shift, Supervisor supervisor, LongSupplier cloc
         long fromNanos = clock.getAsLong();
         List<String> wrong = recovered() ? reads(crew) : notRecovered();
         // Who reads everything may meet damage that nobody has met before, and that is told.
-        if (!supervisor.lost().isEmpty()) {
+        // After a violation the checks were cut short, and prove nothing.
+        if (!supervisor.lost().isEmpty() || shift.state().hasFailed()) {
             return List.of();
         }
         long toNanos = clock.getAsLong();
@@ -41,10 +44,11 @@ record FinalChecks(ClientContext shift, Supervisor supervisor, LongSupplier cloc
     /** Whether all nodes serve, or the run was stopped before it could be told. */
     private boolean recovered() throws IOException, InterruptedException {
         shift.state().enter("recovering");
-        long deadline = System.nanoTime() + shift.settleWithin().toNanos();
+        Duration patience = shift.state().hasFailed() ? AFTER_VIOLATION : shift.settleWithin();
+        long deadline = System.nanoTime() + patience.toNanos();
         while (!shift.system().isReady() && !shift.state().interrupted() && !supervisor.hasLost()) {
             if (supervisor.startAgain(node -> false)) {
-                deadline = System.nanoTime() + shift.settleWithin().toNanos();
+                deadline = System.nanoTime() + patience.toNanos();
             }
             if (System.nanoTime() > deadline) {
                 return false;

@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
- * Writes twice a second to {@code links.jsonl} how many bytes have crossed each link since the network was opened. A
+ * Writes twice a second to {@code links.jsonl} how many bytes have crossed each link since the run began. A
  * thread of its own. Safe for use by many threads.
  */
 final class LinkSampler implements AutoCloseable {
@@ -29,6 +29,9 @@ final class LinkSampler implements AutoCloseable {
     private final LongSupplier nanos;
     private final SampleFile out;
     private final Thread thread;
+    /** The first count of each link; not zero on a cluster that earlier scenarios have used. */
+    private final Map<Link, Long> initial = new TreeMap<>();
+
     private volatile Map<Link, Long> latest = Map.of();
 
     private LinkSampler(Network network, List<Link> links, LongSupplier nanos, SampleFile out) {
@@ -72,7 +75,8 @@ final class LinkSampler implements AutoCloseable {
         long now = nanos.getAsLong();
         Map<Link, Long> bytes = new TreeMap<>();
         for (Link link : links) {
-            bytes.put(link, network.traffic(link).bytes());
+            long count = network.traffic(link).bytes();
+            bytes.put(link, Math.max(0, count - initial.computeIfAbsent(link, first -> count)));
         }
         latest = Collections.unmodifiableMap(bytes);
         ObjectNode line = RunJson.object().put("time", now);

@@ -16,6 +16,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Follows a fault schedule while clients run. Belongs to one thread. It ends when its time is over, when what it is to
@@ -28,6 +29,7 @@ public final class Nemesis {
 
     private final Injector injector;
     private final RunState state;
+    private final AcknowledgedWrites writes;
     private final Runnable beforehand;
     private final BooleanSupplier hasLeader;
     private final BooleanSupplier seen;
@@ -39,9 +41,10 @@ public final class Nemesis {
      * @param hasLeader whether the cluster has one at the moment
      * @param seen whether the faults have brought about what they should; asked after each round
      */
-    Nemesis(Injector injector, RunState state, Runnable beforehand, BooleanSupplier hasLeader, BooleanSupplier seen) {
+    Nemesis(Injector injector, RunState state, AcknowledgedWrites writes, Runnable beforehand, BooleanSupplier hasLeader, BooleanSupplier seen) {
         this.injector = injector;
         this.state = state;
+        this.writes = writes;
         this.beforehand = beforehand;
         this.hasLeader = hasLeader;
         this.seen = seen;
@@ -79,7 +82,7 @@ public final class Nemesis {
     }
 
     private void perform(Step step, long seed) {
-        sleepUntil(System.nanoTime() + step.before().toNanos());
+        pass(step.before(), step.faults().isEmpty() ? step.until() : null);
         if (step.faults().isEmpty() || state.ending()) {
             return;
         }
@@ -95,10 +98,23 @@ public final class Nemesis {
             for (String line : step.faults()) {
                 newestFirst.push(injector.inject(Fault.parse(line)));
             }
-            sleepUntil(System.nanoTime() + step.hold().toNanos());
+            pass(step.hold(), step.until());
         } finally {
             newestFirst.forEach(Injection::close);
             last = List.copyOf(newestFirst);
+        }
+    }
+
+    /** Waits for the time, and then for the condition, up to its limit. */
+    private void pass(Duration time, Step.@Nullable Until until) {
+        long start = System.nanoTime();
+        writes.reset();
+        sleepUntil(start + time.toNanos());
+        while (until != null
+                && writes.count() < until.writes()
+                && System.nanoTime() - start < until.within().toNanos()
+                && !state.ending()) {
+            LockSupport.parkNanos(GLANCE_NANOS);
         }
     }
 

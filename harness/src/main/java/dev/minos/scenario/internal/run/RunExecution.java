@@ -12,6 +12,7 @@ import dev.minos.scenario.OnlineJudge;
 import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Progress;
 import dev.minos.scenario.RunView;
+import dev.minos.scenario.Saturation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.Clients;
@@ -62,9 +63,14 @@ public final class RunExecution {
     private final @Nullable RunningTally tally;
 
     private final AtomicReference<OnlineResult.@Nullable Stop> stop = new AtomicReference<>();
+    private final AcknowledgedWrites writes = new AcknowledgedWrites();
+    private final RunDisplays displays;
+    private volatile @Nullable Injector activeInjector;
+    private @Nullable Saturation saturation;
     private long begunNanos;
 
-    public RunExecution(RunFacts run, SystemUnderTest system, RunState state) {
+    public RunExecution(RunFacts run, SystemUnderTest system, RunState state, RunDisplays displays) {
+        this.displays = displays;
         this.run = run;
         this.scenario = run.scenario();
         this.system = system;
@@ -90,33 +96,31 @@ public final class RunExecution {
                 OnlineJudge judge = OnlineJudge.start(judgedMeanwhile(), (mode, violation) -> violated(mode));
                 Recorder recorder = recorder(judge);
                 StatusSampler sampler =
-                        StatusSampler.start(system, run.directory().status(), run.clock());
+                        StatusSampler.start(system, run.directory().status(), run.clock(), () -> timeline.inForce() != null);
                 MachineLoad machine = MachineLoad.start(run.clock());
                 LinkSampler links = LinkSampler.start(
                         system.cluster().network(),
                         system.nodes(),
                         run.directory().links(),
                         run.clock());
-                Progress progress = Progress.start(
-                        scenario,
-                        state,
-                        new Progress.Sources(sampler::leader, timeline::inForce, () -> soFar(judge)),
-                        run.setup().display())) {
-            follow(faults);
-            RunView view = new RunView(
-                    scenario,
+                Progress progress = displays.progress(
+                        new RunDisplays.ProgressSources(sampler::leader, timeline::inForce, () -> soFar(judge)))) {
+            follow(faults, sampler);
+            displays.show(new LiveRun(
                     system.nodes(),
                     system.cluster().network(),
-                    state,
                     timeline,
-                    new RunView.Samples(sampler::latest, links::latest, judge::verdicts, run.clock()));
-            run.setup().watcher().accept(view);
+                    sampler::latest,
+                    links::latest,
+                    judge::verdicts,
+                    run.clock(),
+                    this::heal));
             if (!started()) {
                 return Observed.nothing(system.voters(), run.clock().getAsLong(), machine, tally);
             }
             long bytesBefore = linkBytes();
             begin(machine);
-            End end = drive(view, faults, recorder);
+            End end = drive(faults, recorder);
             Verdicts.Found found = found(end, machine);
             OnlineResult online = new OnlineResult(decided(judge, end), stop.get());
             History history =
@@ -138,6 +142,18 @@ public final class RunExecution {
         }
     }
 
+    /** The machine's load while the clients ran; null if they did not, or it could not be measured. */
+    public @Nullable Saturation saturation() {
+        return saturation;
+    }
+
+    private void heal() {
+        Injector injector = activeInjector;
+        if (injector != null) {
+            injector.healAll();
+        }
+    }
+
     private long linkBytes() {
         if (!system.networkKind().equals("proxy")) {
             return Observed.NOT_COUNTED;
@@ -156,16 +172,18 @@ public final class RunExecution {
     private Recorder recorder(OnlineJudge judge) throws IOException {
         boolean judged = !judgedMeanwhile().isEmpty();
         Recorder.Memory memory = scenario.timing().endless() ? Recorder.Memory.FORGET : Recorder.Memory.KEEP;
-        return Recorder.create(run.directory().history(), run.clock(), memory, judged ? judge::accept : event -> {});
+        return Recorder.create(
+                run.directory().history(), run.clock(), memory, judged ? writes.andThen(judge::accept) : writes);
     }
 
-    private void follow(FaultLog faults) {
+    private void follow(FaultLog faults, StatusSampler sampler) {
         RunningTally running = tally;
         if (running != null) {
             state.tellOf(running, run.clock());
         }
         faults.onEntry(entry -> {
             timeline.add(entry);
+            sampler.expectChange();
             if (running != null) {
                 running.fault(entry);
             }
@@ -196,7 +214,7 @@ public final class RunExecution {
     }
 
     /** Clients and faults, then everything healed, then the last questions. */
-    private End drive(RunView view, FaultLog faults, Recorder recorder) throws IOException, InterruptedException {
+    private End drive(FaultLog faults, Recorder recorder) throws IOException, InterruptedException {
         SplittableRandom random = new SplittableRandom(run.setup().seed());
         ClientContext shift = new ClientContext(
                 scenario.workload(),
@@ -213,12 +231,14 @@ public final class RunExecution {
         boolean isBroken;
         try (Injector injector =
                         new Injector(system.cluster(), faults, random.split().nextLong());
-                Clients clients = Clients.start(crew, shift, random)) {
-            view.breaksBy(injector);
+                Clients clients = Clients.start(crew, shift, random);
+                SaturationMeter load = SaturationMeter.start()) {
+            activeInjector = injector;
             if (tally != null) {
                 tally.follow(injector);
             }
             phases(injector, recorder, clients);
+            saturation = load.read();
             state.enter("stopping clients");
             endNanos = run.clock().getAsLong();
             allStopped = clients.stop(CLIENT_PATIENCE);
@@ -267,6 +287,7 @@ public final class RunExecution {
         Nemesis nemesis = new Nemesis(
                 injector,
                 state,
+                writes,
                 () -> keepUp(injector),
                 () -> system.cluster().leader() != null,
                 () -> until != null && Judge.isStale(recorder.snapshot(), until));
@@ -344,7 +365,7 @@ public final class RunExecution {
         if (!scenario.workload().kind().isOfRegisters()) {
             return Set.of();
         }
-        if (run.setup().isWatched()) {
+        if (displays.isWatched()) {
             return scenario.workload().modes();
         }
         return scenario.timing().endless() ? expected() : scenario.stopAt();
@@ -362,6 +383,9 @@ public final class RunExecution {
             return;
         }
         stop.compareAndSet(null, new OnlineResult.Stop(mode, run.clock().getAsLong()));
+        if (scenario.expected(mode).isStrict()) {
+            state.fail();
+        }
         state.enough();
     }
 

@@ -13,30 +13,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Asks every node five times a second how it is and writes what it says to {@code status.jsonl}. One thread a node, so
- * that a paused node does not hide the others. Safe for use by many threads.
+ * Polls every node's status and writes it to {@code status.jsonl}: five times a second around faults and role changes,
+ * twice a second while the cluster is steady. One thread a node, so that a paused node does not hide the others. Safe
+ * for use by many threads.
  */
 final class StatusSampler implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMillis(200);
+    private static final Duration STEADY_INTERVAL = Duration.ofMillis(500);
+    private static final Duration STEADY_AFTER = Duration.ofSeconds(1);
 
     private final SystemUnderTest system;
     private final LongSupplier nanos;
     private final SampleFile out;
     private final Map<String, NodeStatus> latest = new ConcurrentHashMap<>();
-    private final List<Thread> threads = new ArrayList<>();
+    private final List<Thread> threads = new CopyOnWriteArrayList<>();
+    private final BooleanSupplier hasFault;
+    private volatile long changedNanos = System.nanoTime();
 
-    private StatusSampler(SystemUnderTest system, LongSupplier nanos, SampleFile out) {
+    private StatusSampler(SystemUnderTest system, LongSupplier nanos, SampleFile out, BooleanSupplier hasFault) {
+        this.hasFault = hasFault;
         this.system = system;
         this.nanos = nanos;
         this.out = out;
     }
 
-    static StatusSampler start(SystemUnderTest system, Path file, LongSupplier nanos) throws IOException {
-        StatusSampler sampler = new StatusSampler(system, nanos, SampleFile.create(file));
+    static StatusSampler start(SystemUnderTest system, Path file, LongSupplier nanos, BooleanSupplier hasFault) throws IOException {
+        StatusSampler sampler = new StatusSampler(system, nanos, SampleFile.create(file), hasFault);
         for (String node : system.nodes()) {
             Thread thread = new Thread(() -> sampler.watch(node), "status-" + node);
             thread.setDaemon(true);
@@ -56,6 +64,17 @@ final class StatusSampler implements AutoCloseable {
         return Map.copyOf(latest);
     }
 
+    /** Samples at once, and at the higher rate for a while. */
+    void expectChange() {
+        changedNanos = System.nanoTime();
+        threads.forEach(LockSupport::unpark);
+    }
+
+    private Duration interval() {
+        boolean isSteady = System.nanoTime() - changedNanos > STEADY_AFTER.toNanos() && !hasFault.getAsBoolean();
+        return isSteady ? STEADY_INTERVAL : INTERVAL;
+    }
+
     private void watch(String node) {
         while (!out.isClosed()) {
             long started = System.nanoTime();
@@ -65,7 +84,7 @@ final class StatusSampler implements AutoCloseable {
             } catch (IOException e) {
                 return; // The disk is full or the file is closed: the run's verdict does not rest on samples.
             }
-            LockSupport.parkNanos(INTERVAL.toNanos() - (System.nanoTime() - started));
+            LockSupport.parkNanos(interval().toNanos() - (System.nanoTime() - started));
         }
     }
 
@@ -73,7 +92,10 @@ final class StatusSampler implements AutoCloseable {
         ObjectNode json = RunJson.object().put("time", nanos.getAsLong()).put("node", node);
         try {
             NodeStatus status = system.status(node);
-            latest.put(node, status);
+            NodeStatus before = latest.put(node, status);
+            if (before == null || before.term() != status.term() || !before.role().equals(status.role())) {
+                changedNanos = System.nanoTime();
+            }
             return json.put("role", status.role())
                     .put("term", status.term())
                     .put("leader", status.leader())
@@ -81,6 +103,7 @@ final class StatusSampler implements AutoCloseable {
                     .put("applied", status.applied());
         } catch (IOException e) {
             latest.remove(node);
+            changedNanos = System.nanoTime();
             return json.put("error", e.getMessage());
         }
     }

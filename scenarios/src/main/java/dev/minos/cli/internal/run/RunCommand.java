@@ -111,6 +111,12 @@ public final class RunCommand implements Callable<Integer> {
     private boolean noPreflight;
 
     @Option(
+            names = "--fresh-clusters",
+            description = "Start a new cluster for each scenario. Default: consecutive compatible scenarios share one,"
+                    + " each with its own keys.")
+    private boolean freshClusters;
+
+    @Option(
             names = "--hosts",
             paramLabel = "FILE",
             description = "Starts the nodes on these hosts, over SSH, and breaks them there (docs/remote.md).")
@@ -158,7 +164,7 @@ public final class RunCommand implements Callable<Integer> {
             throw new UsageException("--pcap keeps packets, and --network proxy has none.");
         }
         boolean inNamespaces = network.equals("namespace") || pcap || chosenSystem.needsNamespaces();
-        Running.Style style = style(inNamespaces);
+        Running.Style style = style(inNamespaces, canReuseClusters(chosenSystem));
         Relaunch relaunch = new Relaunch(spec);
         relaunch.demandIf(inNamespaces);
         if (network.equals("auto") && !live && hosts == null) {
@@ -185,7 +191,15 @@ public final class RunCommand implements Callable<Integer> {
         return SystemChoice.on(hosts, store);
     }
 
-    private Running.Style style(boolean inNamespaces) {
+    /** Not for a user's class, which may keep state of its own, nor on other hosts; a capture belongs to one cluster. */
+    private boolean canReuseClusters(SystemChoice chosen) {
+        boolean isLocal = chosen instanceof SystemChoice.Minos
+                || (chosen instanceof SystemChoice.Described described
+                        && !described.description().isOnlyDriven());
+        return isLocal && !freshClusters && !pcap;
+    }
+
+    private Running.Style style(boolean inNamespaces, boolean reusesClusters) {
         int port = livePort == null ? 0 : livePort;
         if (port < 0 || port > 65_535) {
             throw new UsageException("There is no port " + port + ".");
@@ -198,7 +212,7 @@ public final class RunCommand implements Callable<Integer> {
                     "--live cannot be reached from outside of a testbed in namespaces; use --network proxy.");
         }
         Links packets = pcap ? Links.CAPTURED : Links.PACKETS;
-        return new Running.Style(json, live ? port : -1, inNamespaces ? packets : Links.AS_NEEDED);
+        return new Running.Style(json, live ? port : -1, inNamespaces ? packets : Links.AS_NEEDED, reusesClusters);
     }
 
     private Suite fitted(Suite suite, SystemChoice chosen) {

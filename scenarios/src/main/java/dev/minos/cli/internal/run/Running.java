@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -46,10 +47,11 @@ final class Running {
      *
      * @param json whether machines read the output: then it is one JSON document, and people are told on standard error
      * @param livePort where to serve the page that follows the runs, 0 for any free port; -1 for nowhere
+     * @param reusesClusters whether consecutive scenarios may share a cluster
      */
-    record Style(boolean json, int livePort, Links links) {
+    record Style(boolean json, int livePort, Links links, boolean reusesClusters) {
         static Style plain(Links links) {
-            return new Style(false, -1, links);
+            return new Style(false, -1, links, false);
         }
     }
 
@@ -104,7 +106,7 @@ final class Running {
 
     private List<RunResult> perform(Suite suite, ScenarioRun.Setup setup, RunDirectory directory)
             throws IOException, InterruptedException {
-        SuiteRun run = new SuiteRun(suite, setup, directory, this::tell);
+        SuiteRun run = suiteRun(suite, setup, directory, this::tell);
         try (Interruption interruption = Interruption.of(run::interrupt)) {
             List<RunResult> results = run.run();
             interruption.exitCode(exitCode(results));
@@ -117,7 +119,7 @@ final class Running {
     private List<RunResult> watched(Suite suite, ScenarioRun.Setup setup, RunDirectory directory)
             throws IOException, InterruptedException {
         LiveRuns live = new LiveRuns(suite, seed, directory.path());
-        SuiteRun run = new SuiteRun(suite, setup.watchedBy(live::began), directory, result -> {
+        SuiteRun run = suiteRun(suite, setup.watchedBy(live::began), directory, result -> {
             live.ended(result);
             tell(result);
         });
@@ -135,6 +137,12 @@ final class Running {
             }
             return results;
         }
+    }
+
+    private SuiteRun suiteRun(
+            Suite suite, ScenarioRun.Setup setup, RunDirectory directory, Consumer<RunResult> onResult) {
+        SuiteRun run = new SuiteRun(suite, setup, directory, onResult);
+        return style.reusesClusters() ? run.reusingClusters() : run;
     }
 
     static int exitCode(List<RunResult> results) {
@@ -184,6 +192,7 @@ final class Running {
         if (!recovery.isEmpty()) {
             terminal.printf("%-16s %s%n", "", recovery);
         }
+        ConditionsText.of(result).forEach(line -> terminal.printf("%-16s %s%n", "", line));
         tellUnexplained(result.unexplained());
         for (ModeResult mode : result.modes()) {
             // Where anything may happen nobody wants to be shown each thing that did; the page has it.

@@ -1,0 +1,26 @@
+package dev.minos.cli.internal.run;
+
+import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Saturation;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The terminal's lines about the conditions of a run, where they matter for reading its result. */
+final class ConditionsText {
+    private ConditionsText() {}
+
+    static List<String> of(RunResult result) {
+        List<String> lines = new ArrayList<>();
+        Saturation saturation = result.conditions().saturation();
+        if (saturation != null && saturation.saturated()) {
+            lines.add("the machine was saturated (" + saturation.text() + "): the latencies are not the store's");
+        }
+        List<String> earlier = result.conditions().earlierScenarios();
+        if (!earlier.isEmpty() && result.conclusion() != Conclusion.EXPECTED) {
+            lines.add("the cluster had run " + String.join(", ", earlier)
+                    + " before; --fresh-clusters starts one for each scenario");
+        }
+        return lines;
+    }
+}
