@@ -1,32 +1,34 @@
 name: isolated-leader
 description: The leader is cut from its followers while clients still reach it, until one of its default reads is stale.
-nodes: 5
-# The deposed leader resigns after the upper bound; some follower stands for election near the lower one. The time between
-# the two is when a default read can be stale.
-node-options: {election-timeout: 500ms..3s}
+nodes: 3
+# A follower starts an election between the two bounds; the old leader steps down after the upper one. In between, its
+# default reads can be stale.
+node-options: {election-timeout: 1s..3s}
 workload:
   keys: 10
-  # A client that was sent to the deposed leader shall soon look for the new one.
+  # A client that was redirected to the old leader soon looks for the new one.
   timeout: 1s
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
-    - count: 5
-      rate: 100
+    # Each group has clients at every node, and they stay with their node whatever happens to it.
+    - count: 6
+      rate: 60
       mix: {write: 6, cas: 2, delete: 1, consistent-read: 3}
-    - count: 5
-      rate: 200
+    - count: 3
+      rate: 60
       mix: {default-read: 1}
-    - count: 5
-      rate: 150
+    - count: 3
+      rate: 80
       mix: {consistent-read: 1, stale-read: 1}
-
-warm-up: 2s
-# Isolated again and again until a stale default read is seen, at most this long.
+warm-up: 1s
+# The leader is isolated repeatedly until a stale default read is seen, at most this long.
 time: 60s
 until: default
 schedule:
   - fault: isolate leader
-    for: 6s
-  - wait: 2s
-quiet: 2s
+    for: 3s
+    # Only a new leader can acknowledge these writes.
+    until: {writes: 100, within: 7s}
+  - wait: 1s
+    until: {writes: 50, within: 5s}
+quiet: 1s
 expect: {consistent: linearizable, default: violation, stale: any}

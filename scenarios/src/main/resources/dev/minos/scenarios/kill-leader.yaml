@@ -1,28 +1,34 @@
 name: kill-leader
 description: The leader is killed (SIGKILL) and started again from its disk.
-nodes: 5
+nodes: 3
+# The same in all scenarios of the suite 'quick', so that they can share a cluster.
+node-options: {election-timeout: 1s..3s}
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
-    - count: 5
-      rate: 100
+    # Each group has clients at every node, and they stay with their node whatever happens to it.
+    - count: 6
+      rate: 60
       mix: {write: 6, cas: 2, delete: 1, consistent-read: 3}
-    - count: 5
-      rate: 200
+    - count: 3
+      rate: 60
       mix: {default-read: 1}
-    - count: 5
-      rate: 150
+    - count: 3
+      rate: 80
       mix: {consistent-read: 1, stale-read: 1}
-
-warm-up: 2s
-time: 12s
+warm-up: 1s
+time: 6s
 schedule:
   - fault: kill leader
     for: 3s
-  - wait: 3s
-    fault: kill leader
-    for: 3s
-  - wait: 3s
-quiet: 1s
+    # Only a new leader can acknowledge these writes.
+    until: {writes: 50, within: 7s}
+  - wait: 1s
+    until: {writes: 50, within: 5s}
+  - fault: kill leader
+    for: 1s
+    until: {writes: 50, within: 7s}
+  - wait: 1s
+    until: {writes: 50, within: 5s}
+quiet: 0s
 expect: {consistent: linearizable, default: any, stale: any}

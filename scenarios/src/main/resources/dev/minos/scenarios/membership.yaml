@@ -9,10 +9,10 @@ workload:
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, consistent-read: 3}
     - count: 5
-      rate: 200
+      rate: 60
       mix: {default-read: 1}
     - count: 5
-      rate: 150
+      rate: 80
       mix: {consistent-read: 1, stale-read: 1}
 
 warm-up: 2s

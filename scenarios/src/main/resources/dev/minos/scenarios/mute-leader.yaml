@@ -9,21 +9,22 @@ workload:
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, consistent-read: 3}
     - count: 5
-      rate: 200
+      rate: 60
       mix: {default-read: 1}
     - count: 5
-      rate: 150
+      rate: 80
       mix: {consistent-read: 1, stale-read: 1}
 
 warm-up: 2s
-time: 15s
+time: 12s
 schedule:
   - fault: cut leader>all
     for: 4s
   - wait: 2s
     fault: cut leader>all
     # On a busy machine an election takes some seconds.
-    for: 7s
+    for: 4s
+    until: {writes: 50, within: 7s}
   - wait: 2s
 quiet: 1s
 expect: {consistent: linearizable, default: any, stale: any}

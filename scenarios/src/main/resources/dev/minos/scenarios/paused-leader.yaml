@@ -1,30 +1,36 @@
 name: paused-leader
 description: The leader's process is stopped (SIGSTOP) long enough to lose its office, then continued.
-nodes: 5
+nodes: 3
+# The same in all scenarios of the suite 'quick', so that they can share a cluster.
+node-options: {election-timeout: 1s..3s}
 workload:
   keys: 30
-  # Shorter than any fault here, or every client might wait all through it, and nothing would be asked meanwhile.
+  # Shorter than any fault here, so that no client waits through a whole fault.
   timeout: 1s
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
-    - count: 5
-      rate: 100
+    # Each group has clients at every node, and they stay with their node whatever happens to it.
+    - count: 6
+      rate: 60
       mix: {write: 6, cas: 2, delete: 1, consistent-read: 3}
-    - count: 5
-      rate: 200
+    - count: 3
+      rate: 60
       mix: {default-read: 1}
-    - count: 5
-      rate: 150
+    - count: 3
+      rate: 80
       mix: {consistent-read: 1, stale-read: 1}
-
-warm-up: 2s
-time: 11s
+warm-up: 1s
+time: 7s
 schedule:
   - fault: pause leader
     for: 3s
-  - wait: 2s
-    fault: pause leader
-    for: 3s
-  - wait: 3s
-quiet: 1s
+    # Only a new leader can acknowledge these writes.
+    until: {writes: 50, within: 7s}
+  - wait: 1s
+    until: {writes: 50, within: 5s}
+  - fault: pause leader
+    for: 2s
+    until: {writes: 50, within: 7s}
+  - wait: 1s
+    until: {writes: 50, within: 5s}
+quiet: 0s
 expect: {consistent: linearizable, default: any, stale: any}

@@ -1,30 +1,35 @@
-# Which scenarios belong together. Every name is a file in this directory.
+# Which scenarios belong together. Every name is a file in this directory. Consecutive scenarios with the same
+# nodes and node options can share a cluster, so the order decides how long a suite takes.
 suites:
   - name: quick
-    description: A first look in a minute and a half - five ways to break a cluster, three read modes judged side by side.
+    description: A first look in about a minute - five ways to break a cluster, three read modes judged side by side.
     scenarios: [healthy, isolated-leader, paused-leader, kill-leader, halves]
   - name: standard
     description: For CI, 15 to 20 minutes - partitions, kills, pauses, restarts, members, snapshots, disks, links, overlaps, and five more workloads.
     scenarios:
+      # On one cluster of three nodes.
       - healthy
-      - contended
       - isolated-leader
-      - leader-minority
+      - paused-leader
+      - kill-leader
       - halves
+      # On one cluster of five nodes.
+      - leader-minority
       - bridge
       - ring
       - mute-leader
       - deaf-leader
       - slow-links
-      - paused-leader
       - pause-minority
       - pause-majority
-      - kill-leader
+      - transfer
+      - overlapping
       - kill-minority
       - kill-all
-      - latecomer
       - rolling-restart
-      - transfer
+      # Each on a cluster of its own.
+      - contended
+      - latecomer
       - membership
       - snapshots
       - groups
@@ -33,7 +38,6 @@ suites:
       - torn-write
       - failing-disk
       - lossy-links
-      - overlapping
       - counter
       - set
       - lock
@@ -59,7 +63,7 @@ suites:
     description: Faults of other people's software that Minos shows; each is expected to show.
     scenarios: [ratis-linearizable-read]
   - name: machine
-    description: What needs more of the machine than processes - disks that lose power, wrong clocks, bad packets; see 'minos list'.
+    description: What needs more of the machine than processes - disks that lose power, wrong clocks, bad packets; see 'minos list faults'.
     scenarios: [unsync-drop, unsync-drop-all, torn-write, failing-disk, failed-fsync, clock-skew, lossy-links]
   - name: drawn
     description: Faults in an order that the seed draws - another one with every seed.
