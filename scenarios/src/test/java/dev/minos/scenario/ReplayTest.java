@@ -16,6 +16,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ReplayTest {
+    private static final String SCENARIO = """
+            name: isolated-leader
+            description: The scenario of the recorded run.
+            nodes: 5
+            workload:
+              keys: 10
+              clients:
+                - {count: 5, mix: {write: 1, consistent-read: 1, default-read: 1}}
+            warm-up: 2s
+            %s
+            schedule:
+              - {fault: isolate leader, for: 6s}
+            expect: {consistent: linearizable, default: violation}
+            """;
+
     @TempDir
     private Path directory = Path.of("");
 
@@ -97,7 +112,7 @@ final class ReplayTest {
         write(
                 "{'time':12000000000,'id':1,'phase':'installed','fault':'kill n2','intent':'kill n2'}",
                 "{'time':15000000000,'id':1,'phase':'healed','fault':'kill n2','intent':'kill n2'}");
-        Files.writeString(new RunDirectory(directory).scenario(), Catalogue.source("kill-leader"));
+        Files.writeString(new RunDirectory(directory).scenario(), SCENARIO.formatted("time: 12s"));
         Scenario again = Replay.of(new RunDirectory(directory)).scenario();
         assertEquals(Duration.ofSeconds(12), again.timing().time());
         assertEquals(
@@ -112,7 +127,7 @@ final class ReplayTest {
 
     private void write(String... faults) throws IOException {
         RunDirectory run = new RunDirectory(directory);
-        Files.writeString(run.scenario(), Catalogue.source("isolated-leader"));
+        Files.writeString(run.scenario(), SCENARIO.formatted("time: 60s\nuntil: default"));
         Files.writeString(run.run(), "{\"seed\":42,\"begun\":10000000000}");
         Files.writeString(run.verdict(), "{\"modes\":{\"default\":{\"verdict\":\"violated\"}}}");
         Files.writeString(run.faults(), String.join("\n", faults).replace('\'', '"') + "\n");

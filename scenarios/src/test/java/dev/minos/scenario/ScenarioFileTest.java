@@ -208,7 +208,7 @@ final class ScenarioFileTest {
     @Test
     void aShorterTimeLeavesOutStepsButNeverEveryFault() {
         Scenario scenario = Catalogue.scenario("kill-leader").orElseThrow();
-        assertEquals(1, scenario.withTime(Duration.ofSeconds(5)).schedule().size());
+        assertEquals(1, scenario.withTime(Duration.ofSeconds(3)).schedule().size());
         assertThrows(IllegalArgumentException.class, () -> scenario.withTime(Duration.ofSeconds(2)));
     }
 
