@@ -1,13 +1,11 @@
 package dev.minos.scenario;
 
 import dev.minos.checker.online.OnlineVerdict;
-import dev.minos.fault.Injector;
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
 import dev.minos.fault.Trouble;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.run.LiveRun;
-import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.system.NodeStatus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,9 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** A run that goes on, for those who look at it and may step in. Safe for use by many threads. */
 public final class RunView {

@@ -156,7 +156,8 @@ public final class ScenarioRun {
     private final class Displays implements RunDisplays {
         @Override
         public Progress progress(ProgressSources sources) {
-            return Progress.start(facts.scenario(), state, sources, facts.setup().display());
+            return Progress.start(
+                    facts.scenario(), state, sources, facts.setup().display());
         }
 
         @Override

@@ -29,7 +29,10 @@ class ProgressTest {
     }
 
     private void await(String text) {
-        Await.until(() -> "'" + text + "' in " + out, Duration.ofSeconds(60), () -> out.toString().contains(text));
+        Await.until(
+                () -> "'" + text + "' in " + out,
+                Duration.ofSeconds(60),
+                () -> out.toString().contains(text));
     }
 
     @Test

@@ -51,7 +51,8 @@ public final class ReusePolicy {
 
     private static Set<String> verbs(Scenario scenario) {
         return Stream.concat(
-                        scenario.plan().steps().stream().map(step -> step.fault().line()),
+                        scenario.plan().steps().stream()
+                                .map(step -> step.fault().line()),
                         scenario.schedule().stream().flatMap(step -> step.faults().stream()))
                 .map(line -> line.strip().split("\\s+", 2)[0])
                 .collect(Collectors.toSet());

@@ -33,7 +33,8 @@ record CpuTimes(long idle, long total) {
         long total = 0;
         for (String line : stat) {
             String[] words = line.split(" +", -1);
-            if (words[0].matches("cpu\\d+") && (allowed.isEmpty() || allowed.get(Integer.parseInt(words[0].substring(3))))) {
+            if (words[0].matches("cpu\\d+")
+                    && (allowed.isEmpty() || allowed.get(Integer.parseInt(words[0].substring(3))))) {
                 for (int column = 1; column <= COLUMNS && column < words.length; column++) {
                     long ticks = Long.parseLong(words[column]);
                     total += ticks;

@@ -41,7 +41,13 @@ public final class Nemesis {
      * @param hasLeader whether the cluster has one at the moment
      * @param seen whether the faults have brought about what they should; asked after each round
      */
-    Nemesis(Injector injector, RunState state, AcknowledgedWrites writes, Runnable beforehand, BooleanSupplier hasLeader, BooleanSupplier seen) {
+    Nemesis(
+            Injector injector,
+            RunState state,
+            AcknowledgedWrites writes,
+            Runnable beforehand,
+            BooleanSupplier hasLeader,
+            BooleanSupplier seen) {
         this.injector = injector;
         this.state = state;
         this.writes = writes;

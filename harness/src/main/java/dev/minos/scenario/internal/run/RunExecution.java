@@ -11,7 +11,6 @@ import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.OnlineJudge;
 import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Progress;
-import dev.minos.scenario.RunView;
 import dev.minos.scenario.Saturation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.client.ClientContext;
@@ -95,8 +94,8 @@ public final class RunExecution {
         try (FaultLog faults = FaultLog.create(run.directory().faults(), run.clock());
                 OnlineJudge judge = OnlineJudge.start(judgedMeanwhile(), (mode, violation) -> violated(mode));
                 Recorder recorder = recorder(judge);
-                StatusSampler sampler =
-                        StatusSampler.start(system, run.directory().status(), run.clock(), () -> timeline.inForce() != null);
+                StatusSampler sampler = StatusSampler.start(
+                        system, run.directory().status(), run.clock(), () -> timeline.inForce() != null);
                 MachineLoad machine = MachineLoad.start(run.clock());
                 LinkSampler links = LinkSampler.start(
                         system.cluster().network(),

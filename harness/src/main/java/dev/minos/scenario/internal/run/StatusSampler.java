@@ -7,7 +7,6 @@ import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +42,8 @@ final class StatusSampler implements AutoCloseable {
         this.out = out;
     }
 
-    static StatusSampler start(SystemUnderTest system, Path file, LongSupplier nanos, BooleanSupplier hasFault) throws IOException {
+    static StatusSampler start(SystemUnderTest system, Path file, LongSupplier nanos, BooleanSupplier hasFault)
+            throws IOException {
         StatusSampler sampler = new StatusSampler(system, nanos, SampleFile.create(file), hasFault);
         for (String node : system.nodes()) {
             Thread thread = new Thread(() -> sampler.watch(node), "status-" + node);
@@ -93,7 +93,9 @@ final class StatusSampler implements AutoCloseable {
         try {
             NodeStatus status = system.status(node);
             NodeStatus before = latest.put(node, status);
-            if (before == null || before.term() != status.term() || !before.role().equals(status.role())) {
+            if (before == null
+                    || before.term() != status.term()
+                    || !before.role().equals(status.role())) {
                 changedNanos = System.nanoTime();
             }
             return json.put("role", status.role())
