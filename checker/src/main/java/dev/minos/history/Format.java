@@ -1,6 +1,7 @@
 package dev.minos.history;
 
 import dev.minos.history.internal.format.EdnHistoryReader;
+import dev.minos.history.internal.format.FormatDetection;
 import dev.minos.history.internal.format.JepsenLineReader;
 import dev.minos.history.internal.format.JsonHistoryReader;
 import dev.minos.history.internal.format.JsonlReader;
@@ -9,8 +10,6 @@ import dev.minos.history.internal.rows.CsvTable;
 import dev.minos.history.internal.text.BadInput;
 import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.util.Arrays;
-import java.util.stream.Collectors;
 
 /** A file format of histories; docs/reference/history-format.md describes them. */
 public enum Format {
@@ -51,12 +50,7 @@ public enum Format {
                 return format;
             }
         }
-        throw new IllegalArgumentException("there is no format " + label + ", only " + labels());
-    }
-
-    /** All names, for people. */
-    public static String labels() {
-        return Arrays.stream(values()).map(Format::label).collect(Collectors.joining(", "));
+        throw new IllegalArgumentException("there is no format " + label + ", only " + FormatDetection.labels());
     }
 
     /**
@@ -67,14 +61,15 @@ public enum Format {
      */
     History read(BufferedInputStream in, String file, ReadOptions.Keys keys) throws IOException {
         try {
-            return switch (this) {
-                case JSONL -> new JsonlReader(in, file, keys).read();
-                case PORCUPINE_KV -> new EdnHistoryReader(in, keys, EdnHistoryReader.Dialect.PORCUPINE).read();
-                case JEPSEN_EDN -> new EdnHistoryReader(in, keys, EdnHistoryReader.Dialect.JEPSEN).read();
-                case JEPSEN_TXT, JEPSEN_LOG -> new JepsenLineReader(in, file, keys, this).read();
-                case JSON -> new JsonHistoryReader(in, keys).read();
-                case CSV -> RowHistory.of(CsvTable.read(in), RowHistory.Cells.CSV, keys);
-            };
+            return History.of(
+                    switch (this) {
+                        case JSONL -> new JsonlReader(in, file, keys).read();
+                        case PORCUPINE_KV -> new EdnHistoryReader(in, keys, EdnHistoryReader.Dialect.PORCUPINE).read();
+                        case JEPSEN_EDN -> new EdnHistoryReader(in, keys, EdnHistoryReader.Dialect.JEPSEN).read();
+                        case JEPSEN_TXT, JEPSEN_LOG -> new JepsenLineReader(in, file, keys, this).read();
+                        case JSON -> new JsonHistoryReader(in, keys).read();
+                        case CSV -> RowHistory.of(CsvTable.read(in), RowHistory.Cells.CSV, keys);
+                    });
         } catch (BadInput e) {
             throw new HistoryFormatException(file, e.line(), String.valueOf(e.getMessage()));
         }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.LongConsumer;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +31,19 @@ public final class Histories {
      * @throws HistoryFormatException naming file, line and what was expected there
      */
     public static History read(Path file, ReadOptions options) throws IOException {
+        return read(file, options, bytes -> {});
+    }
+
+    /**
+     * Reads a history and reports progress.
+     *
+     * @param bytesRead receives, on the calling thread, the number of bytes read so far. They are counted before
+     *     decompression, so the last number is the size of the file.
+     * @throws HistoryFormatException naming file, line and what was expected there
+     */
+    public static History read(Path file, ReadOptions options, LongConsumer bytesRead) throws IOException {
         ReadOptions.Keys keys = options.forFile(file).keys();
-        try (BufferedInputStream in = TextInput.open(file)) {
+        try (BufferedInputStream in = TextInput.open(file, bytesRead)) {
             FormatDetection content = new FormatDetection(TextInput.sample(in));
             Format format = options.format() == null ? content.format() : options.format();
             if (format == null) {

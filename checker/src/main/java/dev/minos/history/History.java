@@ -1,6 +1,7 @@
 package dev.minos.history;
 
 import dev.minos.history.internal.column.Columns;
+import dev.minos.history.internal.column.HistoryDraft;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -40,7 +41,7 @@ public final class History {
     private final List<Event> events;
     private final List<String> notes;
 
-    History(
+    private History(
             Columns columns,
             Values values,
             Values keys,
@@ -57,6 +58,22 @@ public final class History {
         this.nodeNames = names.get(2);
         this.events = events;
         this.notes = notes;
+    }
+
+    /** Takes over the columns of {@code draft}, which must not be added to afterwards. */
+    static History of(HistoryDraft draft) {
+        return of(draft, draft.columns);
+    }
+
+    static History of(HistoryDraft draft, Columns rows) {
+        return new History(
+                rows,
+                new Values(draft.values),
+                new Values(draft.keys),
+                new Values(draft.errors),
+                List.of(draft.functions.all(), draft.modes.all(), draft.nodes.all()),
+                draft.otherEvents(),
+                draft.notes());
     }
 
     /** An empty history, to be filled event by event. */
@@ -164,7 +181,7 @@ public final class History {
         return outcome(i) == Outcome.FAIL
                 && Operation.CAS.equals(f(i))
                 // Some clients write the field always, empty where they saw nothing.
-                && (columns.error.get(i) == HistoryBuilder.MISMATCH || actual(i) > Values.NULL);
+                && (columns.error.get(i) == HistoryDraft.MISMATCH || actual(i) > Values.NULL);
     }
 
     /** The read mode that its invocation names, null without one. */
@@ -299,11 +316,6 @@ public final class History {
     /** The operations by key, in the order in which the keys appear first. */
     public Partition byKey() {
         return new Partition(this);
-    }
-
-    /** Whether the completion of this operation only repeats what its invocation said. */
-    public boolean repeatsArgument(int i) {
-        return f(i).equals(Operation.WRITE) || f(i).equals(Operation.CAS);
     }
 
     private static final Outcome[] OUTCOMES = Outcome.values();

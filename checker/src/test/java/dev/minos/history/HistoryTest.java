@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.history.internal.column.ValueTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -168,7 +169,7 @@ class HistoryTest {
                 List.of(1L, "a", List.of()),
                 Set.of(1L, 2L, 3L),
                 Map.of("n2", Set.of("n3")));
-        Values values = new Values();
+        ValueTable values = new ValueTable();
         for (Object value : all) {
             assertEquals(value, values.get(values.intern(value)));
         }

@@ -10,12 +10,16 @@ import dev.minos.history.internal.text.Limits;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -47,6 +51,25 @@ class TextInputTest extends HistoryFileFixture {
 
     private static int lineOfValue(Format format) {
         return format == Format.CSV ? 3 : 2;
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void progressEndsAtTheSizeOfTheFileGzippedOrNot(Format format) throws IOException {
+        byte[] text = (text(format, "1") + "\n".repeat(200_000)).getBytes(StandardCharsets.UTF_8);
+        Path plain = Files.write(directory.resolve("plain"), text);
+        Path packed = directory.resolve("packed");
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(packed))) {
+            out.write(text);
+        }
+        for (Path file : List.of(plain, packed)) {
+            List<Long> counts = new ArrayList<>();
+            assertEquals(
+                    2, Histories.read(file, ReadOptions.detect(), counts::add).size());
+            assertEquals(counts.stream().sorted().distinct().toList(), counts);
+            assertEquals(Files.size(file), counts.get(counts.size() - 1));
+            assertTrue(file.equals(packed) || counts.size() > 1, counts::toString);
+        }
     }
 
     @ParameterizedTest

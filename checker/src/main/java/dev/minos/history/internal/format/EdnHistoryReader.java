@@ -1,9 +1,9 @@
 package dev.minos.history.internal.format;
 
 import dev.minos.history.EdnText;
-import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.RecordReader;
 import java.io.IOException;
@@ -40,7 +40,7 @@ public final class EdnHistoryReader {
                         : JepsenEvents.KeyField.MAYBE_THE_TESTS_OWN);
     }
 
-    public History read() throws IOException {
+    public HistoryDraft read() throws IOException {
         long line = 1;
         try {
             int closer = enterOuter();

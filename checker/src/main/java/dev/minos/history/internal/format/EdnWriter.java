@@ -40,7 +40,7 @@ public final class EdnWriter implements EventOrder.Visitor {
         int index = history.ended(i) + history.index(i) - history.invoked(i);
         String type = history.outcome(i).label();
         begin(index, history.completedNanos(i), type, Integer.toString(history.process(i)), history.f(i));
-        boolean result = history.outcome(i) == Outcome.OK && !history.repeatsArgument(i);
+        boolean result = history.outcome(i) == Outcome.OK && !Functions.repeatsArgument(history.f(i));
         value(i, result ? history.values().get(history.result(i)) : argument(i));
         String error = history.error(i);
         if (error != null) {

@@ -9,12 +9,14 @@ import dev.minos.history.internal.rows.CsvTable;
 import dev.minos.history.internal.text.Lookalikes;
 import java.io.IOException;
 import java.io.StringReader;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the format of a file from its start, and names the files that are often mistaken for a history. */
@@ -139,7 +141,7 @@ public final class FormatDetection {
         if (sample.startsWith("```")) {
             return "the file starts with a Markdown code fence (```); remove both fences";
         }
-        String unknown = "this is none of the known formats of histories: " + Format.labels();
+        String unknown = "this is none of the known formats of histories: " + labels();
         if (sample.indexOf('\0') >= 0) {
             return unknown + " (it is binary, or UTF-16 without a byte order mark)";
         }
@@ -186,5 +188,10 @@ public final class FormatDetection {
             firstSpansLines |= first.isEmpty()
                     && sample.lines().findFirst().orElse("").strip().equals("{");
         }
+    }
+
+    /** The names of all formats, for messages. */
+    public static String labels() {
+        return Arrays.stream(Format.values()).map(Format::label).collect(Collectors.joining(", "));
     }
 }

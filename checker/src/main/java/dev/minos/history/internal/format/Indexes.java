@@ -1,7 +1,7 @@
 package dev.minos.history.internal.format;
 
-import dev.minos.history.HistoryBuilder;
 import dev.minos.history.internal.column.Columns;
+import dev.minos.history.internal.column.HistoryDraft;
 import java.util.Arrays;
 
 /** Makes the indexes of a file's invocations unique, since counterexamples identify operations by them. */
@@ -9,7 +9,7 @@ final class Indexes {
     private Indexes() {}
 
     /** Numbers all events by position if an index repeats, as in files that were concatenated or edited. */
-    static void repair(HistoryBuilder history) {
+    static void repair(HistoryDraft history) {
         Columns columns = history.columns;
         boolean ascending = true;
         for (int i = 1; i < columns.size && ascending; i++) {
@@ -29,7 +29,7 @@ final class Indexes {
         }
     }
 
-    static void renumber(HistoryBuilder history, String reason) {
+    static void renumber(HistoryDraft history, String reason) {
         for (int i = 0; i < history.columns.size; i++) {
             history.columns.invokedIndexShift.set(i, 0);
         }

@@ -2,10 +2,10 @@ package dev.minos.history.internal.format;
 
 import dev.minos.history.EdnText;
 import dev.minos.history.History;
-import dev.minos.history.HistoryBuilder;
 import dev.minos.history.Operation;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.Values;
+import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.rows.IsoTime;
 import dev.minos.history.internal.text.BadInput;
 import java.util.Arrays;
@@ -32,7 +32,7 @@ final class JepsenEvents {
     private static final String TIMED_OUT = "timed-out";
     private static final Set<String> TYPES = Set.of("invoke", "ok", "fail", "info");
 
-    private final HistoryBuilder to = History.builder();
+    private final HistoryDraft to = new HistoryDraft();
     private final ReadOptions.Keys keys;
     private final @Nullable KeyFields keyFields;
     /** The operations whose invocation was {@code [key value]}. */
@@ -116,7 +116,7 @@ final class JepsenEvents {
         keyFields = keyField == KeyField.MAYBE_THE_TESTS_OWN ? new KeyFields(to) : null;
     }
 
-    History build() {
+    HistoryDraft build() {
         if (keyFields != null && keys == ReadOptions.Keys.NONE) {
             keyFields.settle();
         }
@@ -125,7 +125,7 @@ final class JepsenEvents {
         } else {
             Indexes.repair(to);
         }
-        return to.build();
+        return to;
     }
 
     /** The time of an event: whole nanoseconds or ISO 8601. A fraction has some other unit, so it gives -1 (unknown). */
@@ -153,7 +153,7 @@ final class JepsenEvents {
             throw new IllegalArgumentException("expected a :process");
         }
         if (!(raw.process instanceof Long process)) {
-            if (f != null && Operation.isOfClient(f, type)) {
+            if (f != null && Functions.isOfClient(f, type)) {
                 throw new IllegalArgumentException(
                         "a :" + f + " by the process " + brief(raw.process) + "; clients have numbers");
             }

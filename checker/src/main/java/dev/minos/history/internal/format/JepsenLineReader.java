@@ -2,8 +2,8 @@ package dev.minos.history.internal.format;
 
 import dev.minos.history.EdnText;
 import dev.minos.history.Format;
-import dev.minos.history.History;
 import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.Limits;
 import dev.minos.history.internal.text.Lookalikes;
@@ -60,7 +60,7 @@ public final class JepsenLineReader {
         return sample.lines().anyMatch(line -> operation(line) != null);
     }
 
-    public History read() throws IOException {
+    public HistoryDraft read() throws IOException {
         while (lines.next()) {
             String line = RecordReader.decode(lines.buffer(), lines.from(), lines.to());
             try {

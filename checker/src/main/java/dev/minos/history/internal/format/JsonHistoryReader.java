@@ -3,8 +3,8 @@ package dev.minos.history.internal.format;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import dev.minos.history.History;
 import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.Header;
 import dev.minos.history.internal.rows.Row;
@@ -64,7 +64,7 @@ public final class JsonHistoryReader {
                 || (header.isOfOperations() && header.has(Column.VALUE));
     }
 
-    public History read() throws IOException {
+    public HistoryDraft read() throws IOException {
         try (parser) {
             try {
                 while (parser.nextToken() != null) {

@@ -1,13 +1,13 @@
 package dev.minos.history.internal.format;
 
 import dev.minos.history.History;
-import dev.minos.history.HistoryBuilder;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.Values;
 import dev.minos.history.internal.column.Columns;
+import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.column.Names;
 import dev.minos.history.internal.text.Limits;
 import java.io.IOException;
@@ -20,7 +20,7 @@ public final class JsonlReader {
     private final ReadOptions.Keys keys;
     private final LineSource lines;
     private final JsonLine line = new JsonLine();
-    private final HistoryBuilder to = History.builder();
+    private final HistoryDraft to = new HistoryDraft();
     private final Columns columns = to.columns;
     private final Names types = new Names();
     private final short read = to.functions.id(Operation.READ);
@@ -29,17 +29,13 @@ public final class JsonlReader {
     private final short fail = types.id("fail");
     private final short info = types.id("info");
 
-    JsonlReader(InputStream in, String file) {
-        this(in, file, ReadOptions.Keys.NONE);
-    }
-
     public JsonlReader(InputStream in, String file, ReadOptions.Keys keys) {
         this.file = file;
         this.keys = keys;
         lines = new LineSource(in, file);
     }
 
-    public History read() throws IOException {
+    public HistoryDraft read() throws IOException {
         while (lines.next()) {
             if (lines.blank()) {
                 continue;
@@ -66,7 +62,7 @@ public final class JsonlReader {
         if (keys == ReadOptions.Keys.INDEPENDENT) {
             to.note("--independent says nothing of this format, whose operations name their keys");
         }
-        return to.build();
+        return to;
     }
 
     private HistoryFormatException malformed(IllegalArgumentException e) {
@@ -108,7 +104,7 @@ public final class JsonlReader {
 
     private void event(String process, short type, short f) {
         String what = to.functions.all().get(f);
-        if (Operation.isOfClient(what, types.all().get(type))) {
+        if (Functions.isOfClient(what, types.all().get(type))) {
             throw new IllegalArgumentException(
                     "a \"" + what + "\" by the process \"" + process + "\"; clients have numbers");
         }

@@ -40,7 +40,7 @@ public final class JsonlWriter implements EventOrder.Visitor {
         encoder.begin(history.ended(i) + history.index(i) - history.invoked(i), history.completedNanos(i));
         encoder.process(history.process(i), type, history.f(i));
         key(i);
-        if (history.outcome(i) == Outcome.OK && !history.repeatsArgument(i)) {
+        if (history.outcome(i) == Outcome.OK && !Functions.repeatsArgument(history.f(i))) {
             Object result = history.values().get(history.result(i));
             if (result != null || history.f(i).equals(Operation.READ)) {
                 encoder.field("value", result);

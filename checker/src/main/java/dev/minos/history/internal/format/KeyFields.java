@@ -1,10 +1,10 @@
 package dev.minos.history.internal.format;
 
 import dev.minos.history.History;
-import dev.minos.history.HistoryBuilder;
 import dev.minos.history.Operation;
 import dev.minos.history.Values;
 import dev.minos.history.internal.column.Columns;
+import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.text.BadInput;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * a test may use it for anything, and splitting one register by it would convict a correct store. One thread.
  */
 final class KeyFields {
-    private final HistoryBuilder to;
+    private final HistoryDraft to;
     private @Nullable BadInput otherKey;
 
-    KeyFields(HistoryBuilder to) {
+    KeyFields(HistoryDraft to) {
         this.to = to;
     }
 

@@ -1,10 +1,9 @@
 package dev.minos.history.internal.format;
 
-import dev.minos.history.History;
-import dev.minos.history.HistoryBuilder;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.ProcessNumbers;
 import dev.minos.history.internal.rows.Row;
@@ -43,7 +42,7 @@ public final class RowHistory {
         CSV
     }
 
-    private final HistoryBuilder to = History.builder();
+    private final HistoryDraft to = new HistoryDraft();
     private final List<Row> rows;
     private final Cells cells;
     private final ReadOptions.Keys keys;
@@ -67,7 +66,7 @@ public final class RowHistory {
         laneOfRow = new int[rows.size()];
     }
 
-    public static History of(Table table, Cells cells, ReadOptions.Keys keys) {
+    public static HistoryDraft of(Table table, Cells cells, ReadOptions.Keys keys) {
         table.requireColumns();
         OutcomeWords.refuseIgnoredColumn(table.rows());
         RowHistory history = new RowHistory(table, cells, keys);
@@ -75,7 +74,7 @@ public final class RowHistory {
         return history.build();
     }
 
-    private History build() {
+    private HistoryDraft build() {
         timeline.events().forEach(this::add);
         IntStream.range(0, rows.size())
                 .filter(r -> !timeline.hasEnd(r) && outcome(rows.get(r)) == Outcome.FAIL)
@@ -90,7 +89,7 @@ public final class RowHistory {
         if (numbering != null) {
             to.note(numbering);
         }
-        return to.build();
+        return to;
     }
 
     private void add(int event) {

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,12 @@ public final class TextInput {
 
     /** Undoes gzip, UTF-16 (PowerShell's and Excel's "Unicode") and CR line ends. */
     public static BufferedInputStream open(Path file) throws IOException {
-        InputStream raw = Files.newInputStream(file);
+        return open(file, bytes -> {});
+    }
+
+    /** The same; {@code bytesRead} receives the number of bytes taken from the file so far, after each block. */
+    public static BufferedInputStream open(Path file, LongConsumer bytesRead) throws IOException {
+        InputStream raw = new CountingInput(Files.newInputStream(file), bytesRead);
         try {
             BufferedInputStream in = buffered(raw);
             if (skip(in, 0x1f, 0x8b)) {

@@ -2,12 +2,15 @@ package dev.minos.history.internal.format;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.minos.history.Format;
+import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
+import dev.minos.history.ReadOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +37,14 @@ class JsonlProperties {
     @Property(tries = 200)
     void historiesComeBackFromTheirFile(@ForAll long seed) throws IOException {
         History history = random(new SplittableRandom(seed));
-        ByteArrayOutputStream file = new ByteArrayOutputStream();
-        JsonlWriter.write(history, file);
-        History back = new JsonlReader(new ByteArrayInputStream(file.toByteArray()), "memory").read();
+        Path file = Files.createTempFile("history", ".jsonl");
+        History back;
+        try {
+            Histories.writeJsonl(history, file);
+            back = Histories.read(file, ReadOptions.detect().as(Format.JSONL));
+        } finally {
+            Files.delete(file);
+        }
         assertEquals(history.size(), back.size());
         for (int i = 0; i < history.size(); i++) {
             assertEquals(history.operation(i), back.operation(i));

@@ -1,0 +1,237 @@
+package dev.minos.history.internal.column;
+
+import dev.minos.history.Event;
+import dev.minos.history.History;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
+import dev.minos.history.Values;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A history under construction. {@link dev.minos.history.HistoryBuilder} is its public face and documents the events;
+ * the file readers also write to its columns and tables directly, without making an object for each value. One thread.
+ */
+public final class HistoryDraft {
+    /** Number of {@link Operation#MISMATCH} among the errors. */
+    public static final int MISMATCH = 1;
+
+    private static final int RETIRED = -2;
+
+    public final Columns columns = new Columns();
+    public final ValueTable values = new ValueTable();
+    public final ValueTable keys = new ValueTable();
+    public final Names functions = new Names();
+    public final Names modes = new Names();
+    public final Names nodes = new Names();
+    public final ValueTable errors = new ValueTable();
+    private final List<Event> events = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private final short read = functions.id(Operation.READ);
+    private final short write = functions.id(Operation.WRITE);
+    public final short cas = functions.id(Operation.CAS);
+
+    /** Per process the row of its open operation, {@link Processes#IDLE} or {@link #RETIRED}. */
+    private final Processes processes = new Processes();
+
+    private long nextNanos = -1;
+    private long nextVersion = -1;
+    private @Nullable String nextMode;
+    private @Nullable String nextNode;
+
+    public HistoryDraft() {
+        errors.intern(Operation.MISMATCH);
+    }
+
+    public HistoryDraft at(long nanos) {
+        nextNanos = nanos;
+        return this;
+    }
+
+    public HistoryDraft in(@Nullable String mode) {
+        nextMode = mode;
+        return this;
+    }
+
+    public HistoryDraft on(@Nullable String node) {
+        nextNode = node;
+        return this;
+    }
+
+    public HistoryDraft version(long version) {
+        nextVersion = version;
+        return this;
+    }
+
+    public HistoryDraft invoke(int process, String f, @Nullable Object key, @Nullable Object argument) {
+        if (f.equals(Operation.CAS)) {
+            if (!(argument instanceof List<?> pair) || pair.size() != 2) {
+                throw new IllegalArgumentException("a cas needs the list of the expected and the new value");
+            }
+            return invokeCas(process, key, pair.get(0), pair.get(1));
+        }
+        int row =
+                open(process, functions.id(f), key == null ? History.NONE : keys.intern(key), values.intern(argument));
+        details(row, columns.invokedNanos);
+        return this;
+    }
+
+    public HistoryDraft invokeCas(
+            int process, @Nullable Object key, @Nullable Object expected, @Nullable Object replacement) {
+        int row = open(process, cas, key == null ? History.NONE : keys.intern(key), values.intern(replacement));
+        columns.expected.set(row, values.intern(expected));
+        details(row, columns.invokedNanos);
+        return this;
+    }
+
+    public HistoryDraft ok(int process, @Nullable Object result) {
+        // A result that a history cannot hold is refused while the operation is still open.
+        int open = openRow(process);
+        if (open >= 0 && columns.f.get(open) == cas && Boolean.FALSE.equals(result)) {
+            return refuse(process);
+        }
+        int value = open >= 0 && returnsResult(open) ? values.intern(result) : Values.NULL;
+        int row = close(process, Outcome.OK);
+        if (returnsResult(row)) {
+            columns.result.set(row, value);
+        }
+        details(row, columns.completedNanos);
+        return this;
+    }
+
+    public HistoryDraft fail(int process, @Nullable String error) {
+        int row = close(process, Outcome.FAIL);
+        columns.error.set(row, error == null ? History.NONE : errors.intern(error));
+        details(row, columns.completedNanos);
+        return this;
+    }
+
+    public HistoryDraft refuse(int process) {
+        return fail(process, Operation.MISMATCH);
+    }
+
+    public HistoryDraft refuse(int process, @Nullable Object actual) {
+        int row = openRow(process);
+        refuse(process);
+        columns.actual.set(row, values.intern(actual));
+        return this;
+    }
+
+    public HistoryDraft info(int process, @Nullable String error) {
+        int row = close(process, Outcome.INFO);
+        columns.error.set(row, error == null ? History.NONE : errors.intern(error));
+        details(row, columns.completedNanos);
+        return this;
+    }
+
+    /** The outcome is unknown, but the process goes on, as it may in a table of operations. */
+    public HistoryDraft unknown(int process, @Nullable String error) {
+        info(process, error);
+        processes.put(process, Processes.IDLE);
+        return this;
+    }
+
+    public HistoryDraft event(String process, String type, String f, @Nullable Object value) {
+        event(columns.events, process, type, f, value);
+        return this;
+    }
+
+    public void event(int index, String process, String type, String f, @Nullable Object value) {
+        events.add(new Event(columns.events++, index, nextNanos, process, type, f, value));
+        clearDetails();
+    }
+
+    /** How many events have been added. */
+    public int events() {
+        return columns.events;
+    }
+
+    /** How many operations have been invoked. */
+    public int size() {
+        return columns.size;
+    }
+
+    /** The events of processes without a number. */
+    public List<Event> otherEvents() {
+        return List.copyOf(events);
+    }
+
+    public List<String> notes() {
+        return List.copyOf(notes);
+    }
+
+    /** Adds a sentence on how the history was read. */
+    public void note(String sentence) {
+        notes.add(sentence);
+    }
+
+    /** Adds an invocation; what else is known of it goes straight into the row's columns. */
+    public int open(int process, short f, int key, int argument) {
+        int state = processes.get(process);
+        if (state == RETIRED) {
+            throw new IllegalArgumentException("an invocation by process " + process
+                    + ", which has ended with an unknown outcome (info) and may not come back");
+        }
+        if (state >= 0) {
+            throw new IllegalArgumentException("a second invocation by process " + process
+                    + " while its operation at index " + index(state) + " is still open");
+        }
+        int row = columns.size++;
+        processes.put(process, row);
+        columns.invoked.set(row, columns.events++);
+        columns.process.set(row, process);
+        columns.f.set(row, f);
+        columns.key.set(row, key);
+        columns.argument.set(row, argument);
+        return row;
+    }
+
+    /** Adds a completion and gives the row of its operation. */
+    public int close(int process, Outcome outcome) {
+        int row = processes.get(process);
+        if (row < 0) {
+            throw new IllegalArgumentException("a completion by process " + process + ", which has no open invocation");
+        }
+        processes.put(process, outcome == Outcome.INFO ? RETIRED : Processes.IDLE);
+        columns.ended.set(row, columns.events++);
+        columns.outcome.set(row, (short) outcome.ordinal());
+        return row;
+    }
+
+    /** Whether an ok completion of this operation says something that its invocation does not. */
+    public boolean returnsResult(int row) {
+        short f = columns.f.get(row);
+        return f == read || (f != write && f != cas);
+    }
+
+    /** The row of the process' open operation, negative when it has none. */
+    public int openRow(int process) {
+        return processes.get(process);
+    }
+
+    private int index(int row) {
+        return columns.invoked.get(row) + columns.invokedIndexShift.get(row);
+    }
+
+    private void details(int row, LongColumn nanos) {
+        nanos.set(row, nextNanos);
+        if (nextMode != null) {
+            columns.mode.set(row, modes.id(nextMode));
+        }
+        if (nextNode != null) {
+            columns.node.set(row, nodes.id(nextNode));
+        }
+        if (nextVersion >= 0) {
+            columns.version.set(row, nextVersion);
+        }
+        clearDetails();
+    }
+
+    private void clearDetails() {
+        nextNanos = -1;
+        nextVersion = -1;
+        nextMode = null;
+        nextNode = null;
+    }
+}
