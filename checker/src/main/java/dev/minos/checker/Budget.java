@@ -1,19 +1,17 @@
 package dev.minos.checker;
 
-import dev.minos.checker.internal.search.Limit;
+import dev.minos.checker.internal.budget.SearchBudget;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/**
- * What an engine may still spend on one key: time, memory and steps. Engines call {@link #step} inside every loop that
- * can grow and {@link #reserve} before they grow a table, so neither a deadline nor the memory cap can be overrun by a
- * single long step. One thread.
- */
+/** The time, memory and steps that {@link KeyDecision} may spend on one key. One thread. */
 public final class Budget {
-    /** The limit that was hit, in words that fit after "because". */
+    /** A limit was hit. */
     public static final class Exceeded extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        public Exceeded(String limit) {
+        Exceeded(String limit) {
             super(limit, null, false, false);
         }
 
@@ -23,67 +21,25 @@ public final class Budget {
         }
     }
 
-    private static final int STEPS_BETWEEN_LOOKS = 1024;
+    private final SearchBudget budget;
 
-    private final LongSupplier nanos;
-    private final long deadline;
-    private final long bytesAllowed;
-    private long bytesUsed;
-    private final long stepsGiven;
-    private long stepsLeft;
-    private int untilLook = STEPS_BETWEEN_LOOKS;
-
-    private Budget(LongSupplier nanos, long deadline, long bytesAllowed, long steps) {
-        this.nanos = nanos;
-        this.deadline = deadline;
-        this.bytesAllowed = bytesAllowed;
-        this.stepsGiven = steps;
-        this.stepsLeft = steps;
+    private Budget(SearchBudget budget) {
+        this.budget = budget;
     }
 
     /** Time, memory and steps without end. */
     public static Budget unlimited() {
-        return new Budget(() -> 0, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
+        return new Budget(SearchBudget.unlimited());
     }
 
     /** {@code deadline} is a moment of {@code nanos}. */
     public static Budget until(LongSupplier nanos, long deadline, long bytes) {
-        return new Budget(nanos, deadline, bytes, Long.MAX_VALUE);
+        return new Budget(SearchBudget.until(nanos, deadline, bytes));
     }
 
     /** The same deadline and memory, at most {@code steps} steps. */
     public Budget withSteps(long steps) {
-        return new Budget(nanos, deadline, bytesAllowed - bytesUsed, steps);
-    }
-
-    /** A tenth of the time that is left, for what is nice to have. */
-    public Budget tenth() {
-        long now = nanos.getAsLong();
-        return new Budget(nanos, now + (deadline - now) / 10, bytesAllowed - bytesUsed, Long.MAX_VALUE);
-    }
-
-    /** At least {@code moreNanos} from now, even if the deadline is nearer, and at most {@code steps}: for a last look. */
-    public Budget atLeast(long moreNanos, long steps) {
-        long soonest = nanos.getAsLong() + moreNanos;
-        long later = deadline == Long.MAX_VALUE || deadline - soonest > 0 ? deadline : soonest;
-        return new Budget(nanos, later, bytesAllowed - bytesUsed, steps);
-    }
-
-    /** How many steps were taken. */
-    public long steps() {
-        return stepsGiven - Math.max(0, stepsLeft);
-    }
-
-    /**
-     * Steps that were taken within a budget made of this one.
-     *
-     * @throws Exceeded when nothing is left
-     */
-    public void spend(long steps) {
-        stepsLeft -= steps;
-        if (stepsLeft < 0) {
-            throw new Exceeded(Limit.STEPS.reason());
-        }
+        return new Budget(budget.withSteps(steps));
     }
 
     /**
@@ -92,23 +48,12 @@ public final class Budget {
      * @throws Exceeded when nothing is left
      */
     public void step() {
-        if (--stepsLeft < 0) {
-            throw new Exceeded(Limit.STEPS.reason());
-        }
-        if (--untilLook == 0) {
-            untilLook = STEPS_BETWEEN_LOOKS;
-            look();
-        }
+        spend(SearchBudget::step);
     }
 
     /** Looks at the clock now. */
     public void look() {
-        if (nanos.getAsLong() - deadline > 0 && deadline != Long.MAX_VALUE) {
-            throw new Exceeded(Limit.TIME.reason());
-        }
-        if (Thread.currentThread().isInterrupted()) {
-            throw new Exceeded("the check was cancelled");
-        }
+        spend(SearchBudget::look);
     }
 
     /**
@@ -117,20 +62,22 @@ public final class Budget {
      * @throws Exceeded when they are not there, or time is over
      */
     public void reserve(long bytes) {
-        look();
-        bytesUsed += bytes;
-        if (bytesUsed > bytesAllowed) {
-            throw new Exceeded(Limit.MEMORY.reason());
+        spend(left -> left.reserve(bytes));
+    }
+
+    private void spend(Consumer<SearchBudget> action) {
+        try {
+            action.accept(budget);
+        } catch (SearchBudget.Exceeded spent) {
+            throw new Exceeded(spent.reason());
         }
     }
 
-    /**
-     * Before arrays of so many bytes are replaced by copies of twice the size: both exist while they are copied.
-     *
-     * @throws Exceeded when there is no room for both, or time is over
-     */
-    public void reserveDoubling(long bytes) {
-        reserve(2 * bytes);
-        bytesUsed -= bytes;
+    Finding spendOn(Function<SearchBudget, Finding> search) {
+        try {
+            return search.apply(budget);
+        } catch (SearchBudget.Exceeded spent) {
+            throw new Exceeded(spent.reason());
+        }
     }
 }

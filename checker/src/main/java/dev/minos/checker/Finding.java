@@ -1,5 +1,7 @@
 package dev.minos.checker;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * What one engine found out about one key.
  *
@@ -7,8 +9,14 @@ package dev.minos.checker;
  * @param blame for NO operations that look involved, a hint for the minimiser and no more; for UNKNOWN what a
  *     later engine may begin with: an order of mutators, or of a search that got stuck the operations that look involved
  * @param reason for NO what is impossible, for UNKNOWN why
+ * @param limit for UNKNOWN the limit that the reason names, if it names one
  */
-public record Finding(Answer answer, int[] order, int[] blame, String reason) {
+public record Finding(
+        Answer answer,
+        int[] order,
+        int[] blame,
+        String reason,
+        @Nullable Limit limit) {
     public enum Answer {
         YES,
         NO,
@@ -17,8 +25,10 @@ public record Finding(Answer answer, int[] order, int[] blame, String reason) {
 
     private static final int[] NONE = {};
 
-    /** The reason of a search: it knows no more. */
-    public static final String NO_ORDER = "no order of the operations explains what they returned";
+    /** A finding that no limit caused. */
+    public Finding(Answer answer, int[] order, int[] blame, String reason) {
+        this(answer, order, blame, reason, null);
+    }
 
     /** Linearizable, by {@code order}. */
     public static Finding yes(int[] order) {
@@ -33,6 +43,11 @@ public record Finding(Answer answer, int[] order, int[] blame, String reason) {
     /** Undecided, for {@code reason}. */
     public static Finding unknown(String reason) {
         return new Finding(Answer.UNKNOWN, NONE, NONE, reason);
+    }
+
+    /** Undecided because of {@code limit}. */
+    public static Finding unknown(Limit limit) {
+        return new Finding(Answer.UNKNOWN, NONE, NONE, limit.reason(), limit);
     }
 
     /** Undecided, with what a later engine may begin with. */

@@ -1,7 +1,6 @@
 package dev.minos.checker;
 
 import dev.minos.checker.internal.dispatch.KeyDecider;
-import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
 
 /** Decides one key in normal form by the cheapest engine that can; for those who make their own normal forms. */
 public final class KeyDecision {
@@ -13,6 +12,6 @@ public final class KeyDecision {
      * @throws Budget.Exceeded when the search gave up
      */
     public static Finding decide(KeyHistory history, Budget budget) {
-        return new KeyDecider(history, budget).decide(Engine.AUTO, Effort.ALL).finding();
+        return budget.spendOn(left -> KeyDecider.decide(history, left));
     }
 }

@@ -80,7 +80,7 @@ public final class KeyHistories {
     }
 
     /** What the part's key holds before its first operation. */
-    public @Nullable Object initialValue(int part) {
+    private @Nullable Object initialValue(int part) {
         return initialValues.of(PartCheck.key(history, partition, part));
     }
 

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param witness when linearizable, a linearization: operation numbers in the history, in order; those that did not
  *     happen are left out
  * @param counterexample when violated
+ * @param limit when unknown, the limit that was hit; null if there is another reason
  */
 public record KeyResult(
         @Nullable Object key,
@@ -26,7 +27,22 @@ public record KeyResult(
         long explainNanos,
         String reason,
         Witness witness,
-        @Nullable Counterexample counterexample) {
+        @Nullable Counterexample counterexample,
+        @Nullable Limit limit) {
+    /** A result that no limit caused. */
+    public KeyResult(
+            @Nullable Object key,
+            Decision decision,
+            int operations,
+            String engine,
+            long nanos,
+            long explainNanos,
+            String reason,
+            Witness witness,
+            @Nullable Counterexample counterexample) {
+        this(key, decision, operations, engine, nanos, explainNanos, reason, witness, counterexample, null);
+    }
+
     /** The three answers. */
     public enum Decision {
         LINEARIZABLE,

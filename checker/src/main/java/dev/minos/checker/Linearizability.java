@@ -1,5 +1,6 @@
 package dev.minos.checker;
 
+import dev.minos.checker.internal.dispatch.CheckRun;
 import dev.minos.checker.internal.dispatch.InvariantCheck;
 import dev.minos.checker.internal.dispatch.KnossosCheck;
 import dev.minos.checker.internal.dispatch.ModelCheck;
@@ -11,6 +12,7 @@ import dev.minos.checker.internal.model.InvariantModel;
 import dev.minos.history.History;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntConsumer;
 
 /**
  * The way in: is this history linearizable?
@@ -37,18 +39,30 @@ public final class Linearizability {
      * @throws IllegalArgumentException if the model has no such operations, or the engine does not take the model
      */
     public static Verdict check(History history, CheckOptions options) {
+        return check(history, options, keys -> {});
+    }
+
+    /**
+     * Decides {@code history} and reports progress.
+     *
+     * @param keysDone receives 1, 2, 3 and so on, up to {@code history.byKey().size()}, as the keys get their results.
+     *     It is called on the checker's threads, one call at a time, and must not throw. Knossos' time is not covered.
+     * @throws IllegalArgumentException if the model has no such operations, or the engine does not take the model
+     */
+    public static Verdict check(History history, CheckOptions options, IntConsumer keysDone) {
         long start = System.nanoTime();
+        CheckRun run = new CheckRun(options, start, keysDone);
         if (!Models.register(options.model()) && !SEARCHES.contains(options.engine())) {
             throw new IllegalArgumentException("the engine " + options.engine().label()
                     + " decides registers only, not " + options.model().name() + "; use search or auto");
         }
         List<KeyResult> keys;
         if (ConfiguredModel.of(options.model()).base() instanceof InvariantModel<?> model) {
-            keys = InvariantCheck.check(model.invariant(), history, options, start);
+            keys = InvariantCheck.check(model.invariant(), history, run);
         } else if (Models.register(options.model())) {
-            keys = registers(history, options, start);
+            keys = registers(history, run);
         } else {
-            keys = ModelCheck.check(options.model(), history, options, start);
+            keys = ModelCheck.check(options.model(), history, run);
         }
         return Verdicts.of(
                 keys, System.nanoTime() - start, Models.invariant(options.model()) ? "valid" : "linearizable");
@@ -64,11 +78,14 @@ public final class Linearizability {
         return Vacuity.isVacuous(history, options);
     }
 
-    private static List<KeyResult> registers(History history, CheckOptions options, long start) {
+    private static List<KeyResult> registers(History history, CheckRun run) {
+        CheckOptions options = run.options();
         if (options.engine() == Engine.KNOSSOS) {
-            return KnossosCheck.check(history, options, start);
+            return KnossosCheck.check(history, run);
         }
-        List<KeyResult> keys = RegisterCheck.check(history, options, start);
-        return options.engine() == Engine.ALL ? KnossosCheck.compare(history, options, start, keys) : keys;
+        List<KeyResult> keys = RegisterCheck.check(history, run);
+        return options.engine() == Engine.ALL
+                ? KnossosCheck.compare(history, run.options(), run.startNanos(), keys)
+                : keys;
     }
 }

@@ -11,7 +11,6 @@ import dev.minos.checker.internal.model.MutexModel;
 import dev.minos.checker.internal.model.QueueModel;
 import dev.minos.checker.internal.model.RegisterModel;
 import dev.minos.checker.internal.model.SetModel;
-import dev.minos.history.Operation;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -39,40 +38,9 @@ public final class Models {
 
     private Models() {}
 
-    public static boolean isBuiltIn(Model<?> model) {
-        return ALL.contains(model) || INVARIANTS.contains(model);
-    }
-
-    /** What a model says of an operation that it does not have. */
-    public static IllegalArgumentException unknown(Model<?> model, Operation operation, String known) {
-        return new IllegalArgumentException("the model " + model.name() + " has no operation \"" + operation.f()
-                + "\" (index " + operation.index() + "); it has " + known);
-    }
-
-    /**
-     * Whether an operation was answered that it was not done: {@code tryLock} and {@code offer} return false. An answer that
-     * only repeats the argument, as Jepsen's do, says nothing of the kind.
-     */
-    public static boolean isDeclined(Operation operation) {
-        return Boolean.FALSE.equals(operation.result()) && !Boolean.FALSE.equals(operation.argument());
-    }
-
     /** The initial value that {@link #beginningWith} gave the model; null if it has none. */
     public static @Nullable Object beginning(Model<?> model) {
         return ConfiguredModel.of(model).values().common();
-    }
-
-    /**
-     * Refuses the result of an operation of which the model says that it returns nothing. One that only repeats the argument,
-     * as Jepsen's do, is none.
-     */
-    public static void requireNoResult(Model<?> model, Operation operation) {
-        Object result = operation.result();
-        if (result != null && !result.equals(operation.argument())) {
-            throw new IllegalArgumentException("the " + operation.f() + " of the model " + model.name()
-                    + " returns nothing, and this one " + result + " (index " + operation.index()
-                    + "); record that as a read, or write a model that knows it");
-        }
     }
 
     /** True for a register or several, one a key, that the fast engines decide; others go to the search by steps. */

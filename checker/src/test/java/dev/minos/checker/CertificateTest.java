@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.Intervals.Update;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.order.Certificate;
 import dev.minos.checker.internal.search.BruteForce;
 import java.util.ArrayList;
@@ -74,11 +75,11 @@ final class CertificateTest {
         for (int op = 0; op < BruteForce.LIMIT; op++) {
             ops.add(Generators.write(op, op, 100));
         }
-        assertTrue(BruteForce.linearizable(Intervals.history(0, ops), Budget.unlimited()));
+        assertTrue(BruteForce.linearizable(Intervals.history(0, ops), SearchBudget.unlimited()));
         ops.add(Generators.write(50, 50, 100));
         KeyHistory tooMany = Intervals.history(0, ops);
         assertFalse(BruteForce.takes(tooMany));
-        assertThrows(IllegalArgumentException.class, () -> BruteForce.linearizable(tooMany, Budget.unlimited()));
+        assertThrows(IllegalArgumentException.class, () -> BruteForce.linearizable(tooMany, SearchBudget.unlimited()));
         int most = 1 << Long.SIZE - 1 - BruteForce.LIMIT;
         assertTrue(BruteForce.takes(Intervals.history(0, List.of(Generators.write(most - 2, 0, 1)))));
         assertFalse(BruteForce.takes(Intervals.history(0, List.of(Generators.write(most - 1, 0, 1)))));
@@ -93,8 +94,8 @@ final class CertificateTest {
         ops.add(Generators.read(99, 200, 300));
         KeyHistory history = Intervals.history(0, ops);
         assertThrows(
-                Budget.Exceeded.class,
-                () -> BruteForce.linearizable(history, Budget.unlimited().withSteps(1_000)));
+                SearchBudget.Exceeded.class,
+                () -> BruteForce.linearizable(history, SearchBudget.unlimited().withSteps(1_000)));
     }
 
     /** Nine writes at a time in front of a read of what nobody wrote: the memo keeps it at one visit for each pair. */
@@ -105,7 +106,7 @@ final class CertificateTest {
             ops.add(Generators.write(op + 1, op, 100));
         }
         ops.add(Generators.read(99, 200, 300));
-        Budget budget = Budget.unlimited().withSteps(100_000);
+        SearchBudget budget = SearchBudget.unlimited().withSteps(100_000);
         assertFalse(BruteForce.linearizable(Intervals.history(0, ops), budget));
         // k writes done, one of them the last: k * C(9, k) pairs, each left by 9 - k writes; and the beginning.
         assertEquals(1 + 9 + 9 * 8 * 128, budget.steps());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.Generators.Draft;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.KeyDecider;
 import dev.minos.checker.internal.minimize.OldWrites;
 import dev.minos.checker.internal.minimize.ShrinkSteps;
@@ -21,7 +22,7 @@ import net.jqwik.api.domains.DomainContext;
 @Domain(Drafts.class)
 @Domain(DomainContext.Global.class)
 final class CounterexampleProperties {
-    private static final Budget UNLIMITED = Budget.unlimited();
+    private static final SearchBudget UNLIMITED = SearchBudget.unlimited();
 
     private static boolean violated(KeyHistory history) {
         return !BruteForce.linearizable(history, UNLIMITED);

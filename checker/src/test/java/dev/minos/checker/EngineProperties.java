@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.Generators.Draft;
 import dev.minos.checker.Intervals.Update;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.KeyDecider;
 import dev.minos.checker.internal.order.Certificate;
 import dev.minos.checker.internal.order.OrderCheck;
@@ -26,11 +27,11 @@ import net.jqwik.api.domains.DomainContext;
 @Domain(Drafts.class)
 @Domain(DomainContext.Global.class)
 final class EngineProperties {
-    private static final Budget UNLIMITED = Budget.unlimited();
+    private static final SearchBudget UNLIMITED = SearchBudget.unlimited();
     private final AllEngines engines = new AllEngines();
 
     private static boolean linearizable(KeyHistory history) {
-        Finding finding = KeyDecision.decide(history, UNLIMITED);
+        Finding finding = KeyDecider.decide(history, UNLIMITED);
         assertTrue(!finding.is(Answer.UNKNOWN), finding::reason);
         return finding.is(Answer.YES);
     }

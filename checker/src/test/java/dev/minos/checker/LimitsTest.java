@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.Intervals.Update;
+import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.dispatch.CheckRun;
 import dev.minos.checker.internal.dispatch.KeyDecider;
 import dev.minos.checker.internal.dispatch.PartCheck;
 import dev.minos.checker.internal.dispatch.Verdicts;
@@ -18,7 +20,6 @@ import dev.minos.checker.internal.minimize.ShrinkSteps;
 import dev.minos.checker.internal.minimize.SubHistory;
 import dev.minos.checker.internal.search.IndeterminateOps;
 import dev.minos.checker.internal.search.LastUse;
-import dev.minos.checker.internal.search.Limit;
 import dev.minos.checker.internal.search.SearchProblem;
 import dev.minos.checker.internal.zones.Zones;
 import dev.minos.history.History;
@@ -27,6 +28,9 @@ import dev.minos.history.Operation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Time and memory end before patience does, and what goes wrong in one key stays there. */
@@ -50,7 +54,7 @@ final class LimitsTest {
         Finding finding = Zones.decide(history);
         assertEquals(Answer.NO, finding.answer());
         long start = System.nanoTime();
-        Budget budget = Budget.until(System::nanoTime, start + 2_000_000_000L, Long.MAX_VALUE);
+        SearchBudget budget = SearchBudget.until(System::nanoTime, start + 2_000_000_000L, Long.MAX_VALUE);
         SubHistory minimal = new KeyDecider(history, budget).minimize(finding);
         assertEquals(Answer.NO, Zones.decide(minimal.history()).answer());
         assertTrue(System.nanoTime() - start < 20_000_000_000L, "a tenth of two seconds, on a slow machine");
@@ -100,7 +104,7 @@ final class LimitsTest {
         assertEquals("search", engines(history, Engine.SEARCH));
         assertTrue(engines(history, Engine.ALL).startsWith("zones+search+frontier"));
         KeyHistory one = Intervals.history(ABSENT, List.of(Generators.write(1, 0, 1)));
-        KeyDecider decider = new KeyDecider(one, Budget.unlimited());
+        KeyDecider decider = new KeyDecider(one, SearchBudget.unlimited());
         assertThrows(IllegalArgumentException.class, () -> decider.decide(Engine.KNOSSOS, KeyDecider.Effort.LITTLE));
     }
 
@@ -138,11 +142,13 @@ final class LimitsTest {
     private static final List<String> REASONS =
             List.of("the memory of the machine", "the stack", "the time given", "report this history");
 
+    private static final @Nullable Limit[] LIMITS = {Limit.MACHINE, Limit.STACK, Limit.TIME, null};
+
     private static void goWrong(int how) {
         switch (how) {
             case 0 -> throw new OutOfMemoryError("no room for the tables");
             case 1 -> endless(0);
-            case 2 -> throw new Budget.Exceeded(Limit.TIME.reason());
+            case 2 -> throw new SearchBudget.Exceeded(Limit.TIME);
             default -> throw new AssertionError("a bug");
         }
     }
@@ -153,7 +159,10 @@ final class LimitsTest {
         History history = aWriteToEachOf(20);
         int[] made = new int[1];
         List<KeyResult> results = PartCheck.run(
-                history, history.byKey(), CheckOptions.defaults().withThreads(1), System.nanoTime(), () -> {
+                history,
+                history.byKey(),
+                new CheckRun(CheckOptions.defaults().withThreads(1), System.nanoTime(), keys -> {}),
+                () -> {
                     if (made[0]++ == 0) {
                         throw new OutOfMemoryError("no room for the tables");
                     }
@@ -170,12 +179,85 @@ final class LimitsTest {
             KeyResult result = results.get(part);
             assertEquals(good ? KeyResult.Decision.LINEARIZABLE : KeyResult.Decision.UNKNOWN, result.decision());
             assertTrue(good || result.reason().contains(REASONS.get(part / 2 % REASONS.size())), result::reason);
+            assertEquals(good ? null : LIMITS[part / 2 % REASONS.size()], result.limit());
         }
         Verdict.Unknown verdict = assertInstanceOf(Verdict.Unknown.class, Verdicts.of(results, 1));
         assertEquals(
                 "10 of 20 keys (10 of 20 operations) are decided and linearizable; key 1 is not, because the memory of"
                         + " the machine was used up; more memory, or fewer threads, may help",
                 verdict.reason());
+    }
+
+    @Test
+    void theAdviceFollowsTheLimitAndNotTheWords() {
+        KeyResult reworded = new KeyResult(
+                0, KeyResult.Decision.UNKNOWN, 1, "none", 0, 0, "of a timeout", List::of, null, Limit.TIME);
+        KeyResult quoting =
+                new KeyResult(0, KeyResult.Decision.UNKNOWN, 1, "none", 0, 0, Limit.TIME.reason(), List::of, null);
+        assertEquals("of a timeout (its one operation is not decided); more time may help", reasonOf(reworded));
+        assertEquals("the time given was over (its one operation is not decided)", reasonOf(quoting));
+    }
+
+    private static String reasonOf(KeyResult key) {
+        return assertInstanceOf(Verdict.Unknown.class, Verdicts.of(List.of(key), 1))
+                .reason();
+    }
+
+    @Test
+    void anEngineThatDoesNotApplyNamesItsLimit() {
+        History twice = History.builder()
+                .invoke(1, "write", "x", "a")
+                .invoke(2, "write", "x", "a")
+                .ok(1)
+                .ok(2)
+                .invoke(1, "read", "x")
+                .ok(1, "a")
+                .build();
+        for (Map.Entry<Engine, Limit> expected : Map.of(Engine.ZONES, Limit.WRITERS, Engine.VERSIONS, Limit.VERSIONS)
+                .entrySet()) {
+            Verdict verdict =
+                    Linearizability.check(twice, CheckOptions.defaults().withEngine(expected.getKey()));
+            assertEquals(expected.getValue(), verdict.keys().get(0).limit());
+            assertTrue(assertInstanceOf(Verdict.Unknown.class, verdict)
+                    .reason()
+                    .endsWith(expected.getValue().help()));
+        }
+    }
+
+    /** Without versions, that engine leaves every key unknown in the first pass and tries it again. */
+    @Test
+    void progressCountsEveryKeyOnce() {
+        for (Engine engine : List.of(Engine.AUTO, Engine.VERSIONS)) {
+            List<Integer> counts = new ArrayList<>();
+            Verdict verdict = Linearizability.check(
+                    aWriteToEachOf(20),
+                    CheckOptions.defaults().withEngine(engine).withThreads(3),
+                    counts::add);
+            assertEquals(engine == Engine.AUTO ? "linearizable" : "unknown", verdict.word());
+            assertEquals(IntStream.rangeClosed(1, 20).boxed().toList(), counts);
+        }
+    }
+
+    @Test
+    void thePublicBudgetThrowsThePublicException() {
+        Budget late = Budget.until(() -> 1, 0, 10);
+        assertEquals(
+                Limit.TIME.reason(),
+                assertThrows(Budget.Exceeded.class, late::look).limit());
+        assertThrows(Budget.Exceeded.class, Budget.unlimited().withSteps(0)::step);
+        assertThrows(Budget.Exceeded.class, () -> Budget.until(() -> 0, 1, 10).reserve(11));
+        History twice = History.builder()
+                .invoke(1, "write", "x", "a")
+                .invoke(2, "write", "x", "a")
+                .ok(1)
+                .ok(2)
+                .invoke(1, "read", "x")
+                .ok(1, "a")
+                .build();
+        KeyHistory key = new KeyHistories(twice, twice.byKey(), FailedCas.MISMATCH, Models.KV).of(0);
+        assertEquals(
+                Finding.Answer.YES, KeyDecision.decide(key, Budget.unlimited()).answer());
+        assertThrows(Budget.Exceeded.class, () -> KeyDecision.decide(key, late));
     }
 
     /** A violated key is violated whatever happens in the others. */
@@ -256,7 +338,7 @@ final class LimitsTest {
             History history = new Workload(20_000, 1, 20, 50, 5, 5, seed).history();
             KeyHistory key = new KeyHistories(history, history.byKey(), FailedCas.MISMATCH, Models.KV).of(0);
             KeyDecider.Decided decided =
-                    new KeyDecider(key, Budget.unlimited()).decide(Engine.AUTO, KeyDecider.Effort.LITTLE);
+                    new KeyDecider(key, SearchBudget.unlimited()).decide(Engine.AUTO, KeyDecider.Effort.LITTLE);
             assertEquals(
                     Answer.YES, decided.finding().answer(), decided.finding().reason());
         }
@@ -326,7 +408,7 @@ final class LimitsTest {
                         .build()
                         .operation(0)));
         ModelMinimizer.Minimal cut = ModelMinimizer.minimize(Models.named("mutex"), whole, new int[0], part -> {
-            throw new Budget.Exceeded("the time given was over");
+            throw new SearchBudget.Exceeded("the time given was over");
         });
         assertTrue(!cut.complete());
         assertEquals(whole, cut.history());

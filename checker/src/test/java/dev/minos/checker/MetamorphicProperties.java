@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.Generators.Draft;
 import dev.minos.checker.Intervals.Update;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.generic.ModelMinimizer;
 import dev.minos.checker.internal.generic.ModelSearch;
@@ -32,7 +33,7 @@ import net.jqwik.api.lifecycle.AfterContainer;
 @Domain(Drafts.class)
 @Domain(DomainContext.Global.class)
 final class MetamorphicProperties {
-    private static final Budget UNLIMITED = Budget.unlimited();
+    private static final SearchBudget UNLIMITED = SearchBudget.unlimited();
     private static int readsLeftOut;
     private static int shrunk;
     private static int minimal;

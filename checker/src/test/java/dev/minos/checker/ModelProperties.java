@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.Finding.Answer;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.generic.CutPoints;
 import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.generic.ModelProof;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The search by steps against the definition, for every model, on small random histories. */
 public final class ModelProperties {
-    private static final Budget UNLIMITED = Budget.unlimited();
+    private static final SearchBudget UNLIMITED = SearchBudget.unlimited();
     private static final int MOST = 7;
 
     /** One call and the answer it might get, both at random. */

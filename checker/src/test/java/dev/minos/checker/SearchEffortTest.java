@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.Finding.Answer;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.search.BruteForce;
 import dev.minos.checker.internal.search.FrontierSearch;
 import dev.minos.checker.internal.search.GuidedSearch;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
  */
 final class SearchEffortTest {
     private static final boolean PRINT = "print".equals(System.getProperty("minos.effort"));
-    private static final Budget UNLIMITED = Budget.unlimited();
+    private static final SearchBudget UNLIMITED = SearchBudget.unlimited();
     private static final List<KeyHistory> SMALL = small();
     private static final List<KeyHistory> LARGE = large();
 
@@ -53,14 +54,14 @@ final class SearchEffortTest {
 
     /** The sum of the steps over all histories; an engine that gives up within {@code each} steps counts {@code each}. */
     private static long steps(
-            String what, List<KeyHistory> histories, long each, BiFunction<KeyHistory, Budget, Finding> engine) {
+            String what, List<KeyHistory> histories, long each, BiFunction<KeyHistory, SearchBudget, Finding> engine) {
         long sum = 0;
         int gaveUp = 0;
         for (KeyHistory history : histories) {
-            Budget budget = UNLIMITED.withSteps(each);
+            SearchBudget budget = UNLIMITED.withSteps(each);
             try {
                 gaveUp += engine.apply(history, budget).is(Answer.UNKNOWN) ? 1 : 0;
-            } catch (Budget.Exceeded exceeded) {
+            } catch (SearchBudget.Exceeded exceeded) {
                 gaveUp++;
             }
             sum += budget.steps();
@@ -95,7 +96,7 @@ final class SearchEffortTest {
     /** A good guide saves steps. */
     @Test
     void depthFirstWithAGuide() {
-        BiFunction<KeyHistory, Budget, Finding> guided = (h, b) -> {
+        BiFunction<KeyHistory, SearchBudget, Finding> guided = (h, b) -> {
             Finding known = FrontierSearch.decide(h, 100_000, UNLIMITED);
             return known.is(Answer.YES) ? GuidedSearch.decide(h, known.order(), b) : known;
         };
@@ -156,8 +157,9 @@ final class SearchEffortTest {
         KeyHistory first = Intervals.history(0, List.of(Generators.read(1, 0, 5), Generators.write(1, 10, 20)));
         KeyHistory third = Intervals.history(
                 0, List.of(Generators.write(1, 0, 5), Generators.read(1, 10, 20), Generators.read(0, 30, 40)));
-        for (BiFunction<KeyHistory, Budget, Finding> engine : List.<BiFunction<KeyHistory, Budget, Finding>>of(
-                (h, b) -> GuidedSearch.decide(h, new int[0], b), (h, b) -> FrontierSearch.decide(h, 10, b))) {
+        for (BiFunction<KeyHistory, SearchBudget, Finding> engine :
+                List.<BiFunction<KeyHistory, SearchBudget, Finding>>of(
+                        (h, b) -> GuidedSearch.decide(h, new int[0], b), (h, b) -> FrontierSearch.decide(h, 10, b))) {
             assertEquals(0, engine.apply(first, UNLIMITED).blame()[0]);
             assertEquals(2, engine.apply(third, UNLIMITED).blame()[0]);
         }

@@ -36,7 +36,7 @@ public record Consistency(List<ModeConsistency> modes) {
         long deadline = System.nanoTime() + options.timeout().toNanos();
         for (String name : names) {
             History seen = name == null ? history : history.withReadsOf(name);
-            out.add(new ModeMeasurement(name, seen, options, deadline).measure(null));
+            out.add(new ModeMeasurement(name, seen, options, deadline).measure(null, ReadStaleness::new));
         }
         return new Consistency(out);
     }
@@ -49,6 +49,6 @@ public record Consistency(List<ModeConsistency> modes) {
      */
     public static ModeConsistency measure(@Nullable String mode, History seen, CheckOptions options, Verdict verdict) {
         long deadline = System.nanoTime() + options.timeout().toNanos();
-        return new ModeMeasurement(mode, seen, options, deadline).measure(verdict.keys());
+        return new ModeMeasurement(mode, seen, options, deadline).measure(verdict.keys(), ReadStaleness::new);
     }
 }

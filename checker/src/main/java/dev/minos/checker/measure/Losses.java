@@ -17,17 +17,4 @@ public record Losses(
         int resurrected,
         @Nullable Evidence resurrectedEvidence,
         int failedButSeen,
-        @Nullable Evidence failedEvidence) {
-    public static final Losses NONE = new Losses(0, null, 0, null, 0, null);
-
-    /** Of both keys. */
-    public Losses and(Losses other) {
-        return new Losses(
-                lost + other.lost,
-                lostEvidence != null ? lostEvidence : other.lostEvidence,
-                resurrected + other.resurrected,
-                resurrectedEvidence != null ? resurrectedEvidence : other.resurrectedEvidence,
-                failedButSeen + other.failedButSeen,
-                failedEvidence != null ? failedEvidence : other.failedEvidence);
-    }
-}
+        @Nullable Evidence failedEvidence) {}

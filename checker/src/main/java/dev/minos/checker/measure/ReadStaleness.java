@@ -1,8 +1,7 @@
 package dev.minos.checker.measure;
 
+import dev.minos.checker.measure.internal.metric.StalenessRows;
 import java.util.Arrays;
-import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,16 +40,17 @@ public final class ReadStaleness {
     /** The {@code staleNanos} of reads of known time, ascending. */
     private final long[] sorted;
 
-    private ReadStaleness(Rows rows) {
-        mode = rows.mode;
-        size = rows.size;
-        index = Arrays.copyOf(rows.index, size);
-        invokedNanos = Arrays.copyOf(rows.invokedNanos, size);
-        kind = Arrays.copyOf(rows.kind, size);
-        staleNanos = Arrays.copyOf(rows.staleNanos, size);
-        missed = Arrays.copyOf(rows.missed, size);
-        newer = Arrays.copyOf(rows.newer, size);
-        evidence = Arrays.copyOf(rows.evidence, size);
+    ReadStaleness(StalenessRows rows) {
+        mode = rows.mode();
+        size = rows.size();
+        StalenessRows.Columns columns = rows.columns();
+        index = columns.index();
+        invokedNanos = columns.invokedNanos();
+        kind = columns.kind();
+        staleNanos = columns.staleNanos();
+        missed = columns.missed();
+        newer = columns.newer();
+        evidence = columns.evidence();
         sorted = sortedNanos();
     }
 
@@ -161,101 +161,5 @@ public final class ReadStaleness {
 
     private boolean worse(int read, int than) {
         return staleNanos[read] != staleNanos[than] ? staleNanos[read] > staleNanos[than] : missed[read] > missed[than];
-    }
-
-    /** Collects rows. One thread. */
-    public static final class Rows {
-        private final @Nullable String mode;
-        private int size;
-        private int[] index = new int[16];
-        private long[] invokedNanos = new long[16];
-        private byte[] kind = new byte[16];
-        private long[] staleNanos = new long[16];
-        private int[] missed = new int[16];
-        private int[] newer = new int[16];
-        private int[] evidence = new int[16];
-
-        public Rows(@Nullable String mode) {
-            this.mode = mode;
-        }
-
-        /** A read that is not stale, or not comparable; gives its row. */
-        public int add(int readIndex, long nanos, Kind what) {
-            if (size == index.length) {
-                grow(2 * size);
-            }
-            index[size] = readIndex;
-            invokedNanos[size] = nanos;
-            kind[size] = (byte) what.ordinal();
-            staleNanos[size] = nanos < 0 ? NONE : 0;
-            newer[size] = NONE;
-            evidence[size] = NONE;
-            return size++;
-        }
-
-        /** What a stale read in row {@code row} missed. */
-        public void stale(int row, long nanos, int newerIndex, int evidenceIndex) {
-            staleNanos[row] = nanos;
-            newer[row] = newerIndex;
-            evidence[row] = evidenceIndex;
-        }
-
-        public void addAll(Rows other) {
-            for (int row = 0; row < other.size; row++) {
-                int own = add(other.index[row], other.invokedNanos[row], KINDS[other.kind[row]]);
-                stale(own, other.staleNanos[row], other.newer[row], other.evidence[row]);
-                missed(own, other.missed[row]);
-            }
-        }
-
-        public void missed(int row, int versions) {
-            missed[row] = versions;
-        }
-
-        int size() {
-            return size;
-        }
-
-        /** The row that missed most versions; {@link #NONE} if none missed any. */
-        public int mostMissed() {
-            int most = NONE;
-            for (int row = 0; row < size; row++) {
-                if (missed[row] > (most == NONE ? 0 : missed[most])) {
-                    most = row;
-                }
-            }
-            return most;
-        }
-
-        public int missedBy(int row) {
-            return missed[row];
-        }
-
-        public int indexOf(int row) {
-            return index[row];
-        }
-
-        /** The read, what it should have seen and what proves it: each {@code index} once, ascending. */
-        public List<Integer> operationsOf(int row) {
-            return IntStream.of(index[row], newer[row], evidence[row])
-                    .distinct()
-                    .sorted()
-                    .boxed()
-                    .toList();
-        }
-
-        private void grow(int capacity) {
-            index = Arrays.copyOf(index, capacity);
-            invokedNanos = Arrays.copyOf(invokedNanos, capacity);
-            kind = Arrays.copyOf(kind, capacity);
-            staleNanos = Arrays.copyOf(staleNanos, capacity);
-            missed = Arrays.copyOf(missed, capacity);
-            newer = Arrays.copyOf(newer, capacity);
-            evidence = Arrays.copyOf(evidence, capacity);
-        }
-
-        public ReadStaleness build() {
-            return new ReadStaleness(this);
-        }
     }
 }

@@ -18,24 +18,8 @@ public record Relaxation(
     /** Linearizable as it is. */
     public static final Relaxation NONE = new Relaxation(0, 0, "", null);
 
-    public static Relaxation undecided(String reason) {
-        return new Relaxation(0, INFINITE, reason, null);
-    }
-
-    public static Relaxation hopeless(String reason, @Nullable Evidence evidence) {
-        return new Relaxation(INFINITE, INFINITE, reason, evidence);
-    }
-
     /** Whether the least relaxation is known. */
     public boolean exact() {
         return atLeast == atMost;
-    }
-
-    /** What a history of both keys needs. */
-    public Relaxation or(Relaxation other) {
-        Relaxation worse = other.atLeast > atLeast ? other : this;
-        Relaxation wider = other.atMost > atMost ? other : this;
-        String why = worse.reason.isEmpty() ? wider.reason : worse.reason;
-        return new Relaxation(worse.atLeast, wider.atMost, why, worse.evidence);
     }
 }

@@ -18,22 +18,4 @@ public record Sequential(
         NO,
         UNKNOWN
     }
-
-    public static final Sequential YES = new Sequential(Answer.YES, "", null);
-
-    public static Sequential unknown(String reason) {
-        return new Sequential(Answer.UNKNOWN, reason, null);
-    }
-
-    public static Sequential no(Evidence evidence) {
-        return new Sequential(Answer.NO, "", evidence);
-    }
-
-    /** Of both keys. */
-    public Sequential and(Sequential other) {
-        if (answer == Answer.NO || other.answer == Answer.YES) {
-            return this;
-        }
-        return answer == Answer.YES || other.answer == Answer.NO ? other : this;
-    }
 }

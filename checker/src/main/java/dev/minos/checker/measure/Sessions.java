@@ -1,11 +1,6 @@
 package dev.minos.checker.measure;
 
-import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,37 +50,5 @@ public record Sessions(List<Tally> guarantees) {
     /** The violations of that guarantee. */
     public Tally of(Guarantee guarantee) {
         return guarantees.get(guarantee.ordinal());
-    }
-
-    /** Counts violations over keys. One thread. */
-    public static final class Counter {
-        private final Map<Guarantee, Set<Integer>> processes = new EnumMap<>(Guarantee.class);
-        private final Map<Guarantee, Integer> operations = new EnumMap<>(Guarantee.class);
-        private final Map<Guarantee, Evidence> first = new EnumMap<>(Guarantee.class);
-
-        public void add(Guarantee guarantee, int process, Evidence evidence) {
-            processes.computeIfAbsent(guarantee, g -> new HashSet<>()).add(process);
-            operations.merge(guarantee, 1, Integer::sum);
-            first.putIfAbsent(guarantee, evidence);
-        }
-
-        public void add(Counter other) {
-            other.processes.forEach((guarantee, ids) ->
-                    processes.computeIfAbsent(guarantee, g -> new HashSet<>()).addAll(ids));
-            other.operations.forEach((guarantee, count) -> operations.merge(guarantee, count, Integer::sum));
-            other.first.forEach(first::putIfAbsent);
-        }
-
-        public Sessions sessions() {
-            List<Tally> out = new ArrayList<>();
-            for (Guarantee guarantee : Guarantee.values()) {
-                out.add(new Tally(
-                        guarantee,
-                        operations.getOrDefault(guarantee, 0),
-                        processes.getOrDefault(guarantee, Set.of()).size(),
-                        first.get(guarantee)));
-            }
-            return new Sessions(out);
-        }
     }
 }

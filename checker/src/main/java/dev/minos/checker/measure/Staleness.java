@@ -5,6 +5,7 @@ import dev.minos.checker.KeyHistories;
 import dev.minos.checker.Models;
 import dev.minos.checker.measure.internal.key.Key;
 import dev.minos.checker.measure.internal.metric.KeyStaleness;
+import dev.minos.checker.measure.internal.metric.StalenessRows;
 import dev.minos.history.History;
 import dev.minos.history.Partition;
 import java.util.ArrayList;
@@ -45,14 +46,14 @@ public record Staleness(List<ReadStaleness> modes) {
     }
 
     private static ReadStaleness measure(History history, @Nullable String mode) {
-        ReadStaleness.Rows rows = new ReadStaleness.Rows(mode);
+        StalenessRows rows = new StalenessRows(mode);
         Partition keys = history.byKey();
         KeyHistories normalForms = new KeyHistories(history, keys, FailedCas.MISMATCH, Models.KV);
         byte[] reads = Key.reads(history);
         for (int part = 0; part < keys.size(); part++) {
             new KeyStaleness(new Key(history, normalForms.credible(part), reads)).measure(rows);
         }
-        return rows.build();
+        return new ReadStaleness(rows);
     }
 
     /**

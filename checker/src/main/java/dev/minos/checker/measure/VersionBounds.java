@@ -29,10 +29,4 @@ public record VersionBounds(
     public boolean impossible() {
         return atLeast == UNBOUNDED;
     }
-
-    /** What a history of both keys needs. */
-    public VersionBounds or(VersionBounds other) {
-        Evidence shown = other.atLeast > atLeast ? other.evidence : evidence;
-        return new VersionBounds(Math.max(atLeast, other.atLeast), Math.max(atMost, other.atMost), shown);
-    }
 }

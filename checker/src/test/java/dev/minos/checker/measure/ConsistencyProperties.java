@@ -3,15 +3,16 @@ package dev.minos.checker.measure;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.FailedCas;
 import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.KeyHistories;
 import dev.minos.checker.Models;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.measure.RandomHistory.Shape;
 import dev.minos.checker.measure.internal.key.Key;
 import dev.minos.checker.measure.internal.metric.LatestVersions;
+import dev.minos.checker.measure.internal.metric.Measures;
 import dev.minos.checker.measure.internal.metric.VersionSearch;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -64,8 +65,8 @@ class ConsistencyProperties {
         assertEquals(Relaxation.NONE, measured.delta());
         assertEquals(Relaxation.NONE, measured.gamma());
         assertEquals(VersionBounds.ONE, measured.versions());
-        assertEquals(Sequential.YES, measured.sequential());
-        assertEquals(Losses.NONE, measured.losses());
+        assertEquals(Measures.SEQUENTIAL, measured.sequential());
+        assertEquals(Measures.NO_LOSSES, measured.losses());
         measured.sessions().guarantees().forEach(tally -> assertEquals(0, tally.operations()));
         assertEquals(0, measured.staleness().stale());
     }
@@ -150,7 +151,8 @@ class ConsistencyProperties {
 
     /** The search is exponential, so a rare history is beyond it. Steps bound it, so that no clock decides. */
     private static void assertSearchFinds(Answer expected, Key key, int versions) {
-        Answer found = VersionSearch.decide(key.h, versions, Budget.unlimited().withSteps(500_000));
+        Answer found =
+                VersionSearch.decide(key.h, versions, SearchBudget.unlimited().withSteps(500_000));
         Statistics.label("search")
                 .collect(found == Answer.UNKNOWN ? "gave up" : "decided")
                 .coverage(searches -> searches.check("decided").percentage(share -> share > 90));

@@ -4,12 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
-import dev.minos.checker.Budget;
 import dev.minos.checker.FailedCas;
 import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.KeyHistories;
 import dev.minos.checker.Models;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.measure.internal.key.Key;
+import dev.minos.checker.measure.internal.metric.Measures;
 import dev.minos.checker.measure.internal.metric.SequentialSearch;
 import dev.minos.checker.measure.internal.metric.VersionSearch;
 import dev.minos.history.History;
@@ -52,7 +53,7 @@ class SearchMemoryTest {
     void theSequentialSearchGivesUpWhenItsConfigurationsDoNotFit() {
         Key key = concurrentWritesThenReads(200);
 
-        assertEquals(Sequential.YES, SequentialSearch.decide(key, memory(64 * MIB)));
+        assertEquals(Measures.SEQUENTIAL, SequentialSearch.decide(key, memory(64 * MIB)));
         assertEquals(
                 Sequential.Answer.UNKNOWN,
                 SequentialSearch.decide(key, memory(MIB)).answer());
@@ -66,7 +67,7 @@ class SearchMemoryTest {
         long before = allocatedBytes();
         assertEquals(
                 Sequential.Answer.UNKNOWN,
-                SequentialSearch.decide(key, Budget.unlimited()).answer());
+                SequentialSearch.decide(key, SearchBudget.unlimited()).answer());
         assertAllocatedLessThan(64 * MIB, before);
     }
 
@@ -91,8 +92,8 @@ class SearchMemoryTest {
         return new Key(history, forms.of(0), Key.reads(history));
     }
 
-    private static Budget memory(long bytes) {
-        return Budget.until(() -> 0, Long.MAX_VALUE, bytes);
+    private static SearchBudget memory(long bytes) {
+        return SearchBudget.until(() -> 0, Long.MAX_VALUE, bytes);
     }
 
     private static long allocatedBytes() {

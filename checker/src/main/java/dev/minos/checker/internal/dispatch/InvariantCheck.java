@@ -1,10 +1,9 @@
 package dev.minos.checker.internal.dispatch;
 
-import dev.minos.checker.Budget;
-import dev.minos.checker.CheckOptions;
 import dev.minos.checker.KeyResult;
 import dev.minos.checker.KeyResult.Decision;
 import dev.minos.checker.NilRead;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.invariant.Invariant;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.history.History;
@@ -29,15 +28,16 @@ public final class InvariantCheck implements PartCheck.Decider {
         this.invariant = invariant;
     }
 
-    public static List<KeyResult> check(Invariant invariant, History history, CheckOptions options, long start) {
+    public static List<KeyResult> check(Invariant invariant, History history, CheckRun run) {
         ModelCheck.refuseUnnumberedClients(history);
         invariant.validate(history);
-        InvariantCheck check = new InvariantCheck(history, ConfiguredModel.of(options.model()), invariant);
-        return PartCheck.run(history, check.partition, options, start, () -> check);
+        InvariantCheck check =
+                new InvariantCheck(history, ConfiguredModel.of(run.options().model()), invariant);
+        return PartCheck.run(history, check.partition, run, () -> check);
     }
 
     @Override
-    public KeyResult decide(int part, Budget budget, KeyDecider.Effort effort) {
+    public KeyResult decide(int part, SearchBudget budget, KeyDecider.Effort effort) {
         long start = System.nanoTime();
         Object key = PartCheck.key(history, partition, part);
         int[] operations = IntStream.range(0, partition.operations(part))

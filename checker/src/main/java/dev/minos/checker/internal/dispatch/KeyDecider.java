@@ -1,10 +1,11 @@
 package dev.minos.checker.internal.dispatch;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Engine;
 import dev.minos.checker.Finding;
 import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.KeyHistory;
+import dev.minos.checker.Limit;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.minimize.Minimizer;
 import dev.minos.checker.internal.minimize.NearbyObservations;
 import dev.minos.checker.internal.minimize.ShrinkSteps;
@@ -16,7 +17,7 @@ import dev.minos.checker.internal.order.VersionOrder;
 import dev.minos.checker.internal.search.BruteForce;
 import dev.minos.checker.internal.search.FrontierSearch;
 import dev.minos.checker.internal.search.GuidedSearch;
-import dev.minos.checker.internal.search.Limit;
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.checker.internal.zones.Zones;
 import java.util.List;
 import java.util.function.Predicate;
@@ -51,11 +52,20 @@ public final class KeyDecider {
     public record Decided(Finding finding, String engine) {}
 
     private final KeyHistory history;
-    private final Budget budget;
+    private final SearchBudget budget;
 
-    public KeyDecider(KeyHistory history, Budget budget) {
+    public KeyDecider(KeyHistory history, SearchBudget budget) {
         this.history = history;
         this.budget = budget;
+    }
+
+    /**
+     * Decides with the cheapest engine that can, and with all of the budget.
+     *
+     * @throws SearchBudget.Exceeded when the search gave up
+     */
+    public static Finding decide(KeyHistory history, SearchBudget budget) {
+        return new KeyDecider(history, budget).decide(Engine.AUTO, Effort.ALL).finding();
     }
 
     /** With {@code quick} only what takes little time on every history; what remains unknown may be tried again. */
@@ -98,10 +108,15 @@ public final class KeyDecider {
 
     private Decided versions() {
         int[] order = VersionOrder.of(history);
-        Finding finding = order == null ? Finding.unknown(Limit.VERSIONS.reason()) : OrderCheck.check(history, order);
+        Finding finding = order == null ? Finding.unknown(Limit.VERSIONS) : OrderCheck.check(history, order);
         return new Decided(
                 finding.is(Answer.UNKNOWN)
-                        ? Finding.unknown("the order of the versions is no linearization: " + finding.reason())
+                        ? new Finding(
+                                Answer.UNKNOWN,
+                                finding.order(),
+                                finding.blame(),
+                                "the order of the versions is no linearization: " + finding.reason(),
+                                finding.limit())
                         : finding,
                 "versions");
     }
@@ -111,7 +126,7 @@ public final class KeyDecider {
      * a little more than the one before, and the last one all that is left.
      */
     private Decided search(int[] guide, Effort effort) {
-        Budget little = budget.withSteps(STEPS + STEPS_PER_OPERATION * history.size);
+        SearchBudget little = budget.withSteps(STEPS + STEPS_PER_OPERATION * history.size);
         Finding found = firstOf(() -> GuidedSearch.decide(history, guide, little), () -> beam(0));
         if (found.is(Answer.UNKNOWN) && effort == Effort.ALL) {
             found = firstOf(
@@ -124,7 +139,7 @@ public final class KeyDecider {
     }
 
     private Finding beam(int width) {
-        Budget own = budget.withSteps(Long.MAX_VALUE);
+        SearchBudget own = budget.withSteps(Long.MAX_VALUE);
         Finding found = FrontierSearch.beam(history, BEAMS[width][0], BEAMS[width][1], own);
         return found.is(Answer.UNKNOWN) && history.size > SHORT ? suspect(found) : found;
     }
@@ -136,25 +151,25 @@ public final class KeyDecider {
             return refuteShort(part.narrowed().whole(), budget).is(Answer.NO);
         };
         NearbyObservations suspects = new NearbyObservations(SubHistory.all(history), stuck.blame());
-        return suspects.first(1, SHORT, violated) == null ? stuck : Finding.no(Finding.NO_ORDER, stuck.blame());
+        return suspects.first(1, SHORT, violated) == null ? stuck : Finding.no(Phrases.NO_ORDER, stuck.blame());
     }
 
     /** The first answer of searches of which each may give up; or why the last one did. */
     @SafeVarargs
     private static Finding firstOf(Supplier<Finding>... searches) {
-        String limit = "";
+        Finding last = Finding.unknown("");
         for (Supplier<Finding> search : searches) {
             try {
                 Finding found = search.get();
                 if (!found.is(Answer.UNKNOWN)) {
                     return found;
                 }
-                limit = found.reason();
-            } catch (Budget.Exceeded spent) {
-                limit = spent.limit();
+                last = found;
+            } catch (SearchBudget.Exceeded spent) {
+                last = spent.finding();
             }
         }
-        return Finding.unknown(limit);
+        return last;
     }
 
     /** The first answer, if no engine contradicts it. */
@@ -189,8 +204,8 @@ public final class KeyDecider {
     private Decided orUnknown(Supplier<Decided> engine) {
         try {
             return checked(engine.get());
-        } catch (Budget.Exceeded spent) {
-            return new Decided(Finding.unknown(spent.limit()), "none");
+        } catch (SearchBudget.Exceeded spent) {
+            return new Decided(spent.finding(), "none");
         }
     }
 
@@ -207,18 +222,18 @@ public final class KeyDecider {
 
     /** A part of the violated history that is still violated and cannot be relaxed further, as far as time allows. */
     public SubHistory minimize(Finding violated) {
-        Budget little = budget.tenth();
+        SearchBudget little = budget.tenth();
         return Minimizer.minimize(history, violated.blame(), part -> judge(part, little));
     }
 
     /** UNKNOWN of a part that would take too many steps. */
-    private static Answer judge(KeyHistory part, Budget budget) {
+    private static Answer judge(KeyHistory part, SearchBudget budget) {
         budget.look();
         try {
             if (part.size <= FEW && BruteForce.takes(part)) {
                 return BruteForce.linearizable(part, budget.withSteps(STEPS_FOR_FEW)) ? Answer.YES : Answer.NO;
             }
-        } catch (Budget.Exceeded spent) {
+        } catch (SearchBudget.Exceeded spent) {
             budget.look();
         }
         Finding byZones = Zones.decide(part);
@@ -233,7 +248,7 @@ public final class KeyDecider {
         return found.answer();
     }
 
-    private static Finding refuteShort(KeyHistory part, Budget budget) {
+    private static Finding refuteShort(KeyHistory part, SearchBudget budget) {
         long steps = STEPS + STEPS_PER_OPERATION * part.size;
         return firstOf(
                 () -> FrontierSearch.beam(part, BEAMS[0][0], BEAMS[0][1], budget.withSteps(steps)),
@@ -242,7 +257,7 @@ public final class KeyDecider {
     }
 
     /** Most long parts are not violated, and a beam finds out soon; if not, breadth first refutes them. */
-    private static Finding refuteLong(KeyHistory part, Budget budget) {
+    private static Finding refuteLong(KeyHistory part, SearchBudget budget) {
         return firstOf(
                 () -> FrontierSearch.beam(part, BEAMS[0][0], BEAMS[0][1], budget.withSteps(Long.MAX_VALUE)),
                 () -> FrontierSearch.decide(part, CONFIGURATIONS, budget.withSteps(STEPS * 50)));
@@ -259,7 +274,7 @@ public final class KeyDecider {
     Recheck recheck(KeyHistory minimal) {
         try {
             return isLinearizable(minimal) ? Recheck.CONTRADICTED : Recheck.CONFIRMED;
-        } catch (Budget.Exceeded spent) {
+        } catch (SearchBudget.Exceeded spent) {
             return Recheck.NOT_DONE;
         }
     }
@@ -269,7 +284,7 @@ public final class KeyDecider {
         if (BruteForce.takes(minimal)) {
             try {
                 return BruteForce.linearizable(minimal, budget.atLeast(RECHECK_NANOS, STEPS_TO_PROVE));
-            } catch (Budget.Exceeded tooLong) {
+            } catch (SearchBudget.Exceeded tooLong) {
                 // The other search prunes more.
             }
         }

@@ -8,6 +8,7 @@ import dev.minos.checker.KeyHistories;
 import dev.minos.checker.KeyHistory;
 import dev.minos.checker.KeyResult;
 import dev.minos.checker.KeyResult.Decision;
+import dev.minos.checker.Limit;
 import dev.minos.checker.internal.knossos.Knossos;
 import dev.minos.history.History;
 import dev.minos.history.Partition;
@@ -32,11 +33,12 @@ public final class KnossosCheck {
     }
 
     /** Knossos' verdicts, with the witnesses and counterexamples of our own engines. */
-    public static List<KeyResult> check(History history, CheckOptions options, long start) {
+    public static List<KeyResult> check(History history, CheckRun run) {
+        CheckOptions options = run.options();
         KnossosCheck check = new KnossosCheck(history, options);
         Knossos knossos = Knossos.find(options.memoryBytes());
-        List<KeyResult> ours = RegisterCheck.check(history, options.withEngine(Engine.AUTO), start);
-        return knossos == null ? check.unknown(Knossos.HOW_TO_GET_IT) : check.judged(ours, knossos, start, true);
+        List<KeyResult> ours = RegisterCheck.check(history, run.withEngine(Engine.AUTO));
+        return knossos == null ? check.unknown(Limit.NO_KNOSSOS) : check.judged(ours, knossos, run.startNanos(), true);
     }
 
     /** {@code ours}, with every key unknown on which Knossos, if it is here, disagrees. */
@@ -45,11 +47,11 @@ public final class KnossosCheck {
         return knossos == null ? ours : new KnossosCheck(history, options).judged(ours, knossos, start, false);
     }
 
-    private List<KeyResult> unknown(String reason) {
+    private List<KeyResult> unknown(Limit limit) {
         List<KeyResult> results = new ArrayList<>();
         for (int part = 0; part < partition.size(); part++) {
             Object key = PartCheck.key(history, partition, part);
-            results.add(result(key, Decision.UNKNOWN, partition.operations(part), ENGINE, reason, null));
+            results.add(unknown(key, partition.operations(part), limit.reason(), limit));
         }
         return results;
     }
@@ -95,7 +97,8 @@ public final class KnossosCheck {
                     ours.explainNanos(),
                     ours.reason(),
                     ours.witness(),
-                    ours.counterexample());
+                    ours.counterexample(),
+                    ours.limit());
         }
         // What refusals show is ours alone to see.
         return answer == Answer.YES && refusals && ours.decision() != Decision.LINEARIZABLE
@@ -116,13 +119,11 @@ public final class KnossosCheck {
         }
         return ours.decision() == Decision.VIOLATED
                 ? result(ours.key(), Decision.VIOLATED, ours.operations(), ENGINE, ours.reason(), ours.counterexample())
-                : result(
+                : unknown(
                         ours.key(),
-                        Decision.UNKNOWN,
                         ours.operations(),
-                        ENGINE,
                         "Knossos calls it violated, but our own engines could not find out why: " + ours.reason(),
-                        null);
+                        ours.limit());
     }
 
     private static KeyResult result(
@@ -133,5 +134,9 @@ public final class KnossosCheck {
             String reason,
             @Nullable Counterexample counterexample) {
         return new KeyResult(key, decision, operations, engine, 0, 0, reason, List::of, counterexample);
+    }
+
+    private static KeyResult unknown(@Nullable Object key, int operations, String reason, @Nullable Limit limit) {
+        return new KeyResult(key, Decision.UNKNOWN, operations, ENGINE, 0, 0, reason, List::of, null, limit);
     }
 }

@@ -1,13 +1,12 @@
 package dev.minos.checker.internal.dispatch;
 
-import dev.minos.checker.Budget;
-import dev.minos.checker.CheckOptions;
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.Finding;
 import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.KeyResult;
 import dev.minos.checker.KeyResult.Decision;
 import dev.minos.checker.Model;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
 import dev.minos.checker.internal.generic.ModelCounterexample;
 import dev.minos.checker.internal.generic.ModelHistory;
@@ -46,7 +45,7 @@ public final class ModelCheck<S> implements PartCheck.Decider {
         this.model = model;
     }
 
-    public static <S> List<KeyResult> check(Model<S> model, History history, CheckOptions options, long start) {
+    public static <S> List<KeyResult> check(Model<S> model, History history, CheckRun run) {
         refuseUnknown(model, history);
         Partition partition = history.byKey();
         if (!model.perKey() && partition.size() > 1) {
@@ -54,7 +53,7 @@ public final class ModelCheck<S> implements PartCheck.Decider {
                     "the model " + model.name() + " is one object, but the operations of this history have "
                             + partition.size() + " different keys");
         }
-        return PartCheck.run(history, partition, options, start, () -> new ModelCheck<>(history, partition, model));
+        return PartCheck.run(history, partition, run, () -> new ModelCheck<>(history, partition, model));
     }
 
     static void refuseUnnumberedClients(History history) {
@@ -92,7 +91,7 @@ public final class ModelCheck<S> implements PartCheck.Decider {
     }
 
     @Override
-    public KeyResult decide(int part, Budget budget, Effort effort) {
+    public KeyResult decide(int part, SearchBudget budget, Effort effort) {
         Stopwatch clock = new Stopwatch(System::nanoTime);
         Model<S> ofKey = new ResumedModel<>(model, model.initialOf(PartCheck.key(history, partition, part)));
         List<Operation> recorded = operations(part);
@@ -102,7 +101,7 @@ public final class ModelCheck<S> implements PartCheck.Decider {
                         ? Drains.split(recorded, queue.elements().size())
                         : recorded);
         // A budget of its own, so that the memory of the search is free again for the counterexample.
-        Budget spend = budget.withSteps(effort == Effort.ALL ? Long.MAX_VALUE : STEPS + 20L * whole.size());
+        SearchBudget spend = budget.withSteps(effort == Effort.ALL ? Long.MAX_VALUE : STEPS + 20L * whole.size());
         Finding finding = ModelSearch.decide(ofKey, whole, spend);
         if (finding.is(Answer.YES)) {
             boolean holds = new ModelProof<>(ofKey, whole, budget).holds(finding.order());
@@ -129,7 +128,7 @@ public final class ModelCheck<S> implements PartCheck.Decider {
     }
 
     private KeyResult violated(
-            int part, Model<S> ofKey, ModelHistory whole, Finding finding, Budget budget, Stopwatch clock) {
+            int part, Model<S> ofKey, ModelHistory whole, Finding finding, SearchBudget budget, Stopwatch clock) {
         clock.decided();
         ModelCounterexample<S> smallest = ModelCounterexample.of(ofKey, whole, finding.blame(), budget.tenth());
         if (smallest.contradicted(budget.withSteps(STEPS))) {

@@ -1,17 +1,19 @@
 package dev.minos.checker.internal.dispatch;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.CheckOptions;
+import dev.minos.checker.Finding;
 import dev.minos.checker.KeyResult;
 import dev.minos.checker.KeyResult.Decision;
+import dev.minos.checker.Limit;
 import dev.minos.checker.Workers;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
-import dev.minos.checker.internal.search.Limit;
 import dev.minos.history.History;
 import dev.minos.history.Partition;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +26,7 @@ public final class PartCheck {
     /** Decides keys; each thread has its own. */
     @FunctionalInterface
     public interface Decider {
-        KeyResult decide(int part, Budget budget, Effort effort);
+        KeyResult decide(int part, SearchBudget budget, Effort effort);
     }
 
     private final History history;
@@ -33,22 +35,23 @@ public final class PartCheck {
     private final long deadline;
     private final Supplier<Decider> deciders;
     private final KeyResult[] results;
+    private final IntConsumer keysDone;
+    private int done;
 
-    private PartCheck(
-            History history, Partition partition, CheckOptions options, long start, Supplier<Decider> deciders) {
+    private PartCheck(History history, Partition partition, CheckRun run, Supplier<Decider> deciders) {
         this.history = history;
         this.partition = partition;
-        this.options = options;
-        this.deadline = start + options.timeout().toNanos();
+        this.options = run.options();
+        this.deadline = run.deadlineNanos();
+        this.keysDone = run.keysDone();
         this.deciders = deciders;
         this.results = new KeyResult[partition.size()];
     }
 
-    public static List<KeyResult> run(
-            History history, Partition partition, CheckOptions options, long start, Supplier<Decider> deciders) {
-        PartCheck check = new PartCheck(history, partition, options, start, deciders);
+    public static List<KeyResult> run(History history, Partition partition, CheckRun run, Supplier<Decider> deciders) {
+        PartCheck check = new PartCheck(history, partition, run, deciders);
         int[] every = IntStream.range(0, partition.size()).toArray();
-        if (every.length <= options.threads()) {
+        if (every.length <= run.options().threads()) {
             check.run(every, Effort.ALL); // Nobody waits.
         } else {
             check.run(every, Effort.LITTLE);
@@ -68,7 +71,8 @@ public final class PartCheck {
     private void fill() {
         for (int part = 0; part < results.length; part++) {
             if (results[part] == null) {
-                results[part] = unknown(part, System.nanoTime(), "the thread that was to decide it died");
+                results[part] =
+                        unknown(part, System.nanoTime(), Finding.unknown("the thread that was to decide it died"));
             }
         }
     }
@@ -82,8 +86,18 @@ public final class PartCheck {
                 .toArray();
         Workers.run(options.threads(), order.length, () -> {
             Worker worker = new Worker();
-            return i -> results[order[i]] = worker.decide(order[i], effort);
+            return i -> {
+                KeyResult result = worker.decide(order[i], effort);
+                results[order[i]] = result;
+                if (effort == Effort.ALL || result.decision() != Decision.UNKNOWN) {
+                    countDone();
+                }
+            };
         });
+    }
+
+    private synchronized void countDone() {
+        keysDone.accept(++done);
     }
 
     /** One thread's decider, thrown away when something went wrong within it. */
@@ -94,26 +108,28 @@ public final class PartCheck {
         KeyResult decide(int part, Effort effort) {
             long start = System.nanoTime();
             try {
-                Budget budget = Budget.until(System::nanoTime, deadline, options.memoryBytes() / options.threads());
+                SearchBudget budget =
+                        SearchBudget.until(System::nanoTime, deadline, options.memoryBytes() / options.threads());
                 budget.look();
                 decider = decider == null ? deciders.get() : decider;
                 return decider.decide(part, budget, effort);
-            } catch (Budget.Exceeded spent) {
-                return unknown(part, start, spent.limit());
+            } catch (SearchBudget.Exceeded spent) {
+                return unknown(part, start, spent.finding());
             } catch (OutOfMemoryError full) {
                 decider = null;
-                return unknown(part, start, Limit.MACHINE.reason());
+                return unknown(part, start, Finding.unknown(Limit.MACHINE));
             } catch (StackOverflowError deep) {
                 decider = null;
-                return unknown(part, start, Limit.STACK.reason());
+                return unknown(part, start, Finding.unknown(Limit.STACK));
             } catch (Throwable wrong) {
                 decider = null;
-                return unknown(part, start, "the checker is wrong (please report this history): " + wrong);
+                return unknown(
+                        part, start, Finding.unknown("the checker is wrong (please report this history): " + wrong));
             }
         }
     }
 
-    private KeyResult unknown(int part, long start, String reason) {
+    private KeyResult unknown(int part, long start, Finding why) {
         return new KeyResult(
                 key(history, partition, part),
                 Decision.UNKNOWN,
@@ -121,9 +137,10 @@ public final class PartCheck {
                 "none",
                 System.nanoTime() - start,
                 0,
-                reason,
+                why.reason(),
                 List::of,
-                null);
+                null,
+                why.limit());
     }
 
     public static @Nullable Object key(History history, Partition partition, int part) {

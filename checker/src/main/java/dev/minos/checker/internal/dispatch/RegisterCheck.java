@@ -1,6 +1,5 @@
 package dev.minos.checker.internal.dispatch;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.Engine;
@@ -11,12 +10,15 @@ import dev.minos.checker.KeyHistories;
 import dev.minos.checker.KeyHistory;
 import dev.minos.checker.KeyResult;
 import dev.minos.checker.KeyResult.Decision;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.KeyDecider.Decided;
 import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
 import dev.minos.checker.internal.dispatch.KeyDecider.Recheck;
 import dev.minos.checker.internal.explain.Explanation;
 import dev.minos.checker.internal.explain.HeldValue;
 import dev.minos.checker.internal.minimize.SubHistory;
+import dev.minos.checker.internal.model.ConfiguredModel;
+import dev.minos.checker.internal.model.InitialValues;
 import dev.minos.history.History;
 import dev.minos.history.Partition;
 import java.util.Arrays;
@@ -30,22 +32,25 @@ public final class RegisterCheck implements PartCheck.Decider {
     private final Partition partition;
     private final Engine engine;
     private final KeyHistories normalForms;
+    private final InitialValues initialValues;
 
     private RegisterCheck(History history, Partition partition, CheckOptions options) {
         this.history = history;
         this.partition = partition;
         this.engine = options.engine();
         this.normalForms = new KeyHistories(history, partition, options.failedCas(), options.model());
+        this.initialValues = ConfiguredModel.of(options.model()).values();
     }
 
-    public static List<KeyResult> check(History history, CheckOptions options, long start) {
+    public static List<KeyResult> check(History history, CheckRun run) {
+        CheckOptions options = run.options();
         Partition partition = history.byKey();
         new RegisterCheck(history, partition, options); // Refuses operations that the model lacks.
-        return PartCheck.run(history, partition, options, start, () -> new RegisterCheck(history, partition, options));
+        return PartCheck.run(history, partition, run, () -> new RegisterCheck(history, partition, options));
     }
 
     @Override
-    public KeyResult decide(int part, Budget budget, Effort effort) {
+    public KeyResult decide(int part, SearchBudget budget, Effort effort) {
         Stopwatch clock = new Stopwatch(System::nanoTime);
         KeyHistory normalForm = normalForms.of(part);
         KeyDecider decider = new KeyDecider(normalForm, budget);
@@ -88,7 +93,7 @@ public final class RegisterCheck implements PartCheck.Decider {
             return result(part, Decision.UNKNOWN, normalForm, new Decided(bug, decided.engine()), clock, null);
         }
         Counterexample counterexample = new Explanation(
-                        new HeldValue(history, normalForm, normalForms.initialValue(part)),
+                        new HeldValue(history, normalForm, initialValues.of(PartCheck.key(history, partition, part))),
                         operations(part),
                         minimal,
                         decided.finding().reason(),
@@ -131,6 +136,7 @@ public final class RegisterCheck implements PartCheck.Decider {
                 took.explainNanos(),
                 decided.finding().reason(),
                 () -> Arrays.stream(order).mapToObj(op -> source[op]).toList(),
-                counterexample);
+                counterexample,
+                decided.finding().limit());
     }
 }

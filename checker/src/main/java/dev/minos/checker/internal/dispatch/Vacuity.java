@@ -22,7 +22,7 @@ public final class Vacuity {
         if (model.base() instanceof MultiRegisterModel registers) {
             return operations.noneMatch(op -> registers.readsAnything(history.operation(op)));
         }
-        if (!Models.isBuiltIn(model.base())) {
+        if (!Models.all().contains(model.base()) && !Models.invariant(model)) {
             // Only a custom model knows which of its operations tell anything.
             return operations
                     .mapToObj(history::operation)

@@ -2,9 +2,8 @@ package dev.minos.checker.internal.dispatch;
 
 import dev.minos.checker.KeyResult;
 import dev.minos.checker.KeyResult.Decision;
+import dev.minos.checker.Limit;
 import dev.minos.checker.Verdict;
-import dev.minos.checker.internal.knossos.Knossos;
-import dev.minos.checker.internal.search.Limit;
 import java.util.List;
 
 /** Puts the results of the keys together. */
@@ -31,7 +30,8 @@ public final class Verdicts {
         long operations = keys.stream().mapToLong(KeyResult::operations).sum();
         long undecided = unknown.stream().mapToLong(KeyResult::operations).sum();
         KeyResult first = unknown.get(0);
-        if (first.reason().equals(Knossos.HOW_TO_GET_IT)) {
+        Limit limit = first.limit();
+        if (limit == Limit.NO_KNOSSOS) {
             return first.reason();
         }
         String which = keys.size() == 1
@@ -45,8 +45,7 @@ public final class Verdicts {
                         good,
                         first.key(),
                         first.reason());
-        String help = Limit.help(first.reason());
-        return help.isEmpty() ? which : which + "; " + help;
+        return limit == null ? which : which + "; " + limit.help();
     }
 
     private static String undecided(long operations) {

@@ -6,8 +6,8 @@ import static dev.minos.checker.KeyHistory.KEEP;
 
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.Counterexample.Kind;
-import dev.minos.checker.Finding;
 import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -246,7 +246,7 @@ final class OrderExplanation {
                         + (h.size == 1
                                 ? ""
                                 : "; no order of these " + h.size + " operations explains what all of them returned")
-                        + (reason.equals(Finding.NO_ORDER)
+                        + (reason.equals(Phrases.NO_ORDER)
                                         || (h.size == 1 && !part.held(culprit).isEmpty())
                                 ? ""
                                 : ": " + reason),

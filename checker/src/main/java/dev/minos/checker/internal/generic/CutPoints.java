@@ -1,7 +1,7 @@
 package dev.minos.checker.internal.generic;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Model;
+import dev.minos.checker.internal.budget.SearchBudget;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,7 +34,7 @@ public final class CutPoints<S> {
 
     private final Model<S> model;
     private final ModelHistory h;
-    private final Budget budget;
+    private final SearchBudget budget;
     private final EquivalentOps alike;
     private final int[] open = new int[MOST];
     private final int[] slot;
@@ -45,7 +45,7 @@ public final class CutPoints<S> {
     /** For the states that are kept while one completion is explored. */
     private StateMemory<S> memory;
 
-    private CutPoints(Model<S> model, ModelHistory history, Budget budget) {
+    private CutPoints(Model<S> model, ModelHistory history, SearchBudget budget) {
         this.model = model;
         this.h = history;
         this.budget = budget;
@@ -57,11 +57,11 @@ public final class CutPoints<S> {
     }
 
     /** The last such moments, the earliest first; as far as the budget and the bounds allow. */
-    public static <S> List<ModelStart<S>> of(Model<S> model, ModelHistory history, Budget budget) {
+    public static <S> List<ModelStart<S>> of(Model<S> model, ModelHistory history, SearchBudget budget) {
         CutPoints<S> past = new CutPoints<>(model, history, budget);
         try {
             past.sweep();
-        } catch (Budget.Exceeded spent) {
+        } catch (SearchBudget.Exceeded spent) {
             budget.look(); // Only its own steps were spent: those found so far are as good as any.
         }
         return List.copyOf(past.starts);
@@ -135,7 +135,7 @@ public final class CutPoints<S> {
             return;
         }
         if (seen.size() == WAYS) {
-            throw new Budget.Exceeded("it can have happened in more ways than are worth it");
+            throw new SearchBudget.Exceeded("it can have happened in more ways than are worth it");
         }
         if (!seen.add(way)) {
             return;

@@ -1,9 +1,9 @@
 package dev.minos.checker.internal.generic;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.Model;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.explain.Explanation;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
@@ -58,7 +58,7 @@ public final class ModelCounterexample<S> {
     }
 
     /** {@code blame} is the operation that nothing could complete, if one is known. */
-    public static <S> ModelCounterexample<S> of(Model<S> model, ModelHistory whole, int[] blame, Budget little) {
+    public static <S> ModelCounterexample<S> of(Model<S> model, ModelHistory whole, int[] blame, SearchBudget little) {
         ModelCounterexample<S> resumed = whole.size() > SHORT ? resumed(model, whole, blame, little) : null;
         return resumed != null
                 ? resumed
@@ -67,14 +67,14 @@ public final class ModelCounterexample<S> {
 
     /** From one of the last certain states on that suffice, the fewest operations, but two if possible; null if none does. */
     private static <S> @Nullable ModelCounterexample<S> resumed(
-            Model<S> model, ModelHistory whole, int[] blame, Budget little) {
+            Model<S> model, ModelHistory whole, int[] blame, SearchBudget little) {
         ModelCounterexample<S> best = null;
         try {
             ModelHistory upToBlame = blame.length == 1 ? whole.prefix(model, whole.completed[blame[0]]) : whole;
             ModelHistory h = violated(model, upToBlame, little) ? upToBlame : whole;
             long steps = PAST * (STEPS_TO_TRY + STEPS_PER_OPERATION * h.size());
             List<ModelStart<S>> starts = CutPoints.of(model, h, little.withSteps(steps));
-            Budget further = little.withSteps(STEPS_FURTHER);
+            SearchBudget further = little.withSteps(STEPS_FURTHER);
             int first = 0;
             for (int i = starts.size() - 1; i >= first && (best == null || !best.isGood()); i--) {
                 ModelCounterexample<S> found = from(starts.get(i), model, h, best == null ? little : further);
@@ -83,14 +83,14 @@ public final class ModelCounterexample<S> {
                     best = best == null || found.isBetterThan(best) ? found : best;
                 }
             }
-        } catch (Budget.Exceeded spent) {
+        } catch (SearchBudget.Exceeded spent) {
             return best; // No time for a better one.
         }
         return best;
     }
 
     private static <S> @Nullable ModelCounterexample<S> from(
-            ModelStart<S> start, Model<S> model, ModelHistory h, Budget little) {
+            ModelStart<S> start, Model<S> model, ModelHistory h, SearchBudget little) {
         Model<S> from = new ResumedModel<>(model, start.state());
         ModelHistory rest = start.rest(model, h);
         if (!violated(from, rest, little)) {
@@ -99,7 +99,8 @@ public final class ModelCounterexample<S> {
         return new ModelCounterexample<>(from, model.describe(start.state()), smallest(from, rest, new int[0], little));
     }
 
-    private static <S> ModelMinimizer.Minimal smallest(Model<S> model, ModelHistory h, int[] blame, Budget little) {
+    private static <S> ModelMinimizer.Minimal smallest(
+            Model<S> model, ModelHistory h, int[] blame, SearchBudget little) {
         ModelMinimizer.Minimal part = ModelMinimizer.minimize(model, h, blame, judge(model, little));
         return part.complete()
                 ? new ModelMinimizer.Minimal(
@@ -132,13 +133,13 @@ public final class ModelCounterexample<S> {
     }
 
     /** UNKNOWN of a part that takes many steps to decide. */
-    private static Function<ModelHistory, Answer> judge(Model<?> model, Budget little) {
+    private static Function<ModelHistory, Answer> judge(Model<?> model, SearchBudget little) {
         return part -> {
-            Budget some = little.withSteps(STEPS_TO_TRY + STEPS_PER_OPERATION * part.size());
+            SearchBudget some = little.withSteps(STEPS_TO_TRY + STEPS_PER_OPERATION * part.size());
             Answer answer = Answer.UNKNOWN;
             try {
                 answer = ModelSearch.decide(model, part, some).answer();
-            } catch (Budget.Exceeded spent) {
+            } catch (SearchBudget.Exceeded spent) {
                 little.look();
             }
             little.spend(some.steps());
@@ -146,7 +147,7 @@ public final class ModelCounterexample<S> {
         };
     }
 
-    private static boolean violated(Model<?> model, ModelHistory part, Budget little) {
+    private static boolean violated(Model<?> model, ModelHistory part, SearchBudget little) {
         return judge(model, little).apply(part) == Answer.NO;
     }
 
@@ -160,11 +161,11 @@ public final class ModelCounterexample<S> {
     }
 
     /** True if the definition says that it is linearizable. */
-    public boolean contradicted(Budget budget) {
+    public boolean contradicted(SearchBudget budget) {
         try {
             return minimal.history().size() <= ModelProof.LIMIT
                     && new ModelProof<>(model, minimal.history(), budget).linearizable();
-        } catch (Budget.Exceeded spent) {
+        } catch (SearchBudget.Exceeded spent) {
             return false; // Nothing was found that speaks against it.
         }
     }

@@ -1,8 +1,8 @@
 package dev.minos.checker.internal.generic;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.Model;
+import dev.minos.checker.internal.budget.SearchBudget;
 import java.util.Arrays;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -30,7 +30,7 @@ public final class ModelMinimizer {
 
     /**
      * {@code blame} is the operation that nothing could complete, if one is known. {@code judge} says UNKNOWN of a part
-     * that takes too long to decide, and throws {@link Budget.Exceeded} when there is no time for any other.
+     * that takes too long to decide, and throws {@link SearchBudget.Exceeded} when there is no time for any other.
      */
     public static Minimal minimize(
             Model<?> model, ModelHistory history, int[] blame, Function<ModelHistory, Answer> judge) {
@@ -38,7 +38,7 @@ public final class ModelMinimizer {
         try {
             minimizer.minimize(blame);
             return new Minimal(minimizer.best, !minimizer.undecided);
-        } catch (Budget.Exceeded spent) {
+        } catch (SearchBudget.Exceeded spent) {
             return new Minimal(minimizer.best, false);
         }
     }
@@ -122,7 +122,7 @@ public final class ModelMinimizer {
      * of its answers is needed only to keep these out.
      */
     static <S> ModelHistory withoutIdle(
-            Model<S> model, ModelHistory minimal, Function<ModelHistory, Answer> judge, Budget budget) {
+            Model<S> model, ModelHistory minimal, Function<ModelHistory, Answer> judge, SearchBudget budget) {
         if (minimal.size() > ModelProof.LIMIT) {
             return minimal;
         }
@@ -136,7 +136,7 @@ public final class ModelMinimizer {
                     .filter(fewer::required)
                     .allMatch(op -> judge.apply(fewer.relaxed(model, op)) == Answer.YES);
             return stillMinimal ? fewer : minimal;
-        } catch (Budget.Exceeded spent) {
+        } catch (SearchBudget.Exceeded spent) {
             return minimal; // They are in nobody's way.
         }
     }

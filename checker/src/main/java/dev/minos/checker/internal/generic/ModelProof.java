@@ -1,7 +1,7 @@
 package dev.minos.checker.internal.generic;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Model;
+import dev.minos.checker.internal.budget.SearchBudget;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -15,14 +15,14 @@ public final class ModelProof<S> {
 
     private final Model<S> model;
     private final ModelHistory h;
-    private final Budget budget;
+    private final SearchBudget budget;
     private final StateMemory<S> memory;
     private final Set<Configuration<S>> seen = new HashSet<>();
     private final boolean[] fitted;
 
     private record Configuration<S>(long done, S state) {}
 
-    public ModelProof(Model<S> model, ModelHistory history, Budget budget) {
+    public ModelProof(Model<S> model, ModelHistory history, SearchBudget budget) {
         this.model = model;
         this.h = history;
         this.budget = budget;

@@ -1,10 +1,11 @@
 package dev.minos.checker.internal.generic;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Finding;
 import dev.minos.checker.Model;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.search.Configurations;
 import dev.minos.checker.internal.search.IndeterminateCounts;
+import dev.minos.checker.internal.text.Phrases;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -22,7 +23,7 @@ public final class ModelSearch<S> {
 
     private final ModelHistory h;
     private final Steps<S> steps;
-    private final Budget budget;
+    private final SearchBudget budget;
     private final IndeterminateCounts usage;
     private final Configurations visited;
     /** Per operation its slot while it is open, -1 for optional ones; and per slot the operation open now. */
@@ -46,7 +47,7 @@ public final class ModelSearch<S> {
     private int[] taken = new int[64];
     private int[] next = new int[64];
 
-    private ModelSearch(Model<S> model, ModelHistory history, Budget budget) {
+    private ModelSearch(Model<S> model, ModelHistory history, SearchBudget budget) {
         this.h = history;
         this.budget = budget;
         this.steps = new Steps<>(model, history, budget);
@@ -60,13 +61,13 @@ public final class ModelSearch<S> {
     /**
      * YES with a linearization, or NO.
      *
-     * @throws Budget.Exceeded when it gave up
+     * @throws SearchBudget.Exceeded when it gave up
      */
-    public static <S> Finding decide(Model<S> model, ModelHistory history, Budget budget) {
+    public static <S> Finding decide(Model<S> model, ModelHistory history, SearchBudget budget) {
         budget.look();
         ModelSearch<S> search = new ModelSearch<>(model, history, budget);
         int[] order = search.search();
-        return order == null ? Finding.no(Finding.NO_ORDER, search.blame()) : Finding.yes(order);
+        return order == null ? Finding.no(Phrases.NO_ORDER, search.blame()) : Finding.yes(order);
     }
 
     private int[] blame() {

@@ -1,7 +1,7 @@
 package dev.minos.checker.internal.generic;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Model;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.model.Drains;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,14 +16,14 @@ final class Steps<S> {
 
     private final Model<S> model;
     private final ModelHistory history;
-    private final Budget budget;
+    private final SearchBudget budget;
     private final StateMemory<S> memory;
     private final Map<S, Integer> numbers = new HashMap<>();
     private final List<S> states = new ArrayList<>();
     private final Map<Long, Integer> steps = new HashMap<>();
     private final boolean[] observes;
 
-    Steps(Model<S> model, ModelHistory history, Budget budget) {
+    Steps(Model<S> model, ModelHistory history, SearchBudget budget) {
         this.model = model;
         this.history = history;
         this.budget = budget;

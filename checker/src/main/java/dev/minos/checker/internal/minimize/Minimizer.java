@@ -1,8 +1,8 @@
 package dev.minos.checker.internal.minimize;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.budget.SearchBudget;
 import java.util.Arrays;
 import java.util.function.Function;
 
@@ -30,7 +30,7 @@ public final class Minimizer {
 
     /**
      * The part, with numbers of its own for operations and values. {@code judge} says UNKNOWN of what it cannot decide,
-     * or throws {@link Budget.Exceeded} when nothing is left to decide with.
+     * or throws {@link SearchBudget.Exceeded} when nothing is left to decide with.
      */
     public static SubHistory minimize(KeyHistory history, int[] blame, Function<KeyHistory, Answer> judge) {
         Minimizer minimizer = new Minimizer(history, judge);
@@ -38,7 +38,7 @@ public final class Minimizer {
         try {
             minimizer.minimize(blame);
             finished = !minimizer.undecided;
-        } catch (Budget.Exceeded spent) {
+        } catch (SearchBudget.Exceeded spent) {
             finished = false; // What is left convicts the history just as well.
         }
         SubHistory smallest = minimizer.best.narrowed();

@@ -1,7 +1,6 @@
 package dev.minos.checker.internal.model;
 
 import dev.minos.checker.Model;
-import dev.minos.checker.Models;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import java.util.Collection;
@@ -44,10 +43,10 @@ public final class AppendModel implements Model<String> {
             case Operation.READ -> state.equals(text(operation.result())) ? state : null;
             case Operation.WRITE -> text(operation.argument());
             case "append" -> {
-                Models.requireNoResult(this, operation);
+                Responses.requireNoResult(this, operation);
                 yield state + text(operation.argument());
             }
-            default -> throw Models.unknown(this, operation, "read, write and append");
+            default -> throw Responses.unknown(this, operation, "read, write and append");
         };
     }
 

@@ -1,7 +1,6 @@
 package dev.minos.checker.internal.model;
 
 import dev.minos.checker.Model;
-import dev.minos.checker.Models;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import org.jspecify.annotations.Nullable;
@@ -42,12 +41,12 @@ public final class CounterModel implements Model<Long> {
             case "inc" -> state + counted(operation, 1);
             case "dec" -> state - counted(operation, 1);
             case Operation.READ -> state == number(operation.result(), operation) ? state : null;
-            default -> throw Models.unknown(this, operation, "read, add, inc and dec");
+            default -> throw Responses.unknown(this, operation, "read, add, inc and dec");
         };
     }
 
     private long counted(Operation operation, long change) {
-        Models.requireNoResult(this, operation);
+        Responses.requireNoResult(this, operation);
         return change;
     }
 

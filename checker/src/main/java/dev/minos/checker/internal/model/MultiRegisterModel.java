@@ -1,7 +1,6 @@
 package dev.minos.checker.internal.model;
 
 import dev.minos.checker.Model;
-import dev.minos.checker.Models;
 import dev.minos.checker.NilRead;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
@@ -52,7 +51,7 @@ public final class MultiRegisterModel implements Model<Map<Object, @Nullable Obj
     @Override
     public @Nullable Map<Object, @Nullable Object> step(Map<Object, @Nullable Object> state, Operation operation) {
         if (!operation.f().equals("txn")) {
-            throw Models.unknown(this, operation, "txn");
+            throw Responses.unknown(this, operation, "txn");
         }
         List<Step> asked = steps(operation.argument(), operation);
         boolean isAnswered = operation.outcome() == Outcome.OK;

@@ -1,7 +1,6 @@
 package dev.minos.checker.internal.model;
 
 import dev.minos.checker.Model;
-import dev.minos.checker.Models;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import org.jspecify.annotations.Nullable;
@@ -39,11 +38,11 @@ public final class MutexModel implements Model<Boolean> {
 
     @Override
     public @Nullable Boolean step(Boolean held, Operation operation) {
-        boolean declined = Models.isDeclined(operation);
+        boolean declined = Responses.isDeclined(operation);
         return switch (operation.f()) {
             case "acquire" -> declined ? held : held ? null : Boolean.TRUE;
             case "release" -> declined ? held : held ? Boolean.FALSE : null;
-            default -> throw Models.unknown(this, operation, "acquire and release");
+            default -> throw Responses.unknown(this, operation, "acquire and release");
         };
     }
 

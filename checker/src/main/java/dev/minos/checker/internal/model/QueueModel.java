@@ -1,7 +1,6 @@
 package dev.minos.checker.internal.model;
 
 import dev.minos.checker.Model;
-import dev.minos.checker.Models;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -60,11 +59,11 @@ public final class QueueModel implements Model<QueueModel.State> {
     public @Nullable State step(State state, Operation operation) {
         return switch (operation.f()) {
             case "enqueue" ->
-                Models.isDeclined(operation) ? state : state.with(plus(state.elements(), operation.argument()));
+                Responses.isDeclined(operation) ? state : state.with(plus(state.elements(), operation.argument()));
             case "dequeue" -> dequeued(state, operation);
             case Drains.DRAIN ->
                 operation.argument() instanceof Drains.Step step ? drained(state, step) : drained(state, operation);
-            default -> throw Models.unknown(this, operation, "enqueue, dequeue and drain");
+            default -> throw Responses.unknown(this, operation, "enqueue, dequeue and drain");
         };
     }
 

@@ -1,7 +1,6 @@
 package dev.minos.checker.internal.model;
 
 import dev.minos.checker.Model;
-import dev.minos.checker.Models;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import java.util.Objects;
@@ -50,7 +49,7 @@ public final class RegisterModel implements Model<RegisterModel.Content> {
             case Operation.WRITE -> new Content(operation.argument());
             case Operation.DELETE -> ABSENT;
             case Operation.CAS -> compareAndSet(state, operation);
-            default -> throw Models.unknown(this, operation, "read, write, delete and cas");
+            default -> throw Responses.unknown(this, operation, "read, write, delete and cas");
         };
     }
 

@@ -1,7 +1,6 @@
 package dev.minos.checker.internal.model;
 
 import dev.minos.checker.Model;
-import dev.minos.checker.Models;
 import dev.minos.checker.internal.invariant.FinalSet;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
@@ -41,7 +40,7 @@ public final class SetModel implements Model<GrowingSet> {
         return switch (operation.f()) {
             case "add" -> added(state, operation);
             case Operation.READ -> isReadAs(state, operation.result()) ? state : null;
-            default -> throw Models.unknown(this, operation, "add and read");
+            default -> throw Responses.unknown(this, operation, "add and read");
         };
     }
 

@@ -1,7 +1,7 @@
 package dev.minos.checker.internal.search;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.budget.SearchBudget;
 import java.util.Arrays;
 
 /**
@@ -33,9 +33,9 @@ public final class BruteForce {
     private long[][] used = new long[32][];
 
     private final long[] pair = new long[1];
-    private final Budget budget;
+    private final SearchBudget budget;
 
-    private BruteForce(KeyHistory history, Budget budget) {
+    private BruteForce(KeyHistory history, SearchBudget budget) {
         if (!takes(history)) {
             throw new IllegalArgumentException("brute force takes at most " + LIMIT + " operations");
         }
@@ -72,7 +72,7 @@ public final class BruteForce {
         return history.size <= LIMIT && history.values < 1 << Long.SIZE - 1 - LIMIT;
     }
 
-    public static boolean linearizable(KeyHistory history, Budget budget) {
+    public static boolean linearizable(KeyHistory history, SearchBudget budget) {
         return new BruteForce(history, budget).search(0, history.initial);
     }
 

@@ -1,6 +1,6 @@
 package dev.minos.checker.internal.search;
 
-import dev.minos.checker.Budget;
+import dev.minos.checker.internal.budget.SearchBudget;
 import java.util.Arrays;
 
 /**
@@ -9,13 +9,13 @@ import java.util.Arrays;
  */
 public final class Configurations {
     private final int width;
-    private final Budget budget;
+    private final SearchBudget budget;
     private long[] words;
     private int[] slots = new int[64];
     private int[] slotOf = new int[32];
     private int size;
 
-    public Configurations(int width, Budget budget) {
+    public Configurations(int width, SearchBudget budget) {
         this.width = width;
         this.budget = budget;
         this.words = new long[32 * width];
@@ -37,7 +37,7 @@ public final class Configurations {
         }
         if ((size + 1) * width > words.length) {
             if (words.length > Integer.MAX_VALUE / 2) {
-                throw new Budget.Exceeded("the table of the search is as large as an array can be");
+                throw new SearchBudget.Exceeded("the table of the search is as large as an array can be");
             }
             budget.reserveDoubling(8L * words.length + 4L * slotOf.length);
             words = Arrays.copyOf(words, 2 * words.length);

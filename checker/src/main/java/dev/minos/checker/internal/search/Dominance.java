@@ -1,6 +1,6 @@
 package dev.minos.checker.internal.search;
 
-import dev.minos.checker.Budget;
+import dev.minos.checker.internal.budget.SearchBudget;
 import java.util.Arrays;
 
 /**
@@ -31,7 +31,7 @@ final class Dominance {
     }
 
     /** Copies the survivors of {@code from} to {@code to}; {@code harmless} are the bits of which more is better. */
-    void prune(Frontier from, Frontier to, long[] harmless, Budget budget) {
+    void prune(Frontier from, Frontier to, long[] harmless, SearchBudget budget) {
         long[] order = new long[from.size()];
         for (int number = 0; number < order.length; number++) {
             order[number] = (long) rank(from, number) << 32 | number;
@@ -70,7 +70,7 @@ final class Dominance {
         return Math.max(0, (64 * (end - met) - bits) * 1024 + Math.min(used, 500) * 2 + dead);
     }
 
-    private boolean covered(Frontier from, int number, int[] kept, int count, long[] harmless, Budget budget) {
+    private boolean covered(Frontier from, int number, int[] kept, int count, long[] harmless, SearchBudget budget) {
         for (int i = 0; i < count; i++) {
             budget.step();
             if (covers(from, kept[i], number, harmless)) {

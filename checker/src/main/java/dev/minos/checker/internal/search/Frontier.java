@@ -1,15 +1,15 @@
 package dev.minos.checker.internal.search;
 
-import dev.minos.checker.Budget;
+import dev.minos.checker.internal.budget.SearchBudget;
 import java.util.Arrays;
 
 /** A set of configurations, each with the trail that led to it first. */
 final class Frontier {
     private final Configurations configurations;
-    private final Budget budget;
+    private final SearchBudget budget;
     private int[] trails = new int[32];
 
-    Frontier(int width, Budget budget) {
+    Frontier(int width, SearchBudget budget) {
         this.budget = budget;
         this.configurations = new Configurations(width, budget);
     }

@@ -2,12 +2,13 @@ package dev.minos.checker.internal.search;
 
 import static dev.minos.checker.KeyHistory.KEEP;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Finding;
 import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.order.IntList;
 import dev.minos.checker.internal.order.OrderCheck;
+import dev.minos.checker.internal.text.Phrases;
 import java.util.Arrays;
 
 /**
@@ -30,7 +31,7 @@ public final class FrontierSearch {
     private final LastUse lastUse;
     private final UndoLog trail;
     private final Dominance dominance;
-    private final Budget budget;
+    private final SearchBudget budget;
     private final int most;
     /** How many configurations a beam keeps at each completion, and how many it goes on from to get to the next. */
     private final int kept;
@@ -44,7 +45,7 @@ public final class FrontierSearch {
     private Frontier next;
     private final Frontier seen;
 
-    private FrontierSearch(KeyHistory history, int most, int kept, int tried, Budget budget) {
+    private FrontierSearch(KeyHistory history, int most, int kept, int tried, SearchBudget budget) {
         this.problem = new SearchProblem(history);
         this.h = problem.h;
         this.usage = new IndeterminateCounts(budget);
@@ -68,9 +69,9 @@ public final class FrontierSearch {
     /**
      * YES, or NO; holds at most {@code most} configurations at a time.
      *
-     * @throws Budget.Exceeded when it gave up
+     * @throws SearchBudget.Exceeded when it gave up
      */
-    public static Finding decide(KeyHistory history, int most, Budget budget) {
+    public static Finding decide(KeyHistory history, int most, SearchBudget budget) {
         return new FrontierSearch(history, most, Integer.MAX_VALUE, Integer.MAX_VALUE, budget).decide(history);
     }
 
@@ -79,9 +80,9 @@ public final class FrontierSearch {
      *
      * @param kept how many configurations it keeps at each completion
      * @param tried after how many attempts to get there it goes on with those that did
-     * @throws Budget.Exceeded when the budget was spent
+     * @throws SearchBudget.Exceeded when the budget was spent
      */
-    public static Finding beam(KeyHistory history, int kept, int tried, Budget budget) {
+    public static Finding beam(KeyHistory history, int kept, int tried, SearchBudget budget) {
         return new FrontierSearch(history, Integer.MAX_VALUE, kept, tried, budget).decide(history);
     }
 
@@ -91,7 +92,7 @@ public final class FrontierSearch {
             return Finding.unknown("the most promising " + kept + " configurations led nowhere", suspects(stuck));
         }
         if (stuck >= 0) {
-            return Finding.no(Finding.NO_ORDER, suspects(stuck));
+            return Finding.no(Phrases.NO_ORDER, suspects(stuck));
         }
         Finding checked = OrderCheck.check(history, order());
         if (!checked.is(Answer.YES)) {
@@ -243,7 +244,7 @@ public final class FrontierSearch {
             next.add(record, tail);
         }
         if (next.size() + seen.size() > most) {
-            throw new Budget.Exceeded("more than " + most + " configurations have to be kept in mind at a time");
+            throw new SearchBudget.Exceeded("more than " + most + " configurations have to be kept in mind at a time");
         }
     }
 

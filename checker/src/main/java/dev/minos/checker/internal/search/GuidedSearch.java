@@ -1,9 +1,10 @@
 package dev.minos.checker.internal.search;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Finding;
 import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.order.OrderCheck;
+import dev.minos.checker.internal.text.Phrases;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,7 @@ public final class GuidedSearch {
     private final Candidates candidates;
     private final LastUse lastUse;
     private final Configurations visited;
-    private final Budget budget;
+    private final SearchBudget budget;
     private final long[] record;
 
     /** The path: per level the configuration, the operation that led to it, and its part of the candidates' stack. */
@@ -44,7 +45,7 @@ public final class GuidedSearch {
     /** For how many candidates on the stack memory is reserved. */
     private long candidatesReserved = 64;
 
-    private GuidedSearch(KeyHistory history, int[] guide, Budget budget) {
+    private GuidedSearch(KeyHistory history, int[] guide, SearchBudget budget) {
         this.problem = new SearchProblem(history);
         this.h = problem.h;
         this.optionals = problem.optionals;
@@ -60,13 +61,13 @@ public final class GuidedSearch {
     /**
      * YES, or NO; {@code guide} are mutators in an order that is worth trying first.
      *
-     * @throws Budget.Exceeded when it gave up
+     * @throws SearchBudget.Exceeded when it gave up
      */
-    public static Finding decide(KeyHistory history, int[] guide, Budget budget) {
+    public static Finding decide(KeyHistory history, int[] guide, SearchBudget budget) {
         GuidedSearch search = new GuidedSearch(history, guide, budget);
         int[] mutators = search.search();
         if (mutators == null) {
-            return Finding.no(Finding.NO_ORDER, search.blame());
+            return Finding.no(Phrases.NO_ORDER, search.blame());
         }
         Finding checked = OrderCheck.check(history, mutators);
         if (!checked.is(Finding.Answer.YES)) {

@@ -1,6 +1,6 @@
 package dev.minos.checker.internal.search;
 
-import dev.minos.checker.Budget;
+import dev.minos.checker.internal.budget.SearchBudget;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,11 +21,11 @@ public final class IndeterminateCounts {
 
     private static final int BYTES_PER_ENTRY = 96;
 
-    private final Budget budget;
+    private final SearchBudget budget;
     private final Map<Counts, Integer> numbers = new HashMap<>();
     private int[][] byNumber = new int[16][];
 
-    public IndeterminateCounts(Budget budget) {
+    public IndeterminateCounts(SearchBudget budget) {
         this.budget = budget;
         intern(new int[0]); // number 0: nothing used
     }

@@ -1,19 +1,19 @@
 package dev.minos.checker.internal.search;
 
-import dev.minos.checker.Budget;
+import dev.minos.checker.internal.budget.SearchBudget;
 import java.util.Arrays;
 
 /** How configurations came about: each entry an operation, when, and the entry before it. Shared tails, never freed. */
 final class UndoLog {
     static final int START = -1;
 
-    private final Budget budget;
+    private final SearchBudget budget;
     private int[] operation = new int[64];
     private int[] before = new int[64];
     private int[] moment = new int[64];
     private int size;
 
-    UndoLog(Budget budget) {
+    UndoLog(SearchBudget budget) {
         this.budget = budget;
     }
 

@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The words for values, keys and operations that all explanations share. */
 public final class Phrases {
+    /** The reason of a search: it knows no more. */
+    public static final String NO_ORDER = "no order of the operations explains what they returned";
+
     private static final int LONGEST = 100;
 
     private Phrases() {}

@@ -6,7 +6,7 @@ import static dev.minos.checker.KeyHistory.KEEP;
 
 import dev.minos.checker.Finding;
 import dev.minos.checker.KeyHistory;
-import dev.minos.checker.internal.search.Limit;
+import dev.minos.checker.Limit;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -89,7 +89,7 @@ final class Reduction {
                 return;
             }
             if (count > 1) {
-                obstacle = Finding.unknown(Limit.WRITERS.reason());
+                obstacle = Finding.unknown(Limit.WRITERS);
             } else if (value != h.initial && !happens[setter[value]]) {
                 happens[setter[value]] = true;
                 demand(setter[value]);

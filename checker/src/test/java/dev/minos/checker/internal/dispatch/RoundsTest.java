@@ -4,14 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Drafts;
 import dev.minos.checker.Engine;
 import dev.minos.checker.Finding;
 import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.Generators.Draft;
-import dev.minos.checker.KeyDecision;
 import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.minimize.SubHistory;
 import dev.minos.checker.internal.search.AllEngines;
 import dev.minos.checker.internal.search.BruteForce;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.Test;
  */
 final class RoundsTest {
     private static final int ROUNDS = Integer.getInteger("minos.rounds", 400);
-    private static final Budget UNLIMITED = Budget.unlimited();
+    private static final SearchBudget UNLIMITED = SearchBudget.unlimited();
 
     private static KeyHistory history(int round) {
         Draft draft = Drafts.any(new Random(round * 7919L));
@@ -37,7 +36,7 @@ final class RoundsTest {
         for (int round = 0; round < 4 * ROUNDS; round++) {
             KeyHistory history = history(round);
             boolean truth = engines.check(history);
-            Finding decided = KeyDecision.decide(history, UNLIMITED);
+            Finding decided = KeyDecider.decide(history, UNLIMITED);
             assertEquals(truth ? Answer.YES : Answer.NO, decided.answer(), history::toString);
         }
     }

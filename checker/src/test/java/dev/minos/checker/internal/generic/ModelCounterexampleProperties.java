@@ -3,12 +3,12 @@ package dev.minos.checker.internal.generic;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.Finding;
 import dev.minos.checker.Model;
 import dev.minos.checker.ModelProperties;
 import dev.minos.checker.Models;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import net.jqwik.api.lifecycle.AfterContainer;
 
 /** Counterexamples of every model, on random histories long enough for their past to be replaced. */
 public final class ModelCounterexampleProperties {
-    private static final Budget UNLIMITED = Budget.unlimited();
+    private static final SearchBudget UNLIMITED = SearchBudget.unlimited();
 
     private static int resumed;
     private static int shown;

@@ -9,12 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Drafts;
 import dev.minos.checker.Finding;
 import dev.minos.checker.Intervals;
 import dev.minos.checker.Intervals.Update;
 import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.search.BruteForce;
 import dev.minos.checker.internal.zones.Zones;
 import java.util.ArrayList;
@@ -115,7 +115,7 @@ final class ShrinkStepsTest {
         for (int seed = 0; seed < 6_000; seed++) {
             Random random = new Random(seed * 104_729L);
             KeyHistory history = Drafts.any(random).history();
-            if (history.size > 0 && BruteForce.linearizable(history, Budget.unlimited())) {
+            if (history.size > 0 && BruteForce.linearizable(history, SearchBudget.unlimited())) {
                 tried++;
                 SubHistory fates = SubHistory.all(history);
                 for (int step = 0; step < 4; step++) {
@@ -125,7 +125,7 @@ final class ShrinkStepsTest {
                         case 2 -> ShrinkSteps.tidy(fates);
                         default -> OldWrites.drop(fates);
                     }
-                    assertTrue(BruteForce.linearizable(fates.history(), Budget.unlimited()), history::toString);
+                    assertTrue(BruteForce.linearizable(fates.history(), SearchBudget.unlimited()), history::toString);
                 }
             }
         }
@@ -150,7 +150,7 @@ final class ShrinkStepsTest {
                     return Zones.decide(part).answer();
                 });
                 assertFalse(minimal.isUnfinished());
-                assertFalse(BruteForce.linearizable(minimal.history(), Budget.unlimited()));
+                assertFalse(BruteForce.linearizable(minimal.history(), SearchBudget.unlimited()));
                 assertTrue(minimal.count() <= 4, letters(minimal));
             }
         }
@@ -176,7 +176,7 @@ final class ShrinkStepsTest {
     void whenTimeIsOverWhatIsLeftIsSaidToBeUnfinished() {
         SubHistory cut =
                 Minimizer.minimize(Intervals.history(0, List.of(read(1, 0, 1), read(2, 2, 3))), new int[0], part -> {
-                    throw new Budget.Exceeded("the time given was over");
+                    throw new SearchBudget.Exceeded("the time given was over");
                 });
         assertTrue(cut.isUnfinished());
         assertEquals("kk", letters(cut));

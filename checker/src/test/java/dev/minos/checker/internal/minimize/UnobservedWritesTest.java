@@ -6,11 +6,11 @@ import static dev.minos.checker.Generators.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Drafts;
 import dev.minos.checker.Intervals;
 import dev.minos.checker.Intervals.Update;
 import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.search.BruteForce;
 import java.util.List;
 import java.util.Random;
@@ -53,11 +53,12 @@ final class UnobservedWritesTest {
                 fates.relax(random.nextInt(history.size));
             }
             int before = fates.count();
-            boolean truth = BruteForce.linearizable(fates.history(), Budget.unlimited());
+            boolean truth = BruteForce.linearizable(fates.history(), SearchBudget.unlimited());
             UnobservedWrites.drop(fates);
             if (fates.count() < before) {
                 smaller[truth ? 1 : 0]++;
-                assertEquals(truth, BruteForce.linearizable(fates.history(), Budget.unlimited()), history::toString);
+                assertEquals(
+                        truth, BruteForce.linearizable(fates.history(), SearchBudget.unlimited()), history::toString);
             }
         }
         assertTrue(Math.min(smaller[0], smaller[1]) > 250, () -> smaller[0] + " violated, " + smaller[1] + " good");

@@ -10,11 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Generators;
 import dev.minos.checker.Intervals;
 import dev.minos.checker.Intervals.Update;
 import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.search.BruteForce;
 import java.util.List;
 import java.util.Random;
@@ -109,12 +109,12 @@ final class FailedCasObservationsTest {
         for (int seed = 0; seed < 3_000; seed++) {
             Generators generators = new Generators(new Random(seed * 7_919L));
             KeyHistory history = (seed % 2 == 0 ? generators.negativeBits(9) : generators.repeated(8)).history();
-            boolean truth = BruteForce.linearizable(history, Budget.unlimited());
+            boolean truth = BruteForce.linearizable(history, SearchBudget.unlimited());
             KeyHistory without = FailedCasObservations.withoutTrivial(history);
             for (int op = 0; op < history.size; op++) {
                 dropped += history.guard[op] != without.guard[op] ? 1 : 0;
             }
-            assertEquals(truth, BruteForce.linearizable(without, Budget.unlimited()), history::toString);
+            assertEquals(truth, BruteForce.linearizable(without, SearchBudget.unlimited()), history::toString);
             int[] blamed = FailedCasObservations.contradiction(without);
             if (blamed != null) {
                 wrong++;

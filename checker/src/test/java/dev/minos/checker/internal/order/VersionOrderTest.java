@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Drafts;
 import dev.minos.checker.Engine;
 import dev.minos.checker.Finding;
@@ -14,6 +13,7 @@ import dev.minos.checker.Generators;
 import dev.minos.checker.Intervals;
 import dev.minos.checker.Intervals.Update;
 import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.KeyDecider;
 import dev.minos.checker.internal.search.GuidedSearch;
 import java.util.ArrayList;
@@ -124,11 +124,11 @@ final class VersionOrderTest {
         int decided = 0;
         for (int seed = 0; seed < 400; seed++) {
             KeyHistory history = Drafts.any(new Random(seed * 31L)).history();
-            Finding found = GuidedSearch.decide(history, new int[0], Budget.unlimited());
+            Finding found = GuidedSearch.decide(history, new int[0], SearchBudget.unlimited());
             if (found.is(Answer.YES)) {
                 decided++;
                 KeyHistory versioned = versioned(history, found.order());
-                Finding byVersion = new KeyDecider(versioned, Budget.unlimited())
+                Finding byVersion = new KeyDecider(versioned, SearchBudget.unlimited())
                         .decide(Engine.VERSIONS, KeyDecider.Effort.ALL)
                         .finding();
                 assertEquals(Answer.YES, byVersion.answer(), () -> versioned + ": " + byVersion.reason());

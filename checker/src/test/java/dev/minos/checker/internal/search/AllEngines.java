@@ -1,16 +1,16 @@
 package dev.minos.checker.internal.search;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Finding;
 import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.order.Certificate;
 import dev.minos.checker.internal.order.Overwritten;
 import dev.minos.checker.internal.zones.Zones;
 
 /** Asks every engine about a history and compares what they say with the oracle. Counts what it has seen. */
 public final class AllEngines {
-    private static final Budget UNLIMITED = Budget.unlimited();
+    private static final SearchBudget UNLIMITED = SearchBudget.unlimited();
 
     long linearizable;
     long violated;

@@ -3,10 +3,10 @@ package dev.minos.checker.internal.search;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Drafts;
 import dev.minos.checker.KeyHistory;
 import dev.minos.checker.SmallHistories;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.order.Certificate;
 import dev.minos.testing.TakesLong;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ final class ExhaustiveTest {
                 count.incrementAndGet();
                 assertEquals(
                         someOrderHolds(history, new ArrayList<>()),
-                        BruteForce.linearizable(history, Budget.unlimited()),
+                        BruteForce.linearizable(history, SearchBudget.unlimited()),
                         history::toString);
             });
         }
@@ -87,7 +87,7 @@ final class ExhaustiveTest {
             KeyHistory history = Drafts.any(random).history();
             if (history.size > 3 && history.size <= 6) {
                 boolean truth = someOrderHolds(history, new ArrayList<>());
-                assertEquals(truth, BruteForce.linearizable(history, Budget.unlimited()), history::toString);
+                assertEquals(truth, BruteForce.linearizable(history, SearchBudget.unlimited()), history::toString);
                 verdicts[truth ? 1 : 0]++;
             }
         }

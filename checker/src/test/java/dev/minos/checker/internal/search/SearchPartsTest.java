@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Generators;
 import dev.minos.checker.Intervals;
 import dev.minos.checker.Intervals.Update;
+import dev.minos.checker.internal.budget.SearchBudget;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -24,8 +24,8 @@ final class SearchPartsTest {
     private static final int CLASSES = 4;
 
     /** That many bytes, and time without end. */
-    private static Budget bytes(long bytes) {
-        return Budget.until(() -> 0, Long.MAX_VALUE, bytes);
+    private static SearchBudget bytes(long bytes) {
+        return SearchBudget.until(() -> 0, Long.MAX_VALUE, bytes);
     }
 
     /** The only configuration of a history: operations {@code 0 .. size-1}, all open at a time. */
@@ -41,7 +41,7 @@ final class SearchPartsTest {
     void aTableOfRecordsIsASetThatCounts() {
         for (int width = 1; width <= 3; width++) {
             Random random = new Random(width);
-            Configurations table = new Configurations(width, Budget.unlimited());
+            Configurations table = new Configurations(width, SearchBudget.unlimited());
             for (int round : new int[] {500, 3, 40, 0, 200, 1, 700}) {
                 Map<List<Long>, Integer> known =
                         new TreeMap<>((a, b) -> a.toString().compareTo(b.toString()));
@@ -68,7 +68,7 @@ final class SearchPartsTest {
     /** Two hundred thousand neighbours: a table that finds each of them at the end of a long queue does not end. */
     @Test
     void aLargeTableKeepsItsRecordsApart() {
-        Configurations table = new Configurations(2, Budget.unlimited());
+        Configurations table = new Configurations(2, SearchBudget.unlimited());
         long[] record = new long[2];
         for (int turn = 0; turn < 2; turn++) {
             for (int i = 0; i < 200_000; i++) {
@@ -84,7 +84,7 @@ final class SearchPartsTest {
     @Test
     void whateverGrowsAsksTheBudgetFirst() {
         Configurations table = new Configurations(3, bytes(10_000));
-        assertThrows(Budget.Exceeded.class, () -> {
+        assertThrows(SearchBudget.Exceeded.class, () -> {
             for (long i = 0; i < 1_000; i++) {
                 table.add(new long[] {i, 0, i});
             }
@@ -92,7 +92,7 @@ final class SearchPartsTest {
         assertTrue(table.size() >= 100 && table.size() <= 400, () -> "10 kB for " + table.size() + " records");
         UndoLog trail = new UndoLog(bytes(10_000));
         int[] added = new int[1];
-        assertThrows(Budget.Exceeded.class, () -> {
+        assertThrows(SearchBudget.Exceeded.class, () -> {
             for (; added[0] < 2_000; added[0]++) {
                 trail.add(UndoLog.START, added[0], 0);
             }
@@ -100,7 +100,7 @@ final class SearchPartsTest {
         assertEquals(512, added[0], "64 + 128 + 256 entries of 12 bytes fit, 512 more do not");
         IndeterminateCounts usage = new IndeterminateCounts(bytes(10_000));
         int[] number = new int[1];
-        assertThrows(Budget.Exceeded.class, () -> {
+        assertThrows(SearchBudget.Exceeded.class, () -> {
             for (int i = 0; i < 200; i++) {
                 number[0] = usage.plus(number[0], 0);
             }
@@ -111,7 +111,7 @@ final class SearchPartsTest {
     @Test
     void aTrailLeadsBackToTheStart() {
         Random random = new Random(3);
-        UndoLog trail = new UndoLog(Budget.unlimited());
+        UndoLog trail = new UndoLog(SearchBudget.unlimited());
         List<List<Integer>> paths = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
             int before = random.nextInt(paths.size() + 1) - 1;
@@ -132,7 +132,7 @@ final class SearchPartsTest {
     @Test
     void usesAreCountedByClass() {
         Random random = new Random(5);
-        IndeterminateCounts usage = new IndeterminateCounts(Budget.unlimited());
+        IndeterminateCounts usage = new IndeterminateCounts(SearchBudget.unlimited());
         Map<Integer, Map<Integer, Integer>> known = new TreeMap<>(Map.of(0, Map.of()));
         for (int i = 0; i < 2_000; i++) {
             int number = random.nextInt(known.size());
@@ -211,13 +211,13 @@ final class SearchPartsTest {
         ops.add(negatives ? Generators.refused(1, 0, 1_000) : Generators.read(1, 0, 1_000));
         SearchProblem problem = allAtOnce(ops);
         Window window = new Window(problem);
-        IndeterminateCounts usage = new IndeterminateCounts(Budget.unlimited());
+        IndeterminateCounts usage = new IndeterminateCounts(SearchBudget.unlimited());
         int words = window.recordWords();
         long[] harmless = new long[words];
         for (int word = Window.BASE; word < window.firstSpentWord(); word++) {
             harmless[word] = few(random) | 1;
         }
-        Frontier from = new Frontier(words, Budget.unlimited());
+        Frontier from = new Frontier(words, SearchBudget.unlimited());
         Set<List<Long>> all = new HashSet<>();
         for (int i = 0; i < 60; i++) {
             long[] record = new long[words];
@@ -229,8 +229,8 @@ final class SearchPartsTest {
             from.add(record, 1000 + i);
             all.add(boxed(record));
         }
-        Frontier to = new Frontier(words, Budget.unlimited());
-        new Dominance(problem, window, usage).prune(from, to, harmless, Budget.unlimited());
+        Frontier to = new Frontier(words, SearchBudget.unlimited());
+        new Dominance(problem, window, usage).prune(from, to, harmless, SearchBudget.unlimited());
         Set<List<Long>> expected = new HashSet<>();
         for (List<Long> worse : all) {
             if (all.stream()

@@ -12,15 +12,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Finding;
 import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.Intervals;
 import dev.minos.checker.Intervals.Update;
 import dev.minos.checker.KeyHistory;
+import dev.minos.checker.Limit;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.order.Certificate;
 import dev.minos.checker.internal.search.BruteForce;
-import dev.minos.checker.internal.search.Limit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -48,7 +48,7 @@ final class ZonesTest {
     private static void violated(String reason, List<Integer> blame, int initial, Update... ops) {
         KeyHistory history = from(initial, ops);
         Finding found = Zones.decide(history);
-        assertFalse(BruteForce.linearizable(history, Budget.unlimited()), history::toString);
+        assertFalse(BruteForce.linearizable(history, SearchBudget.unlimited()), history::toString);
         assertEquals(Answer.NO, found.answer(), history::toString);
         assertEquals(reason, found.reason());
         assertEquals(blame, Arrays.stream(found.blame()).boxed().toList(), history::toString);

@@ -1,17 +1,17 @@
 package dev.minos.checker.measure.internal.key;
 
-import dev.minos.checker.Budget;
+import dev.minos.checker.internal.budget.SearchBudget;
 
 /** Charges a budget for the most entries that a search holds at one time. One thread. */
 public final class PeakMemory {
     /** Reserved at a time, because every reservation reads the clock. */
     private static final long CHUNK_BYTES = 16 * 1024;
 
-    private final Budget budget;
+    private final SearchBudget budget;
     private final long entryBytes;
     private long reservedBytes;
 
-    public PeakMemory(Budget budget, long entryBytes) {
+    public PeakMemory(SearchBudget budget, long entryBytes) {
         this.budget = budget;
         this.entryBytes = entryBytes;
     }
@@ -20,14 +20,14 @@ public final class PeakMemory {
      * The same deadline and memory for one search of several. A budget never takes memory back, so searches that shared
      * one would be charged for the tables of those that have ended.
      */
-    public static Budget forOneSearch(Budget budget) {
+    public static SearchBudget forOneSearch(SearchBudget budget) {
         return budget.withSteps(Long.MAX_VALUE);
     }
 
     /**
      * Called before the search grows to so many entries.
      *
-     * @throws Budget.Exceeded when they do not fit, or time is over
+     * @throws SearchBudget.Exceeded when they do not fit, or time is over
      */
     public void hold(long entries) {
         long missing = entries * entryBytes - reservedBytes;

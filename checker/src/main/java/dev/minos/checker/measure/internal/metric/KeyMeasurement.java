@@ -4,16 +4,14 @@ import static dev.minos.checker.KeyHistory.ANY;
 import static dev.minos.checker.KeyHistory.DIFFERS;
 import static dev.minos.checker.KeyHistory.KEEP;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Finding;
 import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.measure.Evidence;
 import dev.minos.checker.measure.Losses;
-import dev.minos.checker.measure.ReadStaleness;
 import dev.minos.checker.measure.Relaxation;
 import dev.minos.checker.measure.Sequential;
-import dev.minos.checker.measure.Sessions;
 import dev.minos.checker.measure.VersionBounds;
 import dev.minos.checker.measure.internal.key.Key;
 import dev.minos.checker.measure.internal.key.PeakMemory;
@@ -31,21 +29,21 @@ final class KeyMeasurement {
     private static final long STEPS_OF_EACH = 50;
 
     private final Key key;
-    private final Budget budget;
+    private final SearchBudget budget;
 
-    final ReadStaleness.Rows staleness;
-    final Sessions.Counter sessions = new Sessions.Counter();
+    final StalenessRows staleness;
+    final SessionCounter sessions = new SessionCounter();
     Answer answer = Answer.YES;
     Relaxation delta = Relaxation.NONE;
     Relaxation gamma = Relaxation.NONE;
     VersionBounds versions = VersionBounds.ONE;
-    Sequential sequential = Sequential.YES;
-    Losses losses = Losses.NONE;
+    Sequential sequential = Measures.SEQUENTIAL;
+    Losses losses = Measures.NO_LOSSES;
 
-    KeyMeasurement(@Nullable String mode, Key key, Budget budget) {
+    KeyMeasurement(@Nullable String mode, Key key, SearchBudget budget) {
         this.key = key;
         this.budget = budget;
-        this.staleness = new ReadStaleness.Rows(mode);
+        this.staleness = new StalenessRows(mode);
     }
 
     int operations() {
@@ -71,19 +69,19 @@ final class KeyMeasurement {
         String why = "a cas was refused, and yet it reported the value that it expected";
         Evidence evidence = new Evidence(key.name(refusal), List.of(key.history.index(refusal)), why);
         answer = Answer.NO;
-        delta = Relaxation.hopeless(why, evidence);
-        gamma = Relaxation.hopeless(why, evidence);
+        delta = Measures.infiniteRelaxation(why, evidence);
+        gamma = Measures.infiniteRelaxation(why, evidence);
         versions = new VersionBounds(VersionBounds.UNBOUNDED, VersionBounds.UNBOUNDED, evidence);
-        sequential = Sequential.no(evidence);
+        sequential = Measures.notSequential(evidence);
     }
 
     /** What goes wrong within a key costs that key its measures and no other. */
     void failed(String reason) {
         answer = Answer.UNKNOWN;
-        delta = Relaxation.undecided(reason);
-        gamma = Relaxation.undecided(reason);
+        delta = Measures.relaxationUnknown(reason);
+        gamma = Measures.relaxationUnknown(reason);
         versions = new VersionBounds(1, VersionBounds.UNBOUNDED, null);
-        sequential = Sequential.unknown(reason);
+        sequential = Measures.sequentialUnknown(reason);
     }
 
     private void relax(Finding verdict) {
@@ -92,8 +90,8 @@ final class KeyMeasurement {
             delta = Relaxer.of(key, times, budget, Relaxer.Kind.DELTA);
             gamma = Relaxer.of(key, times, budget, Relaxer.Kind.GAMMA);
         } else {
-            delta = Relaxation.undecided(verdict.reason());
-            gamma = Relaxation.undecided(verdict.reason());
+            delta = Measures.relaxationUnknown(verdict.reason());
+            gamma = Measures.relaxationUnknown(verdict.reason());
         }
     }
 
@@ -104,7 +102,7 @@ final class KeyMeasurement {
             return new VersionBounds(VersionBounds.UNBOUNDED, VersionBounds.UNBOUNDED, key.evidence(why, impossible));
         }
         // Here a compare-and-set is not asked for what it expected, so it proves nothing about when that was written.
-        ReadStaleness.Rows reads = new ReadStaleness.Rows(null);
+        StalenessRows reads = new StalenessRows(null);
         new KeyStaleness(key.withCasAsWrites()).measure(reads);
         int worst = reads.mostMissed();
         int missed = worst == Key.NONE ? 0 : reads.missedBy(worst);
@@ -122,11 +120,11 @@ final class KeyMeasurement {
         return new VersionBounds(atLeast, atMost, evidence(reads, worst, missed, atLeast));
     }
 
-    private Budget steps() {
+    private SearchBudget steps() {
         return budget.withSteps(LEAST_STEPS + STEPS_OF_EACH * key.h.size);
     }
 
-    private @Nullable Evidence evidence(ReadStaleness.Rows reads, int worst, int missed, int atLeast) {
+    private @Nullable Evidence evidence(StalenessRows reads, int worst, int missed, int atLeast) {
         if (atLeast == 1) {
             return null;
         }

@@ -43,7 +43,7 @@ public final class KeyStaleness {
         this.versions = measured.versions;
     }
 
-    public void measure(ReadStaleness.Rows rows) {
+    public void measure(StalenessRows rows) {
         for (int op = 0; op < key.size; op++) {
             if (measured.isRead(op)) {
                 measure(op, rows);
@@ -52,7 +52,7 @@ public final class KeyStaleness {
         countMissed(rows);
     }
 
-    private void measure(int read, ReadStaleness.Rows rows) {
+    private void measure(int read, StalenessRows rows) {
         int value = Key.seen(key, read);
         int source = key.source[read];
         int charged = versions.latestProof(value, key.completed[read]);
@@ -69,7 +69,7 @@ public final class KeyStaleness {
         compare(read, newer, rows);
     }
 
-    private void compare(int read, int newer, ReadStaleness.Rows rows) {
+    private void compare(int read, int newer, StalenessRows rows) {
         int source = key.source[read];
         int began = key.invoked[read];
         Kind kind = versions.completedBefore(newer, began)
@@ -102,7 +102,7 @@ public final class KeyStaleness {
     }
 
     /** Sweeps over the stale reads with the versions proved so far in a Fenwick tree, by order of their beginning. */
-    private void countMissed(ReadStaleness.Rows rows) {
+    private void countMissed(StalenessRows rows) {
         if (stale == 0) {
             return;
         }

@@ -52,7 +52,7 @@ final class LossCheck {
     /** What was lost of the part {@code part} of {@code partition}, which {@code key} is the normal form of. */
     static Losses find(Key key, Partition partition, int part) {
         LossCheck check = new LossCheck(key);
-        return check.lost().and(check.resurrected()).and(check.failedButSeen(partition, part));
+        return Measures.sum(Measures.sum(check.lost(), check.resurrected()), check.failedButSeen(partition, part));
     }
 
     private Losses lost() {

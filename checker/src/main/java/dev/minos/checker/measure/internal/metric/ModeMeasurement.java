@@ -1,26 +1,26 @@
 package dev.minos.checker.measure.internal.metric;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.Finding;
 import dev.minos.checker.Finding.Answer;
-import dev.minos.checker.KeyDecision;
 import dev.minos.checker.KeyHistories;
 import dev.minos.checker.KeyHistory;
 import dev.minos.checker.KeyResult;
 import dev.minos.checker.Workers;
+import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.dispatch.KeyDecider;
 import dev.minos.checker.measure.Losses;
 import dev.minos.checker.measure.ModeConsistency;
 import dev.minos.checker.measure.ReadStaleness;
 import dev.minos.checker.measure.Relaxation;
 import dev.minos.checker.measure.Sequential;
-import dev.minos.checker.measure.Sessions;
 import dev.minos.checker.measure.VersionBounds;
 import dev.minos.checker.measure.internal.key.Key;
 import dev.minos.checker.measure.internal.key.PeakMemory;
 import dev.minos.history.History;
 import dev.minos.history.Partition;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Measures one mode, each key by itself, on as many threads as the options say. */
@@ -49,8 +49,11 @@ public final class ModeMeasurement {
         return new KeyHistories(history, partition, options.failedCas(), options.model());
     }
 
-    /** {@code decided} are the verdicts of the keys, null if they are to be decided here. */
-    public ModeConsistency measure(@Nullable List<KeyResult> decided) {
+    /**
+     * @param decided the verdicts of the keys, null if they are to be decided here
+     * @param finish the constructor of {@link ReadStaleness}, which is not public
+     */
+    public ModeConsistency measure(@Nullable List<KeyResult> decided, Function<StalenessRows, ReadStaleness> finish) {
         Workers.run(options.threads(), partition.size(), () -> {
             KeyHistories own = normalForms();
             return part -> measured[part] = measure(part, own, decided == null ? null : decided.get(part));
@@ -62,11 +65,11 @@ public final class ModeMeasurement {
             }
             total.add(one);
         }
-        return total.of(partition.size());
+        return total.of(partition.size(), finish.apply(total.staleness));
     }
 
     private KeyMeasurement measure(int part, KeyHistories normalForms, @Nullable KeyResult decided) {
-        Budget budget = Budget.until(System::nanoTime, deadline, options.memoryBytes() / options.threads());
+        SearchBudget budget = SearchBudget.until(System::nanoTime, deadline, options.memoryBytes() / options.threads());
         Key key = new Key(history, normalForms.credible(part), reads);
         KeyMeasurement one = new KeyMeasurement(mode, key, budget);
         int refusal = normalForms.contradictoryRefusal(part);
@@ -91,31 +94,31 @@ public final class ModeMeasurement {
         };
     }
 
-    private static Finding decide(KeyHistory h, Budget budget) {
+    private static Finding decide(KeyHistory h, SearchBudget budget) {
         try {
-            return KeyDecision.decide(h, PeakMemory.forOneSearch(budget));
-        } catch (Budget.Exceeded spent) {
-            return Finding.unknown(spent.limit());
+            return KeyDecider.decide(h, PeakMemory.forOneSearch(budget));
+        } catch (SearchBudget.Exceeded spent) {
+            return spent.finding();
         }
     }
 
     /** All keys together: the worst of each measure, the sum of what is counted. */
     private static final class Total {
         private final @Nullable String mode;
-        private final ReadStaleness.Rows staleness;
-        private final Sessions.Counter sessions = new Sessions.Counter();
+        private final StalenessRows staleness;
+        private final SessionCounter sessions = new SessionCounter();
         private Relaxation delta = Relaxation.NONE;
         private Relaxation gamma = Relaxation.NONE;
         private VersionBounds versions = VersionBounds.ONE;
-        private Sequential sequential = Sequential.YES;
-        private Losses losses = Losses.NONE;
+        private Sequential sequential = Measures.SEQUENTIAL;
+        private Losses losses = Measures.NO_LOSSES;
         private int operations;
         private int violated;
         private int undecided;
 
         Total(@Nullable String mode) {
             this.mode = mode;
-            this.staleness = new ReadStaleness.Rows(mode);
+            this.staleness = new StalenessRows(mode);
         }
 
         void add(KeyMeasurement key) {
@@ -124,21 +127,21 @@ public final class ModeMeasurement {
             undecided += key.answer == Answer.UNKNOWN ? 1 : 0;
             staleness.addAll(key.staleness);
             sessions.add(key.sessions);
-            delta = delta.or(key.delta);
-            gamma = gamma.or(key.gamma);
-            versions = versions.or(key.versions);
-            sequential = sequential.and(key.sequential);
-            losses = losses.and(key.losses);
+            delta = Measures.worst(delta, key.delta);
+            gamma = Measures.worst(gamma, key.gamma);
+            versions = Measures.worst(versions, key.versions);
+            sequential = Measures.worst(sequential, key.sequential);
+            losses = Measures.sum(losses, key.losses);
         }
 
-        ModeConsistency of(int keys) {
+        ModeConsistency of(int keys, ReadStaleness reads) {
             return new ModeConsistency(
                     mode,
                     keys,
                     operations,
                     violated,
                     undecided,
-                    staleness.build(),
+                    reads,
                     delta,
                     gamma,
                     versions,

@@ -1,11 +1,11 @@
 package dev.minos.checker.measure.internal.metric;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Finding;
 import dev.minos.checker.Intervals;
 import dev.minos.checker.Intervals.Update;
-import dev.minos.checker.KeyDecision;
 import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.dispatch.KeyDecider;
 import dev.minos.checker.measure.Relaxation;
 import dev.minos.checker.measure.internal.key.Clusters;
 import dev.minos.checker.measure.internal.key.Key;
@@ -32,11 +32,11 @@ final class Relaxer {
 
     private final Key key;
     private final Times times;
-    private final Budget budget;
+    private final SearchBudget budget;
     private final Kind kind;
     private final @Nullable Clusters clusters;
 
-    private Relaxer(Key key, Times times, Budget budget, Kind kind) {
+    private Relaxer(Key key, Times times, SearchBudget budget, Kind kind) {
         this.key = key;
         this.times = times;
         this.budget = budget;
@@ -45,7 +45,7 @@ final class Relaxer {
     }
 
     /** The least relaxation that explains a key which is not linearizable, at least 1 ns. */
-    static Relaxation of(Key key, @Nullable Times times, Budget budget, Kind kind) {
+    static Relaxation of(Key key, @Nullable Times times, SearchBudget budget, Kind kind) {
         if (times == null) {
             return new Relaxation(1, Relaxation.INFINITE, "the history has no times", null);
         }
@@ -57,7 +57,7 @@ final class Relaxer {
         Trial widest = trial(least);
         if (widest.answer == Finding.Answer.NO) {
             String why = "no relaxation of times explains it";
-            return Relaxation.hopeless(why, key.evidence(why, widest.operations));
+            return Measures.infiniteRelaxation(why, key.evidence(why, widest.operations));
         }
         long refused = 0;
         Trial lastRefused = trial(0);
@@ -100,10 +100,10 @@ final class Relaxer {
         try {
             budget.look();
             KeyHistory relaxed = relaxed(by);
-            Finding found = KeyDecision.decide(relaxed, PeakMemory.forOneSearch(budget));
+            Finding found = KeyDecider.decide(relaxed, PeakMemory.forOneSearch(budget));
             return new Trial(found.answer(), relaxed.sources(found.blame()), found.reason());
-        } catch (Budget.Exceeded spent) {
-            return new Trial(Finding.Answer.UNKNOWN, new int[0], spent.limit());
+        } catch (SearchBudget.Exceeded spent) {
+            return new Trial(Finding.Answer.UNKNOWN, new int[0], spent.reason());
         }
     }
 

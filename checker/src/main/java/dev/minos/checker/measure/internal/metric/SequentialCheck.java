@@ -3,8 +3,8 @@ package dev.minos.checker.measure.internal.metric;
 import static dev.minos.checker.KeyHistory.EQUALS;
 import static dev.minos.checker.KeyHistory.KEEP;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.measure.Sequential;
 import dev.minos.checker.measure.internal.key.Key;
 import dev.minos.checker.measure.internal.key.ValueBlocks;
@@ -46,11 +46,12 @@ final class SequentialCheck {
         this.blocks = new ValueBlocks(h);
     }
 
-    static Sequential decide(Key key, Budget budget) {
+    static Sequential decide(Key key, SearchBudget budget) {
         Sequential found = decideInOrder(key, budget);
         return found.answer() == Sequential.Answer.NO && goesOnAfterCrash(key)
-                ? Sequential.unknown("a process went on after an operation of unknown outcome, whose place in its order"
-                        + " nobody knows")
+                ? Measures.sequentialUnknown(
+                        "a process went on after an operation of unknown outcome, whose place in its order"
+                                + " nobody knows")
                 : found;
     }
 
@@ -68,13 +69,13 @@ final class SequentialCheck {
         return false;
     }
 
-    private static Sequential decideInOrder(Key key, Budget budget) {
+    private static Sequential decideInOrder(Key key, SearchBudget budget) {
         SequentialCheck check = new SequentialCheck(key);
         int[] refuted = check.refute();
         if (refuted.length > 0) {
-            return Sequential.no(key.evidence(sentence(key, refuted), refuted));
+            return Measures.notSequential(key.evidence(sentence(key, refuted), refuted));
         }
-        return check.blocks.complete() ? Sequential.YES : SequentialSearch.decide(key, budget);
+        return check.blocks.complete() ? Measures.SEQUENTIAL : SequentialSearch.decide(key, budget);
     }
 
     static String sentence(Key key, int[] operations) {

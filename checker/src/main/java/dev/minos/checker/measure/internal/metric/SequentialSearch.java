@@ -2,8 +2,8 @@ package dev.minos.checker.measure.internal.metric;
 
 import static dev.minos.checker.KeyHistory.KEEP;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.measure.Sequential;
 import dev.minos.checker.measure.internal.key.Key;
 import dev.minos.checker.measure.internal.key.PeakMemory;
@@ -33,7 +33,7 @@ public final class SequentialSearch {
     private final int[][] sequences;
 
     private final Set<Configuration> seen = new HashSet<>();
-    private final Budget budget;
+    private final SearchBudget budget;
     private final PeakMemory memory;
 
     /** How many operations of each process are done, and the state they leave. */
@@ -49,7 +49,7 @@ public final class SequentialSearch {
         }
     }
 
-    private SequentialSearch(Key key, Budget budget) {
+    private SequentialSearch(Key key, SearchBudget budget) {
         this.h = key.h;
         this.budget = budget;
         Map<Integer, List<Integer>> byProcess = new HashMap<>();
@@ -62,18 +62,18 @@ public final class SequentialSearch {
         this.memory = new PeakMemory(budget, CONFIGURATION_BYTES + (long) Integer.BYTES * sequences.length);
     }
 
-    public static Sequential decide(Key key, Budget budget) {
+    public static Sequential decide(Key key, SearchBudget budget) {
         SequentialSearch search = new SequentialSearch(key, budget);
         try {
             return switch (search.run()) {
-                case YES -> Sequential.YES;
+                case YES -> Measures.SEQUENTIAL;
                 case NO ->
-                    Sequential.no(key.evidence(
+                    Measures.notSequential(key.evidence(
                             "no order that keeps the order within each process explains all operations of this key"));
-                case UNKNOWN -> Sequential.unknown("the search for an order took too much memory");
+                case UNKNOWN -> Measures.sequentialUnknown("the search for an order took too much memory");
             };
-        } catch (Budget.Exceeded spent) {
-            return Sequential.unknown(spent.limit());
+        } catch (SearchBudget.Exceeded spent) {
+            return Measures.sequentialUnknown(spent.reason());
         }
     }
 

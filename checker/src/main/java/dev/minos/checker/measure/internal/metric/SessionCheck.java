@@ -3,7 +3,6 @@ package dev.minos.checker.measure.internal.metric;
 import static dev.minos.checker.KeyHistory.KEEP;
 
 import dev.minos.checker.KeyHistory;
-import dev.minos.checker.measure.Sessions;
 import dev.minos.checker.measure.Sessions.Guarantee;
 import dev.minos.checker.measure.internal.key.Key;
 import dev.minos.checker.measure.internal.key.VersionClaims;
@@ -24,7 +23,7 @@ final class SessionCheck {
     private final Key key;
     private final KeyHistory h;
     private final Versions versions;
-    private final Sessions.Counter counter;
+    private final SessionCounter counter;
     private final Map<Integer, Session> sessions = new HashMap<>();
     /** Violations that were counted: operation and guarantee. */
     private final Set<Long> counted = new HashSet<>();
@@ -41,7 +40,7 @@ final class SessionCheck {
         final Map<Integer, int[]> writesSeen = new HashMap<>();
     }
 
-    private SessionCheck(Key key, Sessions.Counter counter) {
+    private SessionCheck(Key key, SessionCounter counter) {
         this.key = key;
         this.h = key.h;
         this.versions = key.versions;
@@ -49,7 +48,7 @@ final class SessionCheck {
     }
 
     /** @param wrong whether the key is certainly not linearizable: only then the versions that a server names are asked */
-    static void count(Key key, Sessions.Counter counter, boolean wrong) {
+    static void count(Key key, SessionCounter counter, boolean wrong) {
         SessionCheck check = new SessionCheck(key, counter);
         check.byRealTime();
         VersionClaims claims = wrong ? VersionClaims.of(key) : null;

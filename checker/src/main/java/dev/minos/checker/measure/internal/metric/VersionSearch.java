@@ -3,9 +3,9 @@ package dev.minos.checker.measure.internal.metric;
 import static dev.minos.checker.KeyHistory.KEEP;
 import static dev.minos.checker.KeyHistory.NEVER;
 
-import dev.minos.checker.Budget;
 import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.measure.internal.key.Key;
 import dev.minos.checker.measure.internal.key.PeakMemory;
 import java.util.ArrayDeque;
@@ -37,7 +37,7 @@ public final class VersionSearch {
 
     private final KeyHistory h;
     private final int k;
-    private final Budget budget;
+    private final SearchBudget budget;
     private final PeakMemory memory;
     private final int[] slot;
     private final int[] open = new int[SLOTS];
@@ -70,7 +70,7 @@ public final class VersionSearch {
         }
     }
 
-    private VersionSearch(KeyHistory history, int k, Budget budget) {
+    private VersionSearch(KeyHistory history, int k, SearchBudget budget) {
         this.h = history;
         this.k = k;
         this.budget = budget;
@@ -89,10 +89,10 @@ public final class VersionSearch {
     }
 
     /** YES, NO, or UNKNOWN when it gave up. */
-    public static Answer decide(KeyHistory history, int k, Budget budget) {
+    public static Answer decide(KeyHistory history, int k, SearchBudget budget) {
         try {
             return new VersionSearch(history, k, budget).decide();
-        } catch (Budget.Exceeded spent) {
+        } catch (SearchBudget.Exceeded spent) {
             return Answer.UNKNOWN;
         }
     }

@@ -1,0 +1,36 @@
+package dev.minos.checker.internal.model;
+
+import dev.minos.checker.Model;
+import dev.minos.history.Operation;
+
+/** How the built-in models read operations and their responses. */
+final class Responses {
+    private Responses() {}
+
+    /** What a model says of an operation that it does not have. */
+    static IllegalArgumentException unknown(Model<?> model, Operation operation, String known) {
+        return new IllegalArgumentException("the model " + model.name() + " has no operation \"" + operation.f()
+                + "\" (index " + operation.index() + "); it has " + known);
+    }
+
+    /**
+     * Whether an operation was answered that it was not done: {@code tryLock} and {@code offer} return false. An answer that
+     * only repeats the argument, as Jepsen's do, says nothing of the kind.
+     */
+    static boolean isDeclined(Operation operation) {
+        return Boolean.FALSE.equals(operation.result()) && !Boolean.FALSE.equals(operation.argument());
+    }
+
+    /**
+     * Refuses the result of an operation of which the model says that it returns nothing. One that only repeats the argument,
+     * as Jepsen's do, is none.
+     */
+    static void requireNoResult(Model<?> model, Operation operation) {
+        Object result = operation.result();
+        if (result != null && !result.equals(operation.argument())) {
+            throw new IllegalArgumentException("the " + operation.f() + " of the model " + model.name()
+                    + " returns nothing, and this one " + result + " (index " + operation.index()
+                    + "); record that as a read, or write a model that knows it");
+        }
+    }
+}
