@@ -10,6 +10,7 @@
   </parent>
 
   <artifactId>checker</artifactId>
+  <name>checker</name>
   <description>Operations, histories and file formats; models, engines, verdicts and counterexamples. Usable alone as a library.</description>
 
   <dependencies>

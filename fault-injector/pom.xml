@@ -10,6 +10,7 @@
   </parent>
 
   <artifactId>fault-injector</artifactId>
+  <name>fault-injector</name>
   <description>Processes, links, disks and clocks of any cluster, broken and healed on purpose.</description>
 
   <dependencies>
