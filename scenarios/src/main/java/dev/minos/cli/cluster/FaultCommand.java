@@ -3,6 +3,7 @@ package dev.minos.cli.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
+import dev.minos.cli.cluster.internal.ActiveFaults;
 import dev.minos.scenario.FaultLines;
 import dev.minos.system.local.Control;
 import dev.minos.system.local.StateFile;
@@ -130,13 +131,8 @@ public final class FaultCommand implements Callable<Integer> {
         } else if (faults.isEmpty()) {
             out.println("Nothing is broken.");
         } else {
-            list(faults, out);
+            ActiveFaults.print(faults, out);
         }
         return ExitCode.AS_EXPECTED;
-    }
-
-    public static void list(JsonNode faults, PrintWriter out) {
-        faults.forEach(fault -> out.println(
-                "fault " + fault.path("id").asInt() + ": " + fault.path("fault").asText()));
     }
 }

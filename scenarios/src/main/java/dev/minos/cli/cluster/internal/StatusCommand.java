@@ -3,7 +3,6 @@ package dev.minos.cli.cluster.internal;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
-import dev.minos.cli.cluster.FaultCommand;
 import dev.minos.system.local.Control;
 import dev.minos.system.local.StateFile;
 import java.io.IOException;
@@ -54,7 +53,7 @@ public final class StatusCommand implements Callable<Integer> {
                     node.path("http").asText(),
                     node.path("process").asText());
         }
-        FaultCommand.list(status.path("faults"), out);
+        ActiveFaults.print(status.path("faults"), out);
         return ExitCode.AS_EXPECTED;
     }
 }
