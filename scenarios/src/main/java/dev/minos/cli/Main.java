@@ -40,7 +40,7 @@ public final class Main implements Runnable {
 
     /** One command, as the shell would see it; the exit code. */
     static int execute(PrintWriter out, PrintWriter err, String... arguments) {
-        CommandLine line = Subcommands.addTo(new CommandLine(new Main()))
+        CommandLine line = Subcommands.addTo(new CommandLine(new Main()), List.of(arguments))
                 .setOut(out)
                 .setErr(err)
                 .setUsageHelpAutoWidth(true)
@@ -52,7 +52,7 @@ public final class Main implements Runnable {
                     command.getErr().println("minos: " + failure.sentence());
                     return failure.exitCode();
                 });
-        wordsOfFaultsAreNoOptions(line);
+        configureSubcommands(line);
         int code;
         try {
             code = line.execute(arguments);
@@ -67,14 +67,14 @@ public final class Main implements Runnable {
         return code;
     }
 
-    /** {@code minos fault clock n3 -5s}, and the same below {@code cluster}. */
-    private static void wordsOfFaultsAreNoOptions(CommandLine command) {
+    private static void configureSubcommands(CommandLine command) {
         command.getSubcommands().forEach((name, line) -> {
+            line.getCommandSpec().version(command.getCommandSpec().version());
             if (name.equals("fault")) {
+                // In 'minos fault clock n3 -5s' the last word is not an option.
                 line.setStopAtPositional(true);
-            } else {
-                wordsOfFaultsAreNoOptions(line);
             }
+            configureSubcommands(line);
         });
     }
 

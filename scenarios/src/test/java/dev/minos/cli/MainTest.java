@@ -43,6 +43,13 @@ final class MainTest {
                 "shrink / --trials 0  | --trials is 0, expected 1 to 1000.",
                 "replay /no/such/run  | There is no run /no/such/run.",
                 "replay / --times 0   | --times is 0, expected 1 to 1000.",
+                "help rnu             | There is no command 'minos rnu'. Did you mean 'run'?",
+                "kv help lease grnt   | There is no command 'minos kv lease grnt'. Did you mean 'grant'?",
+                "kv put               | Missing parameter: 'KEY'. See 'minos kv put --help'.",
+                "kv ptu               | 'ptu' is not expected here",
+                "list fauls           | did you mean 'faults'?",
+                "init                 | system or scenario",
+                "init system /no/such | There is no directory /no.",
                 "replay /             | / is not the directory of one run.",
             })
     void wrongUsageIsOneSentence(String arguments, String part) {
@@ -71,6 +78,40 @@ final class MainTest {
         for (String name : List.of("healthy", "isolated-leader", "paused-leader", "kill-leader", "halves")) {
             assertTrue(out.toString().contains(name), out.toString());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "list           | etcd +(not )?installed",
+                "list scenarios | swizzle +\\w+ .*",
+                "list systems   | rqlite +(not )?installed +rqlited .*",
+                "list workloads | lock +hold, overstay, MODE-read +fencing, MODE",
+                "list faults    | pause \\S+ +yes .*",
+            })
+    void aListingHasItsRow(String arguments, String row) {
+        assertEquals(0, run(arguments));
+        assertTrue(out.toString().lines().anyMatch(line -> line.strip().matches(row)), out.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "help                | Usage: minos [-hV] COMMAND",
+                "help run            | Usage: minos run ",
+                "help kv lease grant | Usage: minos kv lease grant ",
+                "kv help lease grant | Usage: minos kv lease grant ",
+                "kv lease help grant | Usage: minos kv lease grant ",
+                "cluster help        | Usage: minos cluster ",
+                "help node           | --election-timeout",
+                "node help token     | Usage: minos node token ",
+                "kv get --version    | minos 0.",
+            })
+    void helpWorksAtEveryDepth(String arguments, String part) {
+        assertEquals(0, run(arguments), err.toString());
+        assertTrue(out.toString().contains(part), out.toString());
     }
 
     @Test

@@ -1,16 +1,10 @@
 package dev.minos.cli.internal.command;
 
-import dev.minos.fault.machine.FaultRow;
-import dev.minos.fault.machine.Machine;
-import dev.minos.scenario.Catalogue;
-import dev.minos.scenario.Scenario;
-import dev.minos.scenario.Suite;
+import dev.minos.cli.internal.list.CatalogueListing;
+import dev.minos.cli.internal.list.FaultListing;
+import dev.minos.cli.internal.list.SystemListing;
+import dev.minos.cli.internal.list.WorkloadListing;
 import java.io.PrintWriter;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -19,58 +13,49 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "list",
         mixinStandardHelpOptions = true,
-        description = "Scenarios and suites, a sentence each, and what this machine can do.")
+        synopsisSubcommandLabel = "[TOPIC]",
+        description = "List suites, scenarios, systems, workloads and faults. Without a topic, print an overview.")
 final class ListCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
     @Override
     public void run() {
-        PrintWriter out = spec.commandLine().getOut();
-        for (Suite suite : Catalogue.suites()) {
-            out.println(suite.name() + ": " + suite.description());
-            for (Scenario scenario : suite.scenarios()) {
-                out.printf("  %-24s %s%n", scenario.name(), scenario.description());
-            }
-            out.println();
-        }
-        faults(out, Machine.faults());
-    }
-
-    private static void faults(PrintWriter out, List<FaultRow> rows) {
-        out.printf("%-34s %-6s %-10s %-6s%n", "What this machine can do", "proxy", "namespace", "hosts");
-        for (FaultRow row : rows) {
-            out.printf(
-                    "  %-32s %-6s %-10s %-6s %s%n",
-                    row.example(),
-                    word(row, FaultRow.Place.PROXY),
-                    word(row, FaultRow.Place.NAMESPACE),
-                    word(row, FaultRow.Place.HOSTS),
-                    row.how());
-        }
-        out.println("  hosts: over SSH (--hosts FILE); what a host lacks is told when a run starts there");
-        out.println("  packets in namespaces: " + Machine.carrier());
-        out.println("  leftovers: " + Machine.guard());
+        PrintWriter out = out();
+        CatalogueListing.overview(out);
         out.println();
-        out.println("Why not:");
-        for (FaultRow.Place place : FaultRow.Place.values()) {
-            Map<String, List<String>> reasons = new LinkedHashMap<>();
-            for (FaultRow row : rows) {
-                String missing = row.ability(place).missing();
-                if (missing != null) {
-                    List<String> verbs = reasons.computeIfAbsent(missing, reason -> new ArrayList<>());
-                    String verb = row.example().split(" ", 2)[0];
-                    if (!verbs.contains(verb)) {
-                        verbs.add(verb);
-                    }
-                }
-            }
-            reasons.forEach((missing, verbs) -> out.printf(
-                    "  %-10s %s: %s%n", place.name().toLowerCase(Locale.ROOT), String.join(", ", verbs), missing));
-        }
+        SystemListing.overview(out);
+        out.println();
+        FaultListing.overview(out);
+        out.println();
+        out.println("Details: minos list scenarios | systems | workloads | faults");
     }
 
-    private static String word(FaultRow row, FaultRow.Place place) {
-        return row.ability(place).isThere() ? "yes" : "no";
+    @Command(mixinStandardHelpOptions = true, description = "The built-in scenarios, and the suites that they are in.")
+    void scenarios() {
+        CatalogueListing.details(out());
+    }
+
+    @Command(mixinStandardHelpOptions = true, description = "The systems for --system, and which are installed.")
+    void systems() {
+        SystemListing.details(out());
+    }
+
+    @Command(
+            mixinStandardHelpOptions = true,
+            description = "The workloads for a scenario's 'kind', and their operations.")
+    void workloads() {
+        WorkloadListing.details(out());
+    }
+
+    @Command(
+            mixinStandardHelpOptions = true,
+            description = "The faults, which work on this machine, and what is missing.")
+    void faults() {
+        FaultListing.details(out());
+    }
+
+    private PrintWriter out() {
+        return spec.commandLine().getOut();
     }
 }

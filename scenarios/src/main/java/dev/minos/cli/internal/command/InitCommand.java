@@ -1,0 +1,44 @@
+package dev.minos.cli.internal.command;
+
+import dev.minos.cli.internal.init.Template;
+import java.io.IOException;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code minos init}. */
+@Command(
+        name = "init",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        description = "Write a commented starting file, and its JSON schema beside it. Never overwrites a file.")
+final class InitCommand implements Runnable {
+    private static final String FILE = "The file to write; .yaml is added if missing. Default: ${DEFAULT-VALUE}.";
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "Say what to write: system or scenario.");
+    }
+
+    @Command(mixinStandardHelpOptions = true, description = "A description of your store, to fill in.")
+    void system(
+            @Parameters(paramLabel = "FILE", arity = "0..1", defaultValue = "my-system.yaml", description = FILE)
+                    Path file)
+            throws IOException {
+        Template.SYSTEM.write(file, spec.commandLine().getOut());
+    }
+
+    @Command(mixinStandardHelpOptions = true, description = "A scenario that runs as it is.")
+    void scenario(
+            @Parameters(paramLabel = "FILE", arity = "0..1", defaultValue = "my-scenario.yaml", description = FILE)
+                    Path file)
+            throws IOException {
+        Template.SCENARIO.write(file, spec.commandLine().getOut());
+    }
+}

@@ -1,0 +1,62 @@
+package dev.minos.cli.internal.list;
+
+import dev.minos.fault.machine.FaultRow;
+import dev.minos.fault.machine.Machine;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** The faults, and which of them work on this machine. */
+public final class FaultListing {
+    private FaultListing() {}
+
+    public static void overview(PrintWriter out) {
+        List<FaultRow> rows = Machine.faults();
+        long here = rows.stream()
+                .filter(row -> row.ability(FaultRow.Place.PROXY).isThere()
+                        || row.ability(FaultRow.Place.NAMESPACE).isThere())
+                .count();
+        out.println("Faults: " + here + " of " + rows.size() + " kinds work on this machine.");
+    }
+
+    public static void details(PrintWriter out) {
+        List<FaultRow> rows = Machine.faults();
+        out.printf("%-34s %-6s %-10s %-6s%n", "What this machine can do", "proxy", "namespace", "hosts");
+        for (FaultRow row : rows) {
+            out.printf(
+                    "  %-32s %-6s %-10s %-6s %s%n",
+                    row.example(),
+                    word(row, FaultRow.Place.PROXY),
+                    word(row, FaultRow.Place.NAMESPACE),
+                    word(row, FaultRow.Place.HOSTS),
+                    row.how());
+        }
+        out.println("  hosts: over SSH (--hosts FILE); what a host lacks is told when a run starts there");
+        out.println("  packets in namespaces: " + Machine.carrier());
+        out.println("  leftovers: " + Machine.guard());
+        out.println();
+        out.println("Why not:");
+        for (FaultRow.Place place : FaultRow.Place.values()) {
+            Map<String, List<String>> reasons = new LinkedHashMap<>();
+            for (FaultRow row : rows) {
+                String missing = row.ability(place).missing();
+                if (missing != null) {
+                    List<String> verbs = reasons.computeIfAbsent(missing, reason -> new ArrayList<>());
+                    String verb = row.example().split(" ", 2)[0];
+                    if (!verbs.contains(verb)) {
+                        verbs.add(verb);
+                    }
+                }
+            }
+            reasons.forEach((missing, verbs) -> out.printf(
+                    "  %-10s %s: %s%n", place.name().toLowerCase(Locale.ROOT), String.join(", ", verbs), missing));
+        }
+    }
+
+    private static String word(FaultRow row, FaultRow.Place place) {
+        return row.ability(place).isThere() ? "yes" : "no";
+    }
+}

@@ -1,0 +1,60 @@
+# yaml-language-server: $schema=system.schema.json
+# Describes an HTTP store to Minos. Fill in the lines marked TODO; systems/README.md explains every key.
+#   minos probe --system FILE                  prints each request and response
+#   minos run --system FILE isolated-leader    tests the store
+name: '@NAME@'
+description: My key-value store.
+
+# TODO: the command that starts one node, one entry for each argument. Quote everything that has braces.
+#   {id}     n1, n2, ...               {http}   host:port for clients; also {host} and {http-port}
+#   {data}   the node's directory      {raft}   host:port for the other nodes; also {raft-port}
+#   {peers}  all members, as below     {here}   the directory in which minos was started
+command: [TODO-your-program, '--id={id}', '--data={data}', '--listen={http}', '--raft={raft}', '--peers={peers}']
+# TODO: the format of one member in {peers}. Members are separated by commas.
+peers: {each: '{id}={raft}'}
+# If the nodes tell each other their addresses, only network namespaces can cut their links:
+# network: namespace
+
+# To send traffic to a running cluster, without faults, replace `command` and `peers` by:
+# endpoints: {n1: '127.0.0.1:8001', n2: '127.0.0.1:8002', n3: '127.0.0.1:8003'}
+
+# TODO: a request that returns 200 when the node is ready.
+status:
+  get: /status
+  # JSON pointers into the response. Faults such as `isolate leader` use them to find the leader.
+  # id: /id
+  # leader: /leader
+
+# TODO: the requests. The first rule under `answers` that matches a response says what it means.
+requests:
+  read:
+    # Minos checks that `consistent` reads are linearizable. Add `default` and `stale` if the store has them.
+    consistent:
+      get: /kv/{key}
+      answers:
+        # The value is the whole body. For JSON, add its pointer: value: /value
+        - {status: 200, means: ok}
+        - {status: 404, means: absent}
+  write:
+    put: /kv/{key}
+    body: '{value}'
+    answers:
+      - {status: 2xx, means: ok}
+  # Optional:
+  # delete:
+  #   delete: /kv/{key}
+  #   answers:
+  #     - {status: 2xx, means: ok}
+  #     - {status: 404, means: absent}
+  # cas:
+  #   put: /kv/{key}?expected={expected|url}
+  #   body: '{value}'
+  #   answers:
+  #     - {status: 2xx, means: ok}
+  #     - {status: 404, means: absent}
+  #     - {status: 412, means: mismatch}
+
+# A write whose response matches no rule is indeterminate, which is always safe. Use `fail` only for responses
+# that guarantee that the request had no effect and never will.
+# errors:
+#   - {status: 400, means: fail}
