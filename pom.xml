@@ -10,6 +10,18 @@
   <packaging>pom</packaging>
   <name>Minos</name>
   <description>A testbed and a judge for replicated key-value stores.</description>
+  <inceptionYear>2026</inceptionYear>
+  <!-- Maven Central also requires <url> and <scm>. Add them here when the project has a public address. -->
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+      <distribution>repo</distribution>
+    </license>
+  </licenses>
+  <developers>
+    <developer><name>The Minos project</name></developer>
+  </developers>
 
   <modules>
     <module>checker</module>
@@ -19,6 +31,7 @@
     <module>report</module>
     <module>drivers</module>
     <module>scenarios</module>
+    <module>packaging</module>
     <module>planted-bugs</module>
     <module>junit</module>
     <module>docs/examples/junit</module>
@@ -46,6 +59,7 @@
     <prometheus.version>1.10.0</prometheus.version>
     <fastcsv.version>4.1.0</fastcsv.version>
     <commons-text.version>1.15.0</commons-text.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <jspecify.version>1.0.1</jspecify.version>
     <uplot.version>1.6.30</uplot.version>
     <byte-buddy.version>1.18.14</byte-buddy.version>
@@ -145,7 +159,7 @@
     <pluginManagement>
       <plugins>
         <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
         <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.10.0</version></plugin>
@@ -170,7 +184,36 @@
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId><version>3.5.1</version>
-          <configuration><skipIfEmpty>true</skipIfEmpty></configuration>
+          <configuration>
+            <skipIfEmpty>true</skipIfEmpty>
+            <archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive>
+          </configuration>
+        </plugin>
+        <!-- The sources and Javadoc jars are built in the install phase, so that `mvn verify` does not wait for them. -->
+        <plugin>
+          <artifactId>maven-source-plugin</artifactId><version>3.4.0</version>
+          <executions><execution><id>sources</id><phase>install</phase><goals><goal>jar-no-fork</goal></goals></execution></executions>
+        </plugin>
+        <plugin>
+          <artifactId>maven-javadoc-plugin</artifactId><version>3.12.0</version>
+          <configuration>
+            <!-- Only a leading * matches more than one level. -->
+            <excludePackageNames>*.internal,*.internal.*,*.internal.*.*</excludePackageNames>
+            <doclint>none</doclint>
+            <quiet>true</quiet>
+            <notimestamp>true</notimestamp>
+            <detectOfflineLinks>false</detectOfflineLinks>
+            <additionalJOptions><option>-J-XX:+UseSerialGC</option><option>-J-XX:TieredStopAtLevel=1</option></additionalJOptions>
+          </configuration>
+          <executions><execution><id>javadoc</id><phase>install</phase><goals><goal>jar</goal></goals></execution></executions>
+        </plugin>
+        <!-- The default execution would come first in its phase, before those two jars exist. -->
+        <plugin>
+          <artifactId>maven-install-plugin</artifactId><version>3.1.4</version>
+          <executions>
+            <execution><id>default-install</id><phase>none</phase></execution>
+            <execution><id>install</id><phase>install</phase><goals><goal>install</goal></goals></execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version>
@@ -222,6 +265,10 @@
       <plugin><artifactId>maven-enforcer-plugin</artifactId></plugin>
       <plugin><artifactId>maven-failsafe-plugin</artifactId></plugin>
       <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId></plugin>
+      <!-- In this order. -->
+      <plugin><artifactId>maven-source-plugin</artifactId></plugin>
+      <plugin><artifactId>maven-javadoc-plugin</artifactId></plugin>
+      <plugin><artifactId>maven-install-plugin</artifactId></plugin>
     </plugins>
   </build>
 

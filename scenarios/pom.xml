@@ -10,6 +10,7 @@
   </parent>
 
   <artifactId>scenarios</artifactId>
+  <name>scenarios</name>
   <description>The minos command, the built-in scenarios and the adapter for Minos' own nodes.</description>
 
   <dependencies>
@@ -30,6 +31,15 @@
 
   <build>
     <plugins>
+      <!-- Not beside the main jar: launchers put target/scenarios-*.jar on the class path. -->
+      <plugin>
+        <artifactId>maven-source-plugin</artifactId>
+        <configuration><outputDirectory>${project.build.directory}/attached</outputDirectory></configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <configuration><jarOutputDirectory>${project.build.directory}/attached</jarOutputDirectory></configuration>
+      </plugin>
       <!-- A jar of an earlier build that is not a dependency any more must not stay on the class path. -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
