@@ -13,17 +13,21 @@ public final class NodeJvm {
     private static final List<String> QUIET = List.of("-Xlog:disable", "-Xlog:all=error:stderr");
 
     /**
-     * Nodes of a test live for less than the optimising compiler takes, and five of them share a few cores when they start:
-     * what runs once is not compiled, and garbage is not collected before they serve.
+     * Nodes of a test live for less than the optimising compiler takes, and several share a few cores. They get the quick
+     * compiler alone, early and with little inlining: a run is too short for its request path to reach the usual
+     * thresholds. Garbage is not collected before they serve.
      */
     private static final List<String> SHORT_LIVED = List.of(
             "-Xms32m",
             "-Xmx128m",
             "-Xmn24m",
             "-XX:TieredStopAtLevel=1",
-            "-XX:Tier3InvocationThreshold=1000",
-            "-XX:Tier3MinInvocationThreshold=500",
-            "-XX:Tier3CompileThreshold=5000");
+            "-XX:Tier0InvokeNotifyFreqLog=5",
+            "-XX:Tier3InvocationThreshold=60",
+            "-XX:Tier3MinInvocationThreshold=30",
+            "-XX:Tier3CompileThreshold=1000",
+            "-XX:C1MaxInlineSize=12",
+            "-XX:C1MaxInlineLevel=2");
 
     private NodeJvm() {}
 
