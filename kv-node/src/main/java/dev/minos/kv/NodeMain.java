@@ -6,11 +6,11 @@ import dev.minos.kv.http.Sizes;
 import dev.minos.kv.internal.startup.ConfigFile;
 import dev.minos.kv.internal.startup.ExitCode;
 import dev.minos.kv.internal.startup.LimitOptions;
+import dev.minos.kv.internal.startup.NodeProcess;
 import dev.minos.kv.internal.startup.SecurityOptions;
 import dev.minos.kv.internal.startup.TokenCommand;
 import dev.minos.kv.internal.startup.Training;
 import dev.minos.kv.raft.ConsistentReads;
-import dev.minos.kv.raft.Ending;
 import dev.minos.kv.raft.KeyGroups;
 import dev.minos.kv.raft.Peer;
 import dev.minos.kv.store.StoreLimits;
@@ -23,10 +23,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,16 +40,6 @@ import picocli.CommandLine.Option;
         subcommands = TokenCommand.class,
         description = "One KV node. Without --peers it is a cluster of its own.")
 public final class NodeMain implements Callable<Integer> {
-    /** Held here, because the loggers of java.util.logging are forgotten with their settings otherwise. */
-    private static final Logger GRPC = Logger.getLogger("org.apache.ratis.thirdparty");
-
-    /** The leadership is handed over first; Ratis then waits for connections to close that nobody needs any more. */
-    private static final Duration STOP_DEADLINE = Duration.ofSeconds(5);
-
-    private static volatile boolean stopping;
-    /** How a process ends that needs too long for its farewell. */
-    private static volatile ExitCode asked = ExitCode.TERMINATED;
-
     @Option(
             names = "--config",
             paramLabel = "FILE",
@@ -191,11 +178,7 @@ public final class NodeMain implements Callable<Integer> {
     private CommandLine.Model.@Nullable CommandSpec spec;
 
     public static void main(String[] args) {
-        // Before the first logger: whoever has this class on the class path keeps its own logging.
-        System.setProperty("logback.configurationFile", "dev/minos/kv/logback-node.xml");
-        GRPC.setLevel(Level.SEVERE);
-        // Shorter than the other nodes keep an idle connection, so that no request meets one that is being closed.
-        System.setProperty("jdk.httpclient.keepalive.timeout", "60");
+        NodeProcess.configure();
         System.exit(execute(commandLine(), args));
     }
 
@@ -258,8 +241,9 @@ public final class NodeMain implements Callable<Integer> {
             return ExitCode.OK.number();
         }
         NodeConfig settings = config();
-        KvNode node = KvNode.start(settings, new Ended());
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node), "minos-stop"));
+        NodeProcess process = new NodeProcess();
+        KvNode node = KvNode.start(settings, process);
+        process.closeAtExit(node);
         String scheme = settings.security().tls() == null ? "http" : "https";
         System.out.println("ready " + scheme + "://" + Peer.hostAndPort(node.http()));
         System.out.flush();
@@ -353,58 +337,5 @@ public final class NodeMain implements Callable<Integer> {
                         + consistentReads.toLowerCase(Locale.ROOT)
                         + "' is none of read-index, log, ratis");
         };
-    }
-
-    /** What becomes of the process when its node cannot go on. A node that is stopping closes its groups itself. */
-    private static final class Ended implements Ending {
-        /** Data on disk needs no farewell: whoever cannot go on ends at once, before it can answer anything wrong. */
-        @Override
-        public void broken(String why) {
-            if (stopping) {
-                return;
-            }
-            LoggerFactory.getLogger(NodeMain.class)
-                    .atError()
-                    .addKeyValue("reason", why)
-                    .log("this node stops");
-            Runtime.getRuntime().halt(ExitCode.BROKEN.number());
-        }
-
-        /** As if asked to stop, but that nobody should start it again: requests that are under way are answered. */
-        @Override
-        public void removed() {
-            if (stopping) {
-                return;
-            }
-            stopping = true;
-            asked = ExitCode.OK;
-            LoggerFactory.getLogger(NodeMain.class).atInfo().log("this node was removed from its cluster, and stops");
-            // On a thread of its own: the caller's is closed by what it starts here.
-            new Thread(() -> System.exit(ExitCode.OK.number()), "minos-removed").start();
-        }
-    }
-
-    private static void stop(KvNode node) {
-        stopping = true;
-        Thread late = new Thread(
-                () -> {
-                    try {
-                        Thread.sleep(STOP_DEADLINE.toMillis());
-                    } catch (InterruptedException e) {
-                        return;
-                    }
-                    Runtime.getRuntime().halt(asked.number());
-                },
-                "minos-stop-deadline");
-        late.setDaemon(true);
-        late.start();
-        try {
-            node.close();
-        } catch (IOException e) {
-            LoggerFactory.getLogger(NodeMain.class)
-                    .atWarn()
-                    .addKeyValue("reason", e.getMessage())
-                    .log("did not stop cleanly");
-        }
     }
 }

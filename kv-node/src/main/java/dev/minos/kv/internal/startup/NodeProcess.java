@@ -1,0 +1,89 @@
+package dev.minos.kv.internal.startup;
+
+import dev.minos.kv.KvNode;
+import dev.minos.kv.NodeMain;
+import dev.minos.kv.raft.Ending;
+import java.io.IOException;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The JVM around one node: its system properties, and how it exits. Any thread. */
+public final class NodeProcess implements Ending {
+    /** The leadership is handed over first; Ratis then waits for connections to close that are not needed any more. */
+    private static final Duration STOP_DEADLINE = Duration.ofSeconds(5);
+
+    private volatile boolean stopping;
+    /** The exit code when stopping takes too long. */
+    private volatile ExitCode requested = ExitCode.TERMINATED;
+
+    /** Call it before any library is used: they read these properties once. */
+    public static void configure() {
+        NodeLogging.install();
+        // Shorter than the other nodes keep an idle connection, so that no request meets one that is being closed.
+        System.setProperty("jdk.httpclient.keepalive.timeout", "60");
+        // An idle HTTP worker would spin and yield before it parks, on a core that another node needs.
+        byDefault("jboss.threads.eqe.park-spins", "0");
+        byDefault("jboss.threads.eqe.disable-mbean", "true");
+        // It records a stack trace for every 128th buffer.
+        byDefault("org.apache.ratis.thirdparty.io.netty.leakDetection.level", "disabled");
+    }
+
+    private static void byDefault(String property, String value) {
+        System.getProperties().putIfAbsent(property, value);
+    }
+
+    /** Closes the node when the JVM is asked to exit. */
+    public void closeAtExit(KvNode node) {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node), "minos-stop"));
+    }
+
+    /** The data on disk needs no clean shutdown, so a broken node halts before it can give a wrong response. */
+    @Override
+    public void broken(String why) {
+        if (stopping) {
+            return;
+        }
+        log().atError().addKeyValue("reason", why).log("this node stops");
+        Runtime.getRuntime().halt(ExitCode.BROKEN.number());
+    }
+
+    /** Stops cleanly, with the exit code that tells a supervisor not to restart it. */
+    @Override
+    public void removed() {
+        if (stopping) {
+            return;
+        }
+        stopping = true;
+        requested = ExitCode.OK;
+        log().atInfo().log("this node was removed from its cluster, and stops");
+        // On a thread of its own: the shutdown hook closes the caller's.
+        new Thread(() -> System.exit(ExitCode.OK.number()), "minos-removed").start();
+    }
+
+    private void stop(KvNode node) {
+        stopping = true;
+        Thread deadline = new Thread(this::haltAtDeadline, "minos-stop-deadline");
+        deadline.setDaemon(true);
+        deadline.start();
+        try {
+            node.close();
+        } catch (IOException e) {
+            log().atWarn().addKeyValue("reason", e.getMessage()).log("did not stop cleanly");
+        }
+    }
+
+    private void haltAtDeadline() {
+        try {
+            Thread.sleep(STOP_DEADLINE.toMillis());
+        } catch (InterruptedException e) {
+            return;
+        }
+        Runtime.getRuntime().halt(requested.number());
+    }
+
+    /** Not a constant: {@link #configure} must run before the first logger exists. */
+    private static Logger log() {
+        return LoggerFactory.getLogger(NodeMain.class);
+    }
+}
