@@ -2,6 +2,7 @@ package dev.minos.kv.http;
 
 import dev.minos.kv.http.internal.access.BodyReader;
 import dev.minos.kv.http.internal.access.Guard;
+import dev.minos.kv.http.internal.access.LeaderClient;
 import dev.minos.kv.http.internal.access.Metrics;
 import dev.minos.kv.http.internal.handler.Routes;
 import dev.minos.kv.http.internal.handler.StoppableHandler;
@@ -92,8 +93,9 @@ public final class HttpServer implements AutoCloseable {
                 : new Forwarder(raft.id(), peers, settings.writeTimeout().plusSeconds(3), executor);
         Replies replies = new Replies(raft, peers, settings.limits(), forwarder);
         WatchHandler watches = new WatchHandler(raft, replies);
+        LeaderClient leaders = new LeaderClient(raft, peers, peers.calls());
         List<Route> all = new ArrayList<>(
-                Routes.serving(raft, replies, settings.limits(), watches, metrics, peers, identity, executor));
+                Routes.serving(raft, replies, settings.limits(), watches, metrics, peers, leaders, identity, executor));
         all.addAll(early);
         serving = new Serving(raft, replies, watches, List.copyOf(all));
     }

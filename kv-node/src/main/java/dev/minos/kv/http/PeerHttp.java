@@ -2,11 +2,11 @@ package dev.minos.kv.http;
 
 import dev.minos.kv.http.internal.request.IdentityJson;
 import dev.minos.kv.http.internal.request.Json;
+import dev.minos.kv.http.internal.request.PeerCalls;
 import dev.minos.kv.security.Tls;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -20,18 +20,23 @@ import org.jspecify.annotations.Nullable;
  * client is made when it is first needed.
  */
 public final class PeerHttp {
-    private static final Duration ANSWER = Duration.ofSeconds(2);
     private static final String ALLOWED = "-._~:/?@!$&'()*+,;=%";
 
     private final @Nullable Tls tls;
     private final @Nullable String token;
     private final Executor executor;
+    private final PeerCalls calls;
     private @Nullable HttpClient client;
 
     public PeerHttp(@Nullable Tls tls, @Nullable String token, Executor executor) {
         this.tls = tls;
         this.token = token;
         this.executor = executor;
+        this.calls = new PeerCalls(tls, token);
+    }
+
+    PeerCalls calls() {
+        return calls;
     }
 
     /** Where something stands at a node. */
@@ -106,26 +111,25 @@ public final class PeerHttp {
 
     /** Asks a node. The future fails where it does not answer as a node of this cluster. */
     public CompletableFuture<Identity> identity(String address) {
-        return send(request(address, "/identity"));
+        return identity(address, null);
     }
 
     /** Lets a node record an incarnation; where it knows another one, its answer has that. */
     public CompletableFuture<Identity> introduce(String address, String id, String incarnation) {
-        return send(post(address, "/identity", Map.of("id", id, "incarnation", incarnation)))
+        return identity(address, Json.bytes(Map.of("id", id, "incarnation", incarnation)))
                 .thenCompose(answer -> answer == null ? identity(address) : CompletableFuture.completedFuture(answer));
     }
 
     /** Null where the id is taken. */
-    private CompletableFuture<Identity> send(HttpRequest.Builder request) {
-        return client().sendAsync(request.timeout(ANSWER).build(), HttpResponse.BodyHandlers.ofByteArray())
-                .thenApply(reply -> {
-                    if (reply.statusCode() == 200) {
-                        return IdentityJson.parse(reply.body());
-                    }
-                    if (reply.statusCode() == 409) {
-                        return null;
-                    }
-                    throw new IllegalStateException("answered with " + reply.statusCode());
-                });
+    private CompletableFuture<Identity> identity(String address, byte @Nullable [] body) {
+        return calls.send(uri(address, "/identity"), Map.of(), body).thenApply(reply -> {
+            if (reply.status() == 200) {
+                return IdentityJson.parse(reply.body());
+            }
+            if (reply.status() == 409) {
+                return null;
+            }
+            throw new IllegalStateException("answered with " + reply.status());
+        });
     }
 }

@@ -53,7 +53,9 @@ public final class KvGroup {
     /** Of a write for company, where entries take longer than between nodes in one place. */
     private static final Duration LONGEST_WAIT = Duration.ofMillis(10);
     /** So long followers may not hear of a commit; a client that writes again at once tells them of the last one. */
-    private static final Duration LULL = Duration.ofMillis(5);
+    private static final Duration LULL = Duration.ofMillis(20);
+    /** A read round that has taken this long asks the remaining followers, too. */
+    private static final Duration SLOW_ROUND = Duration.ofMillis(20);
 
     private final int number;
     private final RaftSettings settings;
@@ -73,6 +75,7 @@ public final class KvGroup {
     private final ExecutorService proposals;
     private final WriteBatcher entries;
     private final Debounce commits;
+    private final Debounce slowRound;
     private final AtomicLong callIds = new AtomicLong();
 
     /** @param executor continues reads that have been confirmed */
@@ -99,9 +102,10 @@ public final class KvGroup {
         this.identity = joins.identity();
         this.membership = new Membership(server, division, callIds::incrementAndGet, handingOver.writeLock(), joins);
         this.snapshots = new Snapshots(server, division, settings.snapshotEvery(), callIds::incrementAndGet);
+        this.slowRound = new Debounce(SLOW_ROUND, index::askAll);
         this.confirmations = new SharedRounds(
                 switch (settings.consistentReads()) {
-                    case READ_INDEX -> () -> index.start(division);
+                    case READ_INDEX -> this::readRound;
                     case LOG -> this::barrier;
                     case RATIS -> this::ratisRead;
                 },
@@ -186,6 +190,19 @@ public final class KvGroup {
      */
     public CompletableFuture<Long> readIndex() {
         return confirmations.join();
+    }
+
+    /** As {@link #readIndex}, for a read on a follower: the follower is also told that the index is committed. */
+    public CompletableFuture<Long> readIndexFor(String follower) {
+        return readIndex().thenApply(confirmed -> {
+            index.announceCommit(follower, confirmed);
+            return confirmed;
+        });
+    }
+
+    private CompletableFuture<Long> readRound() {
+        slowRound.signal();
+        return index.start(division);
     }
 
     private CompletableFuture<Long> barrier() {

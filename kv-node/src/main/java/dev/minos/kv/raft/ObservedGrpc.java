@@ -4,6 +4,7 @@ import dev.minos.kv.internal.cluster.ClusterCheck;
 import dev.minos.kv.internal.cluster.NodeProbe;
 import dev.minos.kv.internal.cluster.StampingRpc;
 import dev.minos.kv.raft.internal.read.ReadIndex;
+import dev.minos.kv.raft.internal.transport.AppendsOnEventLoop;
 import dev.minos.kv.raft.internal.transport.BeforeSnapshots;
 import dev.minos.kv.raft.internal.transport.FlushBeforeAck;
 import dev.minos.kv.raft.internal.transport.NodeAppender;
@@ -28,7 +29,6 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Ratis' gRPC transport, with every append reply shown to the {@link ReadIndex} of its group, and every snapshot
@@ -40,11 +40,14 @@ public final class ObservedGrpc implements RpcType {
     private static final String OBSERVERS = "minos.observers";
 
     /** Hands the groups' read indexes to the transport of one server, and its certificates. */
-    static Parameters parameters(Observers observers, Interference interference, @Nullable Tls tls) {
+    static Parameters parameters(Observers observers, RaftSettings settings) {
         Parameters parameters = new Parameters();
-        interference.prepare(parameters);
+        settings.interference().prepare(parameters);
         GrpcServices.Customizer interfering = GrpcConfigKeys.Server.servicesCustomizer(parameters);
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, types) -> {
+            if (settings.groups() == 1) {
+                AppendsOnEventLoop.configure(builder);
+            }
             // What is added last sees a message first.
             NettyServerBuilder guarded = builder.intercept(new BeforeSnapshots(observers::temporary))
                     .intercept(new SerializingInterceptor(id -> observers.of(id).turn()))
@@ -54,6 +57,7 @@ public final class ObservedGrpc implements RpcType {
                     .addService(NodeProbe.service(observers.identity()))
                     .intercept(new ClusterCheck(observers.identity(), observers::address));
         });
+        Tls tls = settings.tls();
         if (tls != null) {
             GrpcConfigKeys.TLS.setConf(parameters, tls.mutual());
         }

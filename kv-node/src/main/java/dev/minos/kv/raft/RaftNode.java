@@ -9,6 +9,7 @@ import dev.minos.kv.raft.internal.storage.LogCheck;
 import dev.minos.kv.raft.internal.task.Balancer;
 import dev.minos.kv.raft.internal.task.Expirer;
 import dev.minos.kv.raft.internal.task.FastFailover;
+import dev.minos.kv.raft.internal.task.FirstElectionBackoff;
 import dev.minos.kv.raft.internal.task.IdentityAgreement;
 import dev.minos.kv.raft.internal.task.Watchdog;
 import dev.minos.kv.raft.internal.transport.Observers;
@@ -177,7 +178,7 @@ public final class RaftNode implements AutoCloseable {
                 // Makes the directory where there is none, and never formats one that is there.
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(RatisKeys.of(settings, self.raft(), machines.size() > 1 ? 0 : turn(self, members)))
-                .setParameters(ObservedGrpc.parameters(observers, settings.interference(), settings.tls()))
+                .setParameters(ObservedGrpc.parameters(observers, settings))
                 .setStateMachineRegistry(group -> Objects.requireNonNull(machines.get(group), "a foreign Raft group"))
                 .build();
     }
@@ -259,6 +260,11 @@ public final class RaftNode implements AutoCloseable {
         this.agreement = new IdentityAgreement(this.groups, identity, observers.gate(), ending);
         this.chores = List.of(
                 agreement,
+                new FirstElectionBackoff(
+                        server.getProperties(),
+                        this.groups.stream()
+                                .map(group -> group.division().getInfo())
+                                .toList()),
                 new Watchdog(server, this.groups, settings.electionMax(), ending),
                 new FastFailover(server, this.groups, id -> observers.of(id).turn(), settings.electionMin()),
                 new Expirer(this.groups, settings.clock()),

@@ -131,7 +131,7 @@ public final class ClusterIdentity {
         return httpAddresses.get(member);
     }
 
-    RaftRpcRequestProto stamp(RaftRpcRequestProto request) {
+    public RaftRpcRequestProto stamp(RaftRpcRequestProto request) {
         Own now = own;
         return request.toBuilder()
                 .setRaftGroupId(now.stamp().toggleMask(request.getRaftGroupId()))

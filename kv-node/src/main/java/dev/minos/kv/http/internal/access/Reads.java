@@ -127,8 +127,10 @@ public final class Reads {
     /** For followers: an index that was confirmed after this request arrived. */
     public void readIndex(HttpServerExchange exchange, Target target) {
         KvGroup group = target.group(raft.groups(), raft.groups().get(0));
-        group.readIndex()
-                .thenAcceptAsync(index -> Replies.sendJson(exchange, 200, Map.of("index", index)), executor)
+        String follower = exchange.getRequestHeaders().getFirst(LeaderClient.FOLLOWER);
+        // The response is small, so it is sent by the thread that completes the round.
+        (follower == null ? group.readIndex() : group.readIndexFor(follower))
+                .thenAccept(index -> Replies.sendJson(exchange, 200, Map.of("index", index)))
                 .exceptionally(failure -> {
                     failed(exchange, group, Replies.cause(failure));
                     return null;

@@ -35,9 +35,9 @@ public final class Routes {
             WatchHandler watches,
             Metrics metrics,
             PeerHttp peers,
+            LeaderClient leaders,
             IdentityHandler identity,
             Executor executor) {
-        LeaderClient leaders = new LeaderClient(raft, peers);
         Reads reads = new Reads(raft, replies, leaders, executor);
         InstantSource clock = InstantSource.system();
         Writes writes = new Writes(raft, replies, limits);

@@ -44,6 +44,9 @@ public final class RatisKeys {
         // Without a host Ratis listens on every interface.
         GrpcConfigKeys.Server.setHost(keys, raft.getHostString());
         GrpcConfigKeys.Server.setPort(keys, raft.getPort());
+        // Incoming and outgoing connections get event loops of their own: see AppendsOnEventLoop.
+        GrpcConfigKeys.Server.setBossGroupSize(keys, 1);
+        GrpcConfigKeys.Server.setWorkerGroupSize(keys, 1);
         RaftServerConfigKeys.Rpc.setRequestTimeout(keys, time(Duration.ofSeconds(3)));
         // Eight chunks of a snapshot may be on their way, each for this time. When the member is down, Ratis waits for
         // all eight before it sends anything again, be it a heartbeat.

@@ -1,6 +1,7 @@
 package dev.minos.kv.raft.internal.read;
 
 import dev.minos.kv.raft.NotLeadingException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,13 +36,23 @@ import org.jspecify.annotations.Nullable;
  * had the higher term), so nothing newer than our commit index can have been acknowledged before. While members change
  * both majorities are required.
  *
+ * <p>Heartbeats go only to the followers that confirmed the previous round, which are just enough for a majority. The
+ * caller widens a round that takes long with {@link #askAll}. The choice affects cost and latency, never what counts as
+ * a confirmation.
+ *
  * <p>Any thread. Ratis' threads bring replies; futures are never completed while the lock is held.
  */
 public final class ReadIndex {
+    /** Every so many rounds all followers are asked, to find the fastest ones again. */
+    private static final int ROUNDS_PER_CHOICE = 64;
+
+    private final CommitNotices notices = new CommitNotices();
     private final Object lock = new Object();
     private @Nullable LeaderState leadership;
     private final Map<RaftPeerId, LogAppender> appenders = new HashMap<>();
     private @Nullable Round round;
+    private Set<RaftPeerId> lastConfirmedBy = Set.of();
+    private long rounds;
 
     /** One confirmation. Its maps are guarded by the lock of the group. */
     private static final class Round {
@@ -51,6 +62,7 @@ public final class ReadIndex {
         final long commit;
         final Map<LogAppender, Long> firstCallIds = new HashMap<>();
         final Set<RaftPeerId> confirmedBy = new HashSet<>();
+        final Set<LogAppender> asked = new HashSet<>();
 
         Round(RaftServer.Division division, long term, long commit) {
             this.division = division;
@@ -68,12 +80,14 @@ public final class ReadIndex {
             if (leadership != leader) {
                 leadership = leader;
                 appenders.clear();
+                lastConfirmedBy = Set.of();
                 failed = round;
                 round = null;
             }
             appenders.put(appender.getFollowerId(), appender);
             if (round != null) {
                 round.firstCallIds.put(appender, appender.getCallId());
+                round.asked.add(appender);
                 join = true;
             }
         }
@@ -93,12 +107,17 @@ public final class ReadIndex {
             return CompletableFuture.failedFuture(new NotLeadingException("this node does not lead"));
         }
         Round started = new Round(division, term, division.getRaftLog().getLastCommittedIndex());
+        RaftConfiguration members = division.getRaftConf();
         List<LogAppender> asked;
         synchronized (lock) {
-            asked = List.copyOf(appenders.values());
-            for (LogAppender appender : asked) {
+            boolean all = rounds++ % ROUNDS_PER_CHOICE == 0 || !isQuorum(members, lastConfirmedBy);
+            for (LogAppender appender : appenders.values()) {
                 started.firstCallIds.put(appender, appender.getCallId());
+                if (all || lastConfirmedBy.contains(appender.getFollowerId())) {
+                    started.asked.add(appender);
+                }
             }
+            asked = List.copyOf(started.asked);
             round = started;
         }
         if (hasMajorities(started)) {
@@ -110,6 +129,39 @@ public final class ReadIndex {
             resigned();
         }
         return started.done;
+    }
+
+    /** Sends a heartbeat to every follower that has not confirmed the running round, if there is one. */
+    public void askAll() {
+        List<LogAppender> missing = new ArrayList<>();
+        synchronized (lock) {
+            if (round == null) {
+                return;
+            }
+            for (LogAppender appender : appenders.values()) {
+                if (!round.confirmedBy.contains(appender.getFollowerId())) {
+                    round.asked.add(appender);
+                    missing.add(appender);
+                }
+            }
+        }
+        missing.forEach(LogAppender::triggerHeartbeat);
+    }
+
+    /** On the leader: tells one follower soon that an index is committed, unless it knows. Unknown names are ignored. */
+    public void announceCommit(String follower, long index) {
+        LogAppender appender = null;
+        synchronized (lock) {
+            // RaftPeerId.valueOf would cache every name that a request brings.
+            for (LogAppender candidate : appenders.values()) {
+                if (candidate.getFollowerId().toString().equals(follower)) {
+                    appender = candidate;
+                }
+            }
+        }
+        if (appender != null) {
+            notices.request(appender, index);
+        }
     }
 
     /** This node leads no more: nobody is asked on its behalf, and whoever waits shall look for the new leader at once. */
@@ -157,16 +209,27 @@ public final class ReadIndex {
     }
 
     public void replied(LogAppender appender, AppendEntriesReplyProto reply) {
+        notices.sendIfDue(appender);
         Round running;
+        boolean confirmed;
+        boolean unsent;
         synchronized (lock) {
             running = round;
-            if (running == null || !confirms(running, appender, reply)) {
+            if (running == null) {
                 return;
             }
-            running.confirmedBy.add(appender.getFollowerId());
+            confirmed = confirms(running, appender, reply);
+            if (confirmed) {
+                running.confirmedBy.add(appender.getFollowerId());
+            }
+            // Ratis forgets a trigger that arrives while it sends an earlier request. This is the reply to that one.
+            unsent = running.asked.contains(appender)
+                    && Long.valueOf(appender.getCallId()).equals(running.firstCallIds.get(appender));
         }
-        if (hasMajorities(running)) {
+        if (confirmed && hasMajorities(running)) {
             finish(running);
+        } else if (unsent) {
+            appender.triggerHeartbeat();
         }
     }
 
@@ -182,23 +245,27 @@ public final class ReadIndex {
     private boolean hasMajorities(Round round) {
         RaftConfiguration members = round.division.getRaftConf();
         synchronized (lock) {
-            return isMajority(members.getCurrentPeers(), round.confirmedBy)
-                    && (members.getPreviousPeers().isEmpty()
-                            || isMajority(members.getPreviousPeers(), round.confirmedBy));
+            return isQuorum(members, round.confirmedBy);
         }
     }
 
+    private static boolean isQuorum(RaftConfiguration members, Set<RaftPeerId> nodes) {
+        Collection<RaftPeer> previous = members.getPreviousPeers();
+        return isMajority(members.getCurrentPeers(), nodes) && (previous.isEmpty() || isMajority(previous, nodes));
+    }
+
     static boolean isMajority(Collection<RaftPeer> members, Set<RaftPeerId> confirmedBy) {
-        long confirmed = members.stream()
-                .map(RaftPeer::getId)
-                .filter(confirmedBy::contains)
-                .count();
+        int confirmed = 0;
+        for (RaftPeer member : members) {
+            confirmed += confirmedBy.contains(member.getId()) ? 1 : 0;
+        }
         return 2 * confirmed > members.size();
     }
 
     private void finish(Round finished) {
         synchronized (lock) {
             if (round == finished) {
+                lastConfirmedBy = finished.confirmedBy;
                 round = null;
             }
         }

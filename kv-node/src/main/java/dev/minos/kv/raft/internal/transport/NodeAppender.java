@@ -6,6 +6,7 @@ import dev.minos.kv.internal.cluster.StampingRpc;
 import dev.minos.kv.raft.ObservedGrpc;
 import java.lang.reflect.Method;
 import java.util.Iterator;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -21,6 +22,7 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,11 +31,16 @@ import org.jspecify.annotations.Nullable;
  * Runs on the appender's own threads.
  */
 public final class NodeAppender extends GrpcLogAppender {
+    private static final long COMMIT_INFO_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private final Observers.Group group;
     private final ClusterIdentity identity;
     private final ChunkBuffers buffers;
     private final AtomicLong chunks = new AtomicLong();
+    private final AppenderSignal signal = new AppenderSignal();
     private volatile boolean isNewListener;
+    private volatile boolean sendsSnapshot;
+    private long commitInfoDueNanos = System.nanoTime();
 
     private NodeAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower, Observers observers) {
         super(division, leader, follower);
@@ -82,15 +89,52 @@ public final class NodeAppender extends GrpcLogAppender {
     }
 
     @Override
+    public AwaitForSignal getEventAwaitForSignal() {
+        return signal;
+    }
+
+    /**
+     * Ratis wakes every appender after each reply and whenever any follower's commit index moves: some twenty times for
+     * one entry among five nodes, nearly always to find nothing to send. Any thread.
+     */
+    @Override
+    public void notifyLogAppender() {
+        if (sendsSnapshot || getLeaderState().isFollowerBootstrapping(getFollower()) || hasWork()) {
+            signal.signal();
+        }
+    }
+
+    private boolean hasWork() {
+        try {
+            return shouldSendAppendEntries();
+        } catch (IllegalStateException logIsClosed) {
+            return true;
+        }
+    }
+
+    @Override
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
             throws RaftLogIOException {
+        sendsSnapshot = false;
         AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
         if (request == null) {
             return null;
         }
-        // Until it restarts, a new listener has the role of a follower. This flag keeps its election timer off.
-        return Envelopes.stamped(
-                isNewListener ? request.toBuilder().setInitializing(true).build() : request, identity);
+        AppendEntriesRequestProto.Builder changed = request.toBuilder();
+        if (isNewListener) {
+            // Until it restarts, a new listener has the role of a follower. This flag keeps its election timer off.
+            changed.setInitializing(true);
+        }
+        // The addresses and commit indexes of all members are most of a small request. A follower uses them only to
+        // keep log entries that others still need, for which old values are safe.
+        long now = System.nanoTime();
+        if (now - commitInfoDueNanos >= 0 || changed.getInitializing()) {
+            commitInfoDueNanos = now + COMMIT_INFO_NANOS;
+        } else {
+            changed.clearCommitInfos();
+        }
+        return changed.setServerRequest(identity.stamp(request.getServerRequest()))
+                .build();
     }
 
     @Override
@@ -109,6 +153,7 @@ public final class NodeAppender extends GrpcLogAppender {
 
     @Override
     public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(String requestId, SnapshotInfo snapshot) {
+        sendsSnapshot = true;
         Iterable<InstallSnapshotRequestProto> requests = group.transfers()
                 .noting(getFollower(), buffers.holding(super.newInstallSnapshotRequests(requestId, snapshot)));
         return () -> stamped(requests.iterator());

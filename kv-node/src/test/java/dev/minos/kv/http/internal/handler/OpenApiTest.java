@@ -27,7 +27,8 @@ final class OpenApiTest {
     private static List<Route> served() {
         return Stream.concat(
                         Routes.early(null).stream(),
-                        Routes.serving(null, null, Limits.DEFAULT, null, new Metrics(null), null, null, Runnable::run)
+                        Routes.serving(
+                                null, null, Limits.DEFAULT, null, new Metrics(null), null, null, null, Runnable::run)
                                 .stream())
                 .toList();
     }

@@ -17,6 +17,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -46,6 +47,65 @@ final class ReadIndexTest {
         assertFalse(read.isDone());
         n2.replies(AppendResult.SUCCESS, 5, n2.nextCallId);
         assertEquals(17, read.join());
+    }
+
+    @Test
+    void theNextRoundAsksOnlyThoseWhoConfirmedTheLastOneUntilItIsWidened() {
+        confirmFirstRoundBy(n3);
+        CompletableFuture<Long> read = index.start(n1.division);
+        assertTrue(n3.triggered);
+        assertFalse(n2.triggered);
+        index.askAll();
+        assertTrue(n2.triggered);
+        assertFalse(read.isDone(), "an earlier confirmation does not count again");
+        n2.replies(AppendResult.SUCCESS, 5, n2.nextCallId);
+        assertTrue(read.isDone());
+    }
+
+    @Test
+    void everyoneIsAskedWhenTheLastConfirmationsAreNoMajorityAnyMore() {
+        confirmFirstRoundBy(n3);
+        n1.members = peers("n1", "n2");
+        index.start(n1.division);
+        assertTrue(n2.triggered);
+    }
+
+    @Test
+    void aTriggerThatRatisDroppedIsRepeatedAtTheNextReply() {
+        n2.nextCallId = 10;
+        index.start(n1.division);
+        n2.triggered = false;
+        n2.replies(AppendResult.SUCCESS, 5, 8);
+        assertTrue(n2.triggered);
+        n2.triggered = false;
+        n2.nextCallId = 11;
+        n2.replies(AppendResult.SUCCESS, 5, 9);
+        assertFalse(n2.triggered, "the heartbeat of this round is on its way");
+    }
+
+    @Test
+    void aReadingFollowerIsSentTheCommitIndexOnceNoEntriesAreInFlight() {
+        n2.commit = 3;
+        n2.match = 4;
+        n2.next = 6;
+        index.announceCommit("n2", 4);
+        index.announceCommit("unknown", 4);
+        assertFalse(n2.triggered || n3.triggered);
+        n2.match = 5;
+        n2.replies(AppendResult.SUCCESS, 5, 0);
+        assertTrue(n2.triggered);
+        n2.triggered = false;
+        n2.replies(AppendResult.SUCCESS, 5, 1);
+        index.announceCommit("n2", 3);
+        assertFalse(n2.triggered || n3.triggered);
+    }
+
+    private void confirmFirstRoundBy(Appender follower) {
+        CompletableFuture<Long> read = index.start(n1.division);
+        follower.replies(AppendResult.SUCCESS, 5, follower.nextCallId++);
+        assertTrue(read.isDone());
+        n2.triggered = false;
+        n3.triggered = false;
     }
 
     @Test
@@ -179,11 +239,21 @@ final class ReadIndexTest {
         final RaftPeerId id;
         long nextCallId;
         boolean triggered;
+        long commit;
+        long match;
+        long next;
+        final FollowerInfo follower = fake(FollowerInfo.class, (method, arguments) -> switch (method) {
+            case "getCommitIndex" -> commit;
+            case "getMatchIndex" -> match;
+            case "getNextIndex" -> next;
+            default -> throw new UnsupportedOperationException(method);
+        });
 
         Appender(String name) {
             id = RaftPeerId.valueOf(name);
             appender = fake(LogAppender.class, (method, arguments) -> switch (method) {
                 case "getFollowerId" -> id;
+                case "getFollower" -> follower;
                 case "getCallId" -> nextCallId;
                 case "getCallIdComparator" -> Comparator.<Long>naturalOrder();
                 case "triggerHeartbeat" -> {
