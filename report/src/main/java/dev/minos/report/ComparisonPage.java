@@ -9,7 +9,6 @@ import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
 import dev.minos.report.internal.section.Digest;
 import dev.minos.report.internal.section.VerdictText;
-import dev.minos.report.internal.section.ViolationPicture;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -267,9 +266,9 @@ public final class ComparisonPage {
         for (int i = 0; i < n; i++) {
             double x = 50 + 840 * (i + 0.5) / n * digest.seconds() / longest;
             double y = 170 - 155 * digest.perSecond(i) / most;
-            points.append(ViolationPicture.number(x))
+            points.append(Formats.number(x))
                     .append(',')
-                    .append(ViolationPicture.number(y))
+                    .append(Formats.number(y))
                     .append(' ');
         }
         return points.toString().strip();

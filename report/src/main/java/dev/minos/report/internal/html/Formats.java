@@ -49,6 +49,11 @@ public final class Formats {
         return out.toString();
     }
 
+    /** A coordinate or length in a drawing. */
+    public static String number(double value) {
+        return String.format(Locale.ROOT, value == Math.rint(value) ? "%.0f" : "%.1f", value);
+    }
+
     public static String count(long n) {
         return String.format(Locale.ROOT, "%,d", n);
     }

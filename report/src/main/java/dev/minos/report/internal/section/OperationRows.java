@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
+import dev.minos.report.internal.anomaly.OperationText;
 import dev.minos.report.internal.data.OperationGroups;
 import dev.minos.report.internal.data.Selection;
 import dev.minos.report.internal.html.Formats;

@@ -1,6 +1,7 @@
 package dev.minos.report.internal.section;
 
 import dev.minos.checker.measure.ReadStaleness;
+import dev.minos.report.internal.anomaly.WhySection;
 import dev.minos.report.internal.data.ModeVerdict;
 import dev.minos.report.internal.data.OperationGroups;
 import dev.minos.report.internal.data.Run;

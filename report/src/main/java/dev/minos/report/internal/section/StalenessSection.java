@@ -107,7 +107,7 @@ public final class StalenessSection {
                 rows.add(Markup.of(
                         "<li><span>{}</span><i style=\"width:{}rem\"></i><b>{}</b></li>",
                         names.get(i),
-                        ViolationPicture.number(Math.max(0.2, 5.0 * counts[i] / most)),
+                        Formats.number(Math.max(0.2, 5.0 * counts[i] / most)),
                         Formats.count(counts[i])));
             }
         }

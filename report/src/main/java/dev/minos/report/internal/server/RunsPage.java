@@ -5,7 +5,6 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
 import dev.minos.report.internal.section.VerdictText;
-import dev.minos.report.internal.section.ViolationPicture;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -149,12 +148,12 @@ public final class RunsPage {
         for (int i = 0; i < runs.size(); i++) {
             double x = 50 + 380.0 * i / Math.max(1, runs.size() - 1);
             double y = 105 - 90 * value.applyAsDouble(runs.get(i)) / most;
-            String at = ViolationPicture.number(x) + "," + ViolationPicture.number(y);
+            String at = Formats.number(x) + "," + Formats.number(y);
             line.append(at).append(' ');
             marks.add(Markup.of(
                     "<circle cx=\"{}\" cy=\"{}\" r=\"3.5\"><title>{}: {}</title></circle>",
-                    ViolationPicture.number(x),
-                    ViolationPicture.number(y),
+                    Formats.number(x),
+                    Formats.number(y),
                     Formats.visible(Objects.requireNonNullElse(runs.get(i).started(), ""), 30),
                     String.format(Locale.ROOT, "%.1f", value.applyAsDouble(runs.get(i)))));
         }

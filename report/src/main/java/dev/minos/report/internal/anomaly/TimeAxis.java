@@ -1,4 +1,4 @@
-package dev.minos.report.internal.section;
+package dev.minos.report.internal.anomaly;
 
 import dev.minos.history.History;
 import dev.minos.history.Operation;

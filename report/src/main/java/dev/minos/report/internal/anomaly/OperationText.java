@@ -1,15 +1,15 @@
-package dev.minos.report.internal.section;
+package dev.minos.report.internal.anomaly;
 
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.report.internal.html.Formats;
 
 /** An operation in a few words. */
-final class OperationText {
+public final class OperationText {
     private OperationText() {}
 
     /** What was asked and what came back, without the key: {@code read → "v41"}. */
-    static String label(Operation op) {
+    public static String label(Operation op) {
         String outcome = outcome(op);
         return what(op) + (outcome.isEmpty() ? "" : ", " + outcome);
     }

@@ -1,4 +1,4 @@
-package dev.minos.report.internal.section;
+package dev.minos.report.internal.anomaly;
 
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Why a mode was convicted: each violation in words, as a picture and as a table. */
-final class WhySection {
+public final class WhySection {
     /** Violations of one mode that are drawn; the others are named. */
     private static final int PICTURES = 4;
 
@@ -27,7 +27,7 @@ final class WhySection {
     private final FaultContext circumstances;
     private final Map<Long, Operation> operations;
 
-    WhySection(Run run) {
+    public WhySection(Run run) {
         this.run = run;
         circumstances = new FaultContext(run.faults(), run.tracks());
         operations = find(run);
@@ -52,7 +52,7 @@ final class WhySection {
         return found;
     }
 
-    Markup markup() {
+    public Markup markup() {
         List<Markup> parts = new ArrayList<>();
         run.judgement().modes().stream()
                 .filter(ModeVerdict::violated)

@@ -1,4 +1,6 @@
-package dev.minos.report.internal.section;
+package dev.minos.report.internal.anomaly;
+
+import static dev.minos.report.internal.html.Formats.number;
 
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -12,14 +14,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
  * Draws the few operations of a violation: clients as lanes, a bar from invocation to completion, behind them the
  * faults in force, below them who led as each node saw it. Drawn without script, so that it prints.
  */
-public final class ViolationPicture {
+final class ViolationPicture {
     private static final double LEFT = 84;
     /** The width of a page on a desk. */
     private static final double FITTING = 1080;
@@ -320,9 +321,5 @@ public final class ViolationPicture {
         return span.role()
                 + (leader == null || span.leads() ? "" : " of " + Formats.visible(leader, 20))
                 + span.termAfter(", term ");
-    }
-
-    public static String number(double value) {
-        return String.format(Locale.ROOT, value == Math.rint(value) ? "%.0f" : "%.1f", value);
     }
 }
