@@ -10,12 +10,12 @@
   </parent>
 
   <artifactId>report</artifactId>
+  <name>report</name>
   <description>Turns the files of a run into HTML pages, and serves them.</description>
 
   <dependencies>
     <dependency><groupId>dev.minos</groupId><artifactId>checker</artifactId></dependency>
     <dependency><groupId>dev.minos</groupId><artifactId>fault-injector</artifactId></dependency>
-    <dependency><groupId>dev.minos</groupId><artifactId>harness</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <!-- Serves the pages of minos serve. -->

@@ -1,13 +1,13 @@
 package dev.minos.report;
 
 import dev.minos.report.internal.data.ModeVerdict;
-import dev.minos.report.internal.data.OperationGroups;
 import dev.minos.report.internal.data.RunDirectories;
 import dev.minos.report.internal.data.VerdictFile;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
 import dev.minos.report.internal.section.Digest;
+import dev.minos.report.internal.section.SaturationNote;
 import dev.minos.report.internal.section.VerdictText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -126,8 +126,9 @@ public final class ComparisonPage {
         for (ModeVerdict now : after.modes()) {
             ModeVerdict then = before.mode(now.mode());
             if (then != null && !then.verdict().equals(now.verdict())) {
-                changes.add(scenario + Formats.visible(now.mode(), 40) + " reads were " + then.verdict() + ", and are "
-                        + now.verdict() + " now.");
+                boolean reads = !then.isOfItsOwn() && !now.isOfItsOwn();
+                changes.add(scenario + Formats.visible(now.mode(), 40) + (reads ? " reads were " : " was ")
+                        + then.verdict() + (reads ? ", and are " : ", and is ") + now.verdict() + " now.");
             }
         }
         return changes;
@@ -138,16 +139,22 @@ public final class ComparisonPage {
         for (Digest.Cost cost : now.costs()) {
             Digest.Cost old = then.cost(cost.kind());
             if (old != null) {
-                rows.add(rows(cost.kind(), new Side(then, old), new Side(now, cost)));
+                rows.add(rows(new Side(then, old), new Side(now, cost)));
             }
         }
-        return Markup.of("""
+        return Markup.of(
+                """
                 <article class="run"><h2>{}</h2>
                 <div class="scroll" tabindex="0" role="group" aria-label="Before and after"><table class="tallies">
                 <thead><tr><th scope="col">kind</th><th scope="col" class="n">before</th><th scope="col" class="n">after</th>
-                <th scope="col" class="n">change</th></tr></thead>{}</table></div>
+                <th scope="col" class="n">change</th></tr></thead>{}</table></div>{}{}
                 <h3>Answers a second, over the run</h3>{}</article>
-                """, Formats.visible(scenario, 80), rows, curve(then, now));
+                """,
+                Formats.visible(scenario, 80),
+                rows,
+                SaturationNote.of(then.judgement(), "the run before"),
+                SaturationNote.of(now.judgement(), "the run after"),
+                curve(then, now));
     }
 
     /** One kind of operation in one of the two runs. */
@@ -171,16 +178,24 @@ public final class ComparisonPage {
 
         String verdict() {
             @Nullable ModeVerdict mode = digest.judgement().mode(cost.kind());
-            return mode == null ? "–" : mode.verdict();
+            return mode == null ? "" : mode.verdict();
+        }
+
+        String anomalies() {
+            @Nullable ModeVerdict mode = digest.judgement().mode(cost.kind());
+            return mode == null ? "" : VerdictText.anomalies(mode);
+        }
+
+        String guarantee() {
+            return VerdictText.guarantee(digest.info(), cost.kind());
         }
     }
 
-    private static Markup rows(String kind, Side then, Side now) {
+    private static Markup rows(Side then, Side now) {
         List<Markup> rows = new ArrayList<>();
-        if (!kind.equals(OperationGroups.WRITE)) {
-            rows.add(row(
-                    "verdict", then.verdict(), now.verdict(), then.verdict().equals(now.verdict()) ? "" : "changed"));
-        }
+        rows.add(words("claims", then.guarantee(), now.guarantee()));
+        rows.add(words("verdict", then.verdict(), now.verdict()));
+        rows.add(words("anomalies", then.anomalies(), now.anomalies()));
         if (then.cost().stale() >= 0 && now.cost().stale() >= 0) {
             rows.add(row(
                     "stale reads",
@@ -197,8 +212,16 @@ public final class ComparisonPage {
         rows.add(millis("longest silence", then.silence(), now.silence()));
         return Markup.of(
                 "<tbody><tr class=\"part\"><th colspan=\"4\" scope=\"rowgroup\"><span>{}</span></th></tr>{}</tbody>",
-                OperationGroups.label(Formats.visible(kind, 40)).replace("`", ""),
+                Formats.visible(now.cost().label(), 60),
                 rows);
+    }
+
+    /** No row if neither run has a value. A run of an older version may lack one, which is no change. */
+    private static Markup words(String name, String then, String now) {
+        boolean changed = !then.isEmpty() && !now.isEmpty() && !then.equals(now);
+        return Markup.when(
+                !(then + now).isEmpty(),
+                row(name, then.isEmpty() ? "–" : then, now.isEmpty() ? "–" : now, changed ? "changed" : ""));
     }
 
     private static Markup millis(String name, double then, double now) {

@@ -34,9 +34,6 @@ import java.util.stream.Stream;
 public final class ReportPage {
     public static final String FILE = "report.html";
 
-    /** A few numbers of a run for the list of all runs, which has no time to read histories. */
-    public static final String SUMMARY = "summary.json";
-
     /** What the whole page may come to, beside style sheets and scripts. */
     private static final int ROOM_BYTES = 4_600_000;
     /** Below this nothing can be shown of a run; a suite of so many runs is more than one page. */
@@ -91,10 +88,10 @@ public final class ReportPage {
 
     private void add(Path runDirectory, int runs) throws IOException {
         Run run = Run.read(runDirectory);
-        OperationGroups kinds = OperationGroups.of(run.history());
+        OperationGroups kinds = OperationGroups.of(run);
         writeSummary(runDirectory, run, kinds);
         rows.add(new Summary.Row(run.anchor(), run.info(), run.judgement()));
-        List<ReadStaleness> staleness = StalenessSection.measure(run.history());
+        List<ReadStaleness> staleness = StalenessSection.measure(run);
         RunSection section = new RunSection(run, kinds, staleness);
         Markup markup = section.markup(runs == 1 ? Markup.NONE : section.verdict());
         sections.add(markup);
@@ -117,13 +114,13 @@ public final class ReportPage {
                 .parts()
                 .get(0);
         long answers = whole.tallies().stream().mapToLong(Tally::ok).sum();
-        Tally writes = whole.tallies().get(kinds.names().indexOf(OperationGroups.WRITE));
+        int writes = kinds.names().indexOf(OperationGroups.WRITE);
         String json = String.format(
                 Locale.ROOT,
                 "{\"answersPerSecond\":%.1f,\"longestWriteSilenceMillis\":%.1f}%n",
                 answers / run.servedSeconds(),
-                writes.longestGapNanos() / 1e6);
-        Files.writeString(runDirectory.resolve(SUMMARY), json);
+                writes < 0 ? -1 : whole.tallies().get(writes).longestGapNanos() / 1e6);
+        Files.writeString(runDirectory.resolve(RunFiles.SUMMARY), json);
     }
 
     private String suiteName(RunInfo first) throws IOException {
@@ -134,7 +131,7 @@ public final class ReportPage {
     private static String meta(RunInfo info) {
         String seed = info.seed().isEmpty() ? "" : "seed " + info.seed();
         return Formats.visible(
-                Stream.of(Formats.date(info.started()), seed)
+                Stream.of(info.system(), Formats.date(info.started()), seed)
                         .filter(s -> !s.isEmpty())
                         .reduce((a, b) -> a + " · " + b)
                         .orElse(""),

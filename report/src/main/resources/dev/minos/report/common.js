@@ -17,7 +17,12 @@ const minos = (() => {
     return made;
   }
 
-  const kindColour = kind => style("--kind-" + Math.min(kind, 4));
+  // The style sheet has colours for the first kinds; further ones get hues a golden angle apart. -1 is the grey of failures.
+  const PALETTE = 7;
+  const kindVariable = kind => (kind < 0 ? "--kind-failed" : "--kind-" + kind);
+  const kindHue = kind => `hsl(${Math.round((kind * 137.5) % 360)} 60% 50%)`;
+  const kindColour = kind => (kind < PALETTE ? style(kindVariable(kind)) : kindHue(kind));
+  const kindCss = kind => (kind < PALETTE ? `var(${kindVariable(kind)})` : kindHue(kind));
   const kindLabel = name => (name === "write" ? "writes" : name === "read" ? "reads" : name + " reads");
 
   function figures(value) {
@@ -34,5 +39,5 @@ const minos = (() => {
     return value >= 1e6 ? figures(value / 1e6) + " MB" : value >= 1e3 ? figures(value / 1e3) + " kB" : figures(value) + " B";
   }
 
-  return { style, element, drawing, kindColour, kindLabel, figures, millis, bytes };
+  return { style, element, drawing, kindColour, kindCss, kindLabel, figures, millis, bytes };
 })();

@@ -3,10 +3,10 @@
 //
 // state: suite, scenario, number, of, phase, now, elapsed, expected (s; now is the run's clock), nodes [{name, role, term,
 // leader, commit}], links [{from, to, trouble, rate}], faults [{id, fault, from, to}], troubles [..], kinds [{name,
-// answers, failed, unknown (a second), total, median, p99 (ms)}], verdicts [{mode, verdict, expectation, met, sentence}],
-// done [{scenario, outcome, sentence}], over, outcome, sentence, directory
+// answers, failed, unknown (a second), total, median, p99 (ms)}], verdicts [{mode, guarantee, verdict, expectation, met,
+// sentence}], done [{scenario, outcome, sentence}], over, outcome, sentence, directory
 (() => {
-  const { element, drawing, kindColour, kindLabel, figures, millis, bytes, style } = minos;
+  const { element, drawing, kindColour, kindCss, kindLabel, figures, millis, bytes, style } = minos;
   const REMEMBERED = 120;
   const token = new URLSearchParams(location.search).get("token");
   const find = id => document.getElementById(id);
@@ -48,7 +48,7 @@
         element(
           "tr",
           { "data-mode": v.mode },
-          element("th", { scope: "row" }, v.mode),
+          element("th", { scope: "row" }, v.mode, ...(v.guarantee ? [element("small", {}, "claims " + (v.guarantee === "none" ? "no guarantee" : v.guarantee))] : [])),
           element("td", { class: "cell-" + v.verdict + (v.met ? "" : " unmet") }, element("span", {}, (MARK[v.verdict] || "? ") + v.verdict), ...(v.sentence ? [element("small", {}, v.sentence)] : [])),
           element("td", {}, v.expectation === "any" ? "anything goes" : v.expectation),
         ),
@@ -153,7 +153,7 @@
     find("charts").append(box);
     names.forEach((name, k) => {
       const mark = element("i", {});
-      mark.style.color = `var(--kind-${Math.min(k, 4)})`;
+      mark.style.color = kindCss(k);
       legend.append(element("li", {}, mark, kindLabel(name)));
     });
     const common = { stroke: () => style("--quiet"), font: "11px system-ui, sans-serif" };

@@ -1,7 +1,7 @@
 "use strict";
 // Shows one operation of a run: what it was, its neighbours, and what its node logged at that moment.
 (() => {
-  const { element, kindLabel, millis } = minos;
+  const { element, millis } = minos;
   const [TIME, MS, KIND, OUTCOME, INDEX, SPAN, CLIENT, LABEL, KEY, NODE, FLAGS] = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
   const DRAWN = 1;
   const WHOLE = 2;
@@ -96,7 +96,7 @@
     const close = element("button", { type: "button", class: "close" }, "Close");
     const card = element("div", { class: "op-card", role: "region", tabindex: "-1", "aria-label": "Operation " + index }, close);
     if (row) card.append(...content(book, row, host, opener));
-    else card.append(element("p", {}, "This page does not carry operation " + index + "; history.jsonl has it."));
+    else card.append(element("p", {}, "This page does not carry operation " + index + "; the history file has it."));
     const shut = () => {
       card.remove();
       opener?.focus?.({ preventScroll: true });
@@ -114,9 +114,9 @@
     const { data } = book;
     const node = nodeOf(book, row);
     const took = row[MS] == null ? "never answered" : (row[SPAN] == null ? "given up after " : "took ") + millis(row[MS]);
-    const facts = [kindLabel(data.kinds[row[KIND]]), node && "asked of " + node, "invoked at " + row[TIME].toFixed(3) + " s", took];
+    const facts = [data.kinds[row[KIND]], node && "asked of " + node, "invoked at " + row[TIME].toFixed(3) + " s", took];
     const parts = [
-      element("p", { class: "what" }, element("b", {}, "operation " + row[INDEX]), " by client " + row[CLIENT] + ": ", element("bdi", {}, row[LABEL]), " on ", element("bdi", {}, keyOf(book, row))),
+      element("p", { class: "what" }, element("b", {}, "operation " + row[INDEX]), " by process " + row[CLIENT] + ": ", element("bdi", {}, row[LABEL]), keyOf(book, row) && " on ", element("bdi", {}, keyOf(book, row))),
       element("p", {}, facts.filter(Boolean).join(", ") + minos.faultsAt(data, row[TIME])),
     ];
     const said = data.nodes.filter(n => n.spans.length).map(n => n.name + " " + minos.roleAt(n, endTime(row)));
@@ -157,7 +157,7 @@
         ),
       );
     }
-    const heads = ["index", "", "operation", "key", "client", "node", "invoked", "took", "when"];
+    const heads = ["index", "", "operation", "key", "process", "node", "invoked", "took", "when"];
     const head = element("thead", {}, element("tr", {}, ...heads.map(name => element("th", { scope: "col" }, name))));
     return element("div", { class: "scroll", tabindex: "0", role: "group", "aria-label": "Neighbours" }, element("table", { class: "neighbours" }, head, body));
   }

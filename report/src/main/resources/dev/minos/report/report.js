@@ -2,7 +2,7 @@
 // Draws the charts of report.html. Everything comes from the JSON in #minos-data; text is only ever set as text.
 (() => {
   const all = JSON.parse(document.getElementById("minos-data").textContent);
-  const { style, element, kindColour, kindLabel, figures, millis, bytes, faultsAt, roleAt } = minos;
+  const { style, element, kindColour, kindCss, figures, millis, bytes, faultsAt, roleAt } = minos;
   const drawn = [];
   const books = new Map();
 
@@ -16,14 +16,14 @@
   function charts(host, data) {
     const group = { key: "run-" + host.dataset.run, members: [], zoomed: null };
     const times = Array.from({ length: data.slices }, (_, i) => data.start + (i + 0.5) * data.slice);
-    const kinds = data.kinds.map((name, k) => ({ name, k, label: kindLabel(name) }));
+    const kinds = data.kinds.map((label, k) => ({ k, label }));
 
     chart(host, group, data, {
       title: "Answers a second",
       x: times,
       lines: [
         ...kinds.map(({ k, label }) => ({ label, kind: k, values: data.answered[k] })),
-        { label: "failed or unknown", kind: 4, dashed: true, values: sum(data.unanswered) },
+        { label: "failed or unknown", kind: -1, dashed: true, values: sum(data.unanswered) },
       ],
       format: figures,
     });
@@ -49,7 +49,7 @@
     if (rows.length === total) return "Curves are of all operations, and each of the " + count(total) + " operations can be clicked.";
     return (
       "Curves are of all " + count(total) + " operations. Of single ones this page carries " + count(rows.length) +
-      ": those of violations and of the same key meanwhile, failed and unknown ones, the slowest of each moment, a random sample of the others, and the neighbours of these. history.jsonl has all."
+      ": those of violations and of the same key meanwhile, failed and unknown ones, the slowest of each moment, a random sample of the others, and the neighbours of these. The history file has all."
     );
   }
 
@@ -165,7 +165,7 @@
   function legend(parts, lines, toggle) {
     lines.forEach((line, i) => {
       const mark = element("i", line.dashed ? { class: "dashed" } : {});
-      mark.style.color = `var(--kind-${Math.min(line.kind, 4)})`;
+      mark.style.color = kindCss(line.kind);
       const button = element("button", { type: "button", "aria-pressed": "true" }, mark, line.label);
       button.addEventListener("click", () => {
         const shown = button.getAttribute("aria-pressed") !== "true";
@@ -456,7 +456,7 @@
       for (const [t, index] of node.commits) row[at.get(t)] = index;
       return row;
     });
-    const lines = data.nodes.map((node, i) => ({ label: node.name, kind: i % 5 }));
+    const lines = data.nodes.map((node, i) => ({ label: node.name, kind: i }));
     const made = plot(
       parts,
       group,
@@ -552,6 +552,7 @@
 
   document.querySelectorAll(".why-figure").forEach(figure => {
     const run = figure.closest("article.run")?.id;
+    if (!all[run]) return;
     figure.querySelectorAll("svg [data-op]").forEach(operation => {
       operation.setAttribute("tabindex", "0");
       operation.setAttribute("role", "button");

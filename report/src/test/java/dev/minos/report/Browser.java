@@ -3,6 +3,7 @@ package dev.minos.report;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minos.fault.Trees;
+import dev.minos.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,13 +36,11 @@ final class Browser implements AutoCloseable {
             "\"method\":\"Network.requestWillBeSent\".*?\"request\":\\{.*?\"url\":\"([^\"]*)\"", Pattern.DOTALL);
 
     final ChromeDriver driver;
-    private final Path pictures;
     private final Path scratch;
 
-    private Browser(ChromeDriver driver, Path pictures, Path scratch) throws IOException {
+    private Browser(ChromeDriver driver, Path scratch) {
         this.driver = driver;
         this.scratch = scratch;
-        this.pictures = Files.createDirectories(pictures);
     }
 
     /** Starts the browser, or skips the test where there is none. */
@@ -77,7 +76,7 @@ final class Browser implements AutoCloseable {
                 .build();
         ChromeDriver driver = new ChromeDriver(service, options);
         driver.manage().timeouts().pageLoadTimeout(Duration.ofSeconds(90)).scriptTimeout(Duration.ofSeconds(60));
-        return new Browser(driver, Path.of(System.getProperty("minos.screenshots", "target/screenshots")), scratch);
+        return new Browser(driver, scratch);
     }
 
     Browser open(Path page) {
@@ -137,13 +136,10 @@ final class Browser implements AutoCloseable {
 
     /** Waits until the expression is true in the page. */
     void await(String expression) {
-        long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-        while (!Boolean.TRUE.equals(run("return !!(" + expression + ")"))) {
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError("never true in the page: " + expression + "\n" + complaints());
-            }
-            run("return new Promise(done => setTimeout(done, 50))");
-        }
+        Await.until(
+                () -> expression + " in the page; console: " + complaints(),
+                Duration.ofSeconds(30),
+                () -> Boolean.TRUE.equals(run("return !!(" + expression + ")")));
     }
 
     /** A picture for the documentation, too: smaller, and only where {@code -Dminos.images=DIR} names a directory. */
@@ -155,9 +151,12 @@ final class Browser implements AutoCloseable {
         picture(name);
     }
 
-    /** The whole page as a picture, kept under target/screenshots. */
-    Path picture(String name) throws IOException {
-        return Files.write(pictures.resolve(name + ".png"), picture(9_000, 1));
+    /** The whole page as a picture, where {@code -Dminos.screenshots=DIR} names a directory. */
+    void picture(String name) throws IOException {
+        String screenshots = System.getProperty("minos.screenshots");
+        if (screenshots != null) {
+            Files.write(Files.createDirectories(Path.of(screenshots)).resolve(name + ".png"), picture(9_000, 1));
+        }
     }
 
     private byte[] picture(int mostHeight, double scale) {

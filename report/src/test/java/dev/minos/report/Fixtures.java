@@ -59,7 +59,7 @@ public final class Fixtures {
                 Map.of(
                         fixture.index(first), "the write it read",
                         fixture.index(lost), "may have happened",
-                        fixture.index(second), "the newer write",
+                        fixture.index(second), "the newer state, acknowledged",
                         fixture.index(stale), "stale read"));
         RunFixture.stale(fixture.mode("stale", "violated", "any", true), 1_524, 60, 3_100);
         return fixture;
@@ -115,6 +115,57 @@ public final class Fixtures {
                 .fault(1, "isolate n3", "isolate leader", 30 * S, 40 * S)
                 .status(120 * S, 30 * S, 40 * S, 32 * S)
                 .write();
+    }
+
+    /** An outside workload with eight read modes of its own, on a saturated machine. */
+    static Path bank(Path directory) {
+        RunFixture fixture = new RunFixture(directory, "bank");
+        fixture.run.put("workload", "bank");
+        List<String> modes = List.of("serializable", "read-committed", "m3", "m4", "m5", "m6", "m7", "any-replica");
+        fixture.verdict("violated", "bank: read-committed broke its promise.");
+        for (int m = 0; m < modes.size(); m++) {
+            String mode = modes.get(m);
+            fixture.run
+                    .withArray("readModes")
+                    .addObject()
+                    .put("name", mode)
+                    .put("guarantee", m < 2 ? mode : "none")
+                    .put("role", m == 0 ? "strongest" : "other");
+            fixture.mode(mode, "kept", "kept", true).put("keys", 0).put("promise", "the total is constant");
+            for (int i = 0; i < 20; i++) {
+                long at = i * 100L * MS;
+                fixture.op(new Op(m, "read", null, Map.of("a", 50, "b", 50), mode, "n1", at, at + (m + 1) * MS, "ok"));
+            }
+        }
+        Object move = Map.of("from", "a", "to", HOSTILE, "amount", 3);
+        Op transfer = new Op(900, "transfer", null, move, "read-committed", "n1", 2_000 * MS, 2_009 * MS, "ok");
+        Op read = new Op(
+                901,
+                "read",
+                null,
+                List.of(List.of("a", 47), List.of("b", 50)),
+                "read-committed",
+                "n2",
+                2_003 * MS,
+                2_005 * MS,
+                "ok");
+        fixture.op(transfer).op(read);
+        ObjectNode mode =
+                fixture.mode("read-committed", "violated", "any", true).put("promise", "the total is constant");
+        mode.put("met", false).putObject("details").putArray("refuted").add("serializable");
+        for (int i = 0; i < 6; i++) {
+            ObjectNode anomaly = mode.withArray("anomalies").addObject();
+            anomaly.put("name", i < 5 ? "read-skew" : "overdraft").put("description", "A read saw a total of 9" + i);
+            ObjectNode fact = anomaly.putArray("evidence").addObject();
+            fact.put("text", "the read saw the debit").put("edge", "wr");
+            fact.putArray("operations").add(fixture.index(transfer)).add(fixture.index(read));
+        }
+        fixture.verdict
+                .putObject("saturation")
+                .put("saturated", true)
+                .put("cpuUtilization", 0.97)
+                .put("schedulingDelayMillis", 12);
+        return fixture.write();
     }
 
     static Path suite(Path directory) {

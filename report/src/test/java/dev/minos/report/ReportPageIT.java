@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.history.Histories;
+import dev.minos.history.History;
+import dev.minos.report.internal.history.CheckedHistory;
+import dev.minos.report.internal.history.HistoryReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -164,6 +168,34 @@ class ReportPageIT {
         assertEquals(0, browser.all("img").size());
         assertEquals(true, browser.run("return document.documentElement.scrollWidth <= innerWidth"));
         browser.picture("report-hostile");
+    }
+
+    @Test
+    void eachOfManyReadModesHasItsOwnColourAndAnOutsideOperationOpens() throws IOException {
+        open(Fixtures.bank(directory));
+        assertEquals(9L, browser.run("""
+                const marks = document.querySelector('.chart').querySelectorAll('.legend i');
+                return new Set([...marks].map(mark => getComputedStyle(mark).color)).size;
+                """));
+        assertTrue(browser.find(".charts-section .warning").isDisplayed());
+        browser.run("document.querySelector('svg.violation .op').focus()");
+        browser.driver.switchTo().activeElement().sendKeys(Keys.ENTER);
+        browser.await("document.querySelector('.op-card .what')?.textContent.includes('transfer {')");
+        assertEquals(0, browser.all("img").size());
+        browser.picture("report-bank");
+    }
+
+    @Test
+    void aCheckedHistoryWithTimesHasCharts() throws IOException {
+        History history = Histories.read(Fixtures.unknown(directory).resolve("history.jsonl"));
+        HistoryReport report = new HistoryReport(1);
+        report.add(
+                new CheckedHistory("h", "jsonl", "kv", history, "unknown", "Unknown", List.of(), List.of(), List.of()));
+        browser.complaints();
+        browser.open(Files.writeString(directory.resolve("check.html"), report.html()))
+                .scrollThrough();
+        assertChartsHavePoints(3);
+        assertEquals(List.of(), browser.complaints());
     }
 
     @Test

@@ -37,7 +37,7 @@ final class RunFixture {
     record Op(
             int process,
             String f,
-            String key,
+            @Nullable String key,
             @Nullable Object value,
             @Nullable String mode,
             @Nullable String node,
@@ -310,9 +310,10 @@ final class RunFixture {
         Op op = event.op();
         ObjectNode line = JSON.createObjectNode();
         line.put("index", index).put("time", event.nanos()).put("process", op.process());
-        line.put("type", event.invocation() ? "invoke" : op.type())
-                .put("f", op.f())
-                .put("key", op.key());
+        line.put("type", event.invocation() ? "invoke" : op.type()).put("f", op.f());
+        if (op.key() != null) {
+            line.put("key", op.key());
+        }
         boolean asked = !op.f().equals("read");
         if (asked || (!event.invocation() && op.type().equals("ok"))) {
             line.set("value", JSON.valueToTree(op.value()));

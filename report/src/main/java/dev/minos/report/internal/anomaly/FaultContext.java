@@ -1,20 +1,24 @@
 package dev.minos.report.internal.anomaly;
 
+import dev.minos.checker.Counterexample.Role;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.report.internal.data.FaultWindow;
 import dev.minos.report.internal.data.NodeSpan;
 import dev.minos.report.internal.data.NodeTrack;
+import dev.minos.report.internal.data.Violation;
 import dev.minos.report.internal.html.Formats;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Says what the testbed knows of the moment of an operation: which faults hit its node, and who led. */
 final class FaultContext {
+    private static final Set<Role> CULPRITS = Set.of(Role.STALE_OBSERVATION, Role.CULPRIT);
+
     private final List<FaultWindow> faults;
     private final List<NodeTrack> tracks;
 
@@ -24,20 +28,19 @@ final class FaultContext {
     }
 
     /**
-     * The read that a violation turns on: the one whose role says so, else one that was answered by a node that was cut
-     * off or no longer led, else the last one.
+     * The operation that a counterexample turns on: the one whose role says so, else a read that was answered by a node that
+     * was cut off or no longer led, else the last read. Other anomalies single out no operation.
      */
-    Optional<Operation> culprit(List<Operation> operations, Map<Long, String> roles) {
+    Optional<Operation> culprit(List<Operation> operations, Violation violation) {
+        if (!violation.isCounterexample()) {
+            return Optional.empty();
+        }
         return operations.stream()
-                .filter(OperationText::reads)
-                .max(Comparator.comparing((Operation op) -> isCalledStale(op, roles))
-                        .thenComparing(this::isOutOfTouch)
-                        .thenComparingInt(Operation::invoked));
-    }
-
-    private static boolean isCalledStale(Operation op, Map<Long, String> roles) {
-        String role = roles.getOrDefault((long) op.index(), "");
-        return role.contains("stale") || role.contains("saw a deleted value");
+                .filter(op -> CULPRITS.contains(violation.roleOf(op.index()).type()))
+                .findFirst()
+                .or(() -> operations.stream()
+                        .filter(OperationText::reads)
+                        .max(Comparator.comparing(this::isOutOfTouch).thenComparingInt(Operation::invoked)));
     }
 
     private boolean isOutOfTouch(Operation op) {
@@ -53,21 +56,21 @@ final class FaultContext {
     }
 
     /** Sentences to follow the judge's own, or none where nothing is known. */
-    String of(Operation read, List<Operation> others, Map<Long, String> roles) {
+    String of(Operation read, List<Operation> others, Violation violation) {
         String node = read.node();
-        if (node == null || read.completedNanos() < 0) {
+        if (node == null || read.completedNanos() < 0 || (faults.isEmpty() && tracks.isEmpty())) {
             return "";
         }
         List<String> sentences = new ArrayList<>();
         sentences.add(faultSentence(node, read));
         sentences.add(leaderSentence(node, read.completedNanos()));
-        sentences.add(writerSentence(node, others, roles));
+        sentences.add(writerSentence(node, others, violation));
         sentences.removeIf(String::isEmpty);
         return String.join(" ", sentences);
     }
 
     private String faultSentence(String node, Operation read) {
-        String answered = "The read was answered by " + node;
+        String answered = (OperationText.reads(read) ? "The read" : "The operation") + " was answered by " + node;
         long when = read.completedNanos();
         Optional<FaultWindow> force = faults.stream()
                 .filter(f -> f.covers(when))
@@ -122,10 +125,10 @@ final class FaultContext {
                 .max(Comparator.comparingLong(span -> span == null ? -1 : span.term()));
     }
 
-    private static String writerSentence(String node, List<Operation> others, Map<Long, String> roles) {
+    private static String writerSentence(String node, List<Operation> others, Violation violation) {
         List<String> nodes = others.stream()
                 .filter(op -> !OperationText.reads(op) && op.outcome() == Outcome.OK)
-                .filter(op -> roles.getOrDefault((long) op.index(), "").contains("newer"))
+                .filter(op -> violation.roleOf(op.index()).type() == Role.NEWER_STATE)
                 .filter(op -> op.node() != null && !node.equals(op.node()))
                 .map(op -> Formats.visible(String.valueOf(op.node()), 20))
                 .distinct()

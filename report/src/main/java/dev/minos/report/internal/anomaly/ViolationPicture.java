@@ -8,6 +8,7 @@ import dev.minos.history.Outcome;
 import dev.minos.report.internal.data.FaultWindow;
 import dev.minos.report.internal.data.NodeSpan;
 import dev.minos.report.internal.data.NodeTrack;
+import dev.minos.report.internal.data.Violation;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import java.util.Map;
  * faults in force, below them who led as each node saw it. Drawn without script, so that it prints.
  */
 final class ViolationPicture {
-    private static final double LEFT = 84;
+    private static final double LEFT = 92;
     /** The width of a page on a desk. */
     private static final double FITTING = 1080;
 
@@ -29,12 +30,12 @@ final class ViolationPicture {
     private static final double STRIP = 22;
     private static final double BAND_LABEL = 18;
     private static final double CHARACTER = 7.2;
-    /** Beyond this many operations a picture explains nothing any more; the table still has them all. */
-    private static final int DRAWN_LIMIT = 40;
+    private static final int VALUE_LENGTH = 56;
 
     private final List<Operation> operations;
     private final int culprit;
-    private final Map<Long, String> roles;
+    private final Violation violation;
+    private final boolean severalKeys;
     private final List<FaultWindow> faults;
     private final List<NodeTrack> tracks;
     private final Map<Integer, Integer> laneOf = new LinkedHashMap<>();
@@ -42,11 +43,11 @@ final class ViolationPicture {
     private final double right;
     private final double top;
 
-    ViolationPicture(Scene scene, Map<Long, String> roles) {
-        this.operations = scene.operations()
-                .subList(0, Math.min(DRAWN_LIMIT, scene.operations().size()));
+    ViolationPicture(Scene scene, Violation violation) {
+        this.operations = scene.operations();
         this.culprit = scene.culprit();
-        this.roles = roles;
+        this.violation = violation;
+        severalKeys = operations.stream().map(Operation::key).distinct().count() > 1;
         this.faults = scene.faults();
         this.tracks = scene.tracks();
         operations.forEach(op -> laneOf.putIfAbsent(op.process(), laneOf.size()));
@@ -110,7 +111,7 @@ final class ViolationPicture {
     }
 
     private double width(Operation op) {
-        return CHARACTER * Math.max(OperationText.label(op).length(), note(op).length() * 0.9);
+        return CHARACTER * Math.max(label(op).length(), note(op).length() * 0.9);
     }
 
     private double bottom() {
@@ -167,7 +168,7 @@ final class ViolationPicture {
             double y = top + LANE * lane;
             lanes.add(Markup.of(
                     "<line class=\"lane\" x1=\"0\" y1=\"{}\" x2=\"{}\" y2=\"{}\"/>"
-                            + "<text class=\"lane-label\" x=\"4\" y=\"{}\">client {}</text>",
+                            + "<text class=\"lane-label\" x=\"4\" y=\"{}\">process {}</text>",
                     number(y),
                     number(right),
                     number(y),
@@ -185,10 +186,11 @@ final class ViolationPicture {
     private List<Markup> steps() {
         List<Markup> steps = new ArrayList<>();
         double y = bottom() + 14;
+        boolean timed = axis.firstNanos() >= 0;
         for (TimeAxis.Step step : axis.steps()) {
             steps.add(tick(step.from()));
             String text = Formats.duration(step.nanos());
-            if (step.to() - step.from() > CHARACTER * text.length() + 6) {
+            if (timed && step.nanos() >= 0 && step.to() - step.from() > CHARACTER * text.length() + 6) {
                 steps.add(Markup.of(
                         "<text class=\"step\" x=\"{}\" y=\"{}\">{}</text>",
                         number((step.from() + step.to()) / 2),
@@ -201,7 +203,9 @@ final class ViolationPicture {
             steps.add(Markup.of(
                     "<text class=\"lane-label\" x=\"4\" y=\"{}\">{}</text>",
                     number(y),
-                    "at " + Formats.moment(axis.firstNanos())));
+                    timed
+                            ? "at " + Formats.moment(axis.firstNanos())
+                            : "order of events only; widths are not durations"));
         }
         return steps;
     }
@@ -222,7 +226,7 @@ final class ViolationPicture {
             double from = axis.ofEvent(op.invoked());
             boolean open = op.completed() == History.NEVER;
             double to = open ? right : axis.ofEvent(op.completed());
-            String role = roles.getOrDefault((long) op.index(), "");
+            String role = violation.roleOf(op.index()).text();
             bars.add(Markup.of(
                     """
                     <g class="op {}{}" data-op="{}"><title>{}</title>
@@ -242,7 +246,7 @@ final class ViolationPicture {
                     number(Math.max(width(op), to - from)),
                     number(from),
                     number(y + 16),
-                    OperationText.label(op),
+                    label(op),
                     number(from),
                     number(y + 22),
                     number(Math.max(3, to - from)),
@@ -254,15 +258,22 @@ final class ViolationPicture {
         return bars;
     }
 
+    private static String label(Operation op) {
+        return OperationText.label(op, VALUE_LENGTH);
+    }
+
     private boolean isCulprit(Operation op) {
         return op.index() == culprit;
     }
 
     private String note(Operation op) {
-        List<String> parts = new ArrayList<>();
-        String role = roles.getOrDefault((long) op.index(), "");
+        List<String> parts = new ArrayList<>(List.of("#" + op.index()));
+        if (severalKeys && op.key() != null) {
+            parts.add("key " + Formats.key(op.key()));
+        }
+        String role = violation.roleOf(op.index()).text();
         // "writes x" under "write x" says nothing.
-        if (!role.isEmpty() && !role.equals(OperationText.label(op).replaceFirst("^write ", "writes "))) {
+        if (!role.isEmpty() && !role.equals(label(op).replaceFirst("^write ", "writes "))) {
             parts.add(Formats.visible(role, 60));
         }
         if (op.node() != null) {

@@ -1,6 +1,8 @@
 package dev.minos.report.internal.data;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param verdict {@code linearizable}, {@code kept} (of a promise that is another one), {@code violated} or {@code unknown}
  * @param promise what is promised, as the end of a sentence; empty in runs of older versions
  * @param measures how far from linearizable, as {@code minos check --measure --json} says it; missing if not measured
+ * @param details further facts that the checker reported, by name
  * @param expectation what the scenario expects of the mode: {@code linearizable}, {@code kept}, {@code violation} or {@code any}
  */
 public record ModeVerdict(
@@ -25,19 +28,13 @@ public record ModeVerdict(
         List<Violation> violations,
         @Nullable StaleReads staleness,
         JsonNode measures,
-        String promise) {
+        String promise,
+        Map<String, List<String>> details) {
     private static final String KEPT = "kept";
 
     public ModeVerdict {
         violations = List.copyOf(violations);
-    }
-
-    /** A minimal set of operations that no order can explain; {@code roles} says what each of them does in it. */
-    public record Violation(String key, String sentence, List<Long> operations, Map<Long, String> roles) {
-        public Violation {
-            operations = List.copyOf(operations);
-            roles = Map.copyOf(roles);
-        }
+        details = Collections.unmodifiableMap(new LinkedHashMap<>(details));
     }
 
     public record StaleReads(long reads, long stale, double maxMillis, long maxVersions) {}
@@ -53,6 +50,17 @@ public record ModeVerdict(
 
     /** Whether something else than linearizability was promised. */
     public boolean isOfItsOwn() {
-        return verdict.equals(KEPT) || expectation.equals(KEPT);
+        return verdict.equals(KEPT)
+                || expectation.equals(KEPT)
+                || (!violations.isEmpty() && violations.stream().noneMatch(Violation::isCounterexample));
+    }
+
+    /** The names of the anomalies, each once. */
+    public List<String> anomalyNames() {
+        return violations.stream()
+                .map(Violation::name)
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .toList();
     }
 }

@@ -2,13 +2,15 @@ package dev.minos.report.internal.data;
 
 import dev.minos.history.History;
 import dev.minos.history.Operation;
-import dev.minos.system.SystemFactory;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 
 /**
  * What the page tells apart: what has a mode (reads, pages, watches) by it, and everything that changes the store.
@@ -19,52 +21,68 @@ public final class OperationGroups {
 
     private final History history;
     private final List<String> names;
+    private final List<String> labels;
     private final int[] kinds;
 
-    private OperationGroups(History history, List<String> names, int[] kinds) {
+    private OperationGroups(History history, List<String> names, List<String> labels, int[] kinds) {
         this.history = history;
-        this.names = names;
+        this.names = List.copyOf(names);
+        this.labels = List.copyOf(labels);
         this.kinds = kinds;
     }
 
-    public static OperationGroups of(History history) {
-        List<String> names = new ArrayList<>(ordered(modes(history)));
-        boolean plainReads = false;
-        for (int i = 0; i < history.size() && !plainReads; i++) {
-            plainReads = history.f(i).equals(Operation.READ) && history.mode(i) == null;
+    public static OperationGroups of(Run run) {
+        History history = run.history();
+        Map<String, Set<String>> functions = new HashMap<>();
+        for (int i = 0; i < history.size(); i++) {
+            functions
+                    .computeIfAbsent(nameOf(history, i), name -> new HashSet<>())
+                    .add(history.f(i));
         }
-        if (plainReads) {
+        List<String> names = new ArrayList<>(run.info().ordered(functions.keySet()));
+        if (names.remove(READ)) {
             names.add(READ);
         }
-        names.add(WRITE);
-        return new OperationGroups(history, List.copyOf(names), kindOfEach(history, names));
-    }
-
-    private static Set<String> modes(History history) {
-        Set<String> modes = new TreeSet<>(history.modes());
-        for (int i = 0; i < history.size(); i++) {
-            String mode = history.mode(i);
-            if (mode != null) {
-                modes.add(mode);
-            }
+        // An outside workload may do everything in a mode; then there is no group of writes.
+        if (names.remove(WRITE) || names.isEmpty() || run.info().isOfRegisters()) {
+            names.add(WRITE);
         }
-        return modes;
-    }
-
-    private static int[] kindOfEach(History history, List<String> names) {
+        List<String> labels = names.stream()
+                .map(name -> label(name, functions.getOrDefault(name, Set.of())))
+                .toList();
         int[] kinds = new int[history.size()];
-        for (int i = 0; i < kinds.length; i++) {
-            String otherwise = history.f(i).equals(Operation.READ) ? READ : WRITE;
-            kinds[i] = names.indexOf(Objects.requireNonNullElse(history.mode(i), otherwise));
-        }
-        return kinds;
+        Arrays.setAll(kinds, i -> names.indexOf(nameOf(history, i)));
+        return new OperationGroups(history, names, labels, kinds);
     }
 
-    public static List<String> ordered(Collection<String> modes) {
-        List<String> ordered = new ArrayList<>(SystemFactory.READ_MODES);
-        ordered.retainAll(modes);
-        modes.stream().filter(mode -> !ordered.contains(mode)).sorted().forEach(ordered::add);
-        return ordered;
+    /** One group for each function and mode, for a history whose workload is not known. */
+    public static OperationGroups byFunction(History history) {
+        Map<String, Integer> numbers = new TreeMap<>();
+        for (int i = 0; i < history.size(); i++) {
+            numbers.put(functionOf(history, i), 0);
+        }
+        List<String> names = List.copyOf(numbers.keySet());
+        for (int kind = 0; kind < names.size(); kind++) {
+            numbers.put(names.get(kind), kind);
+        }
+        int[] kinds = new int[history.size()];
+        Arrays.setAll(kinds, i -> numbers.getOrDefault(functionOf(history, i), 0));
+        return new OperationGroups(history, names, names, kinds);
+    }
+
+    private static String nameOf(History history, int i) {
+        return Objects.requireNonNullElse(history.mode(i), history.f(i).equals(Operation.READ) ? READ : WRITE);
+    }
+
+    private static String functionOf(History history, int i) {
+        return history.mode(i) == null ? history.f(i) : history.f(i) + " (" + history.mode(i) + ")";
+    }
+
+    private static String label(String name, Set<String> functions) {
+        if (name.equals(WRITE) || name.equals(READ)) {
+            return name + "s";
+        }
+        return name + (functions.equals(Set.of(Operation.READ)) ? " reads" : " operations");
     }
 
     public List<String> names() {
@@ -84,7 +102,8 @@ public final class OperationGroups {
         return history;
     }
 
-    public static String label(String name) {
-        return name.equals(WRITE) ? "writes" : name.equals(READ) ? "reads" : "`" + name + "` reads";
+    /** What a reader calls each group, in the order of {@link #names}. */
+    public List<String> labels() {
+        return labels;
     }
 }

@@ -1,5 +1,6 @@
 package dev.minos.report.internal.data;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.ReadOptions;
@@ -10,6 +11,8 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * One run as its files tell it.
@@ -27,7 +30,8 @@ public record Run(
         LinkTraffic links,
         History history,
         long startNanos,
-        long endNanos) {
+        long endNanos,
+        Timing timing) {
     public Run {
         faults = List.copyOf(faults);
         tracks = List.copyOf(tracks);
@@ -55,7 +59,33 @@ public record Run(
                 LinkTraffic.of(files.lines("links.jsonl"), start, end),
                 history,
                 start,
-                end);
+                end,
+                Timing.OF_RUN);
+    }
+
+    /** A history without the other files of a run. */
+    public static Run of(String anchor, History history, VerdictFile judgement) {
+        long start = IntStream.range(0, history.size())
+                .mapToLong(history::invokedNanos)
+                .min()
+                .orElse(0);
+        return new Run(
+                anchor,
+                RunInfo.of(MissingNode.getInstance(), anchor),
+                judgement,
+                List.of(),
+                List.of(),
+                List.of(),
+                new LinkTraffic(0, Map.of()),
+                history,
+                start,
+                end(history, List.of()),
+                Timing.of(history));
+    }
+
+    /** The verdicts in the order of the system's read modes. */
+    public List<ModeVerdict> verdicts() {
+        return judgement.modesInOrderOf(info);
     }
 
     /** When clients were told to stop: what comes later are questions of the testbed. */

@@ -19,6 +19,9 @@ import java.util.Map;
  * because a run that was killed deserves a page too; anything else that is broken is named by file and line.
  */
 public final class RunFiles {
+    /** A few figures of a run for the list of all runs, which has no time to read histories. */
+    public static final String SUMMARY = "summary.json";
+
     private static final JsonMapper JSON = new JsonMapper();
 
     private final Path directory;

@@ -2,7 +2,10 @@ package dev.minos.report.internal.data;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code run.json}: what was run, with what, when.
@@ -23,10 +26,20 @@ public record RunInfo(
         long millis,
         String java,
         String version,
-        String command) {
+        String command,
+        String workload,
+        List<ReadMode> readModes) {
+    /** The only read modes of runs that declare none. */
+    private static final List<String> LEGACY_MODES = List.of("consistent", "default", "stale");
+
+    private static final String REGISTERS = "registers";
+
+    /** A read mode as the system declares it. */
+    public record ReadMode(String name, String guarantee, String role) {}
 
     public RunInfo {
         nodes = List.copyOf(nodes);
+        readModes = List.copyOf(readModes);
     }
 
     public static RunInfo of(JsonNode json, String nameOfDirectory) {
@@ -44,7 +57,38 @@ public record RunInfo(
                 json.path("millis").asLong(),
                 json.path("java").asText(""),
                 json.path("version").asText(""),
-                json.path("command").asText(""));
+                json.path("command").asText(""),
+                json.path("workload").asText(REGISTERS),
+                json.path("readModes")
+                        .valueStream()
+                        .map(mode -> new ReadMode(
+                                mode.path("name").asText(""),
+                                mode.path("guarantee").asText(""),
+                                mode.path("role").asText("")))
+                        .toList());
+    }
+
+    public boolean isOfRegisters() {
+        return workload.equals(REGISTERS);
+    }
+
+    public @Nullable ReadMode readMode(String name) {
+        return readModes.stream()
+                .filter(mode -> mode.name().equals(name))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The names in the order in which the system declares its read modes; other names follow alphabetically. */
+    public List<String> ordered(Collection<String> names) {
+        List<String> declared = readModes.isEmpty()
+                ? LEGACY_MODES
+                : readModes.stream().map(ReadMode::name).toList();
+        return Stream.concat(
+                        declared.stream().filter(names::contains),
+                        names.stream().sorted())
+                .distinct()
+                .toList();
     }
 
     static List<String> texts(JsonNode array) {

@@ -7,23 +7,20 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Operations, latency and availability by kind, over the whole run, outside of faults, and in each fault's window. */
-public record Traffic(List<String> kinds, List<Part> parts) {
-    private static final String OUTSIDE = "outside of faults";
-
+public record Traffic(List<String> kinds, List<String> labels, List<Part> parts) {
     public Traffic {
         kinds = List.copyOf(kinds);
+        labels = List.copyOf(labels);
         parts = List.copyOf(parts);
     }
 
-    /** A part of the run with one tally a kind; {@code fault} is 0 for the parts that are no fault's window. */
-    public record Part(String name, int fault, long fromNanos, long toNanos, List<Tally> tallies) {
+    /**
+     * A part of the run with one tally a kind; {@code fault} is 0 for the parts that are no fault's window. A silence
+     * can be measured only in a {@code contiguous} part.
+     */
+    public record Part(String name, int fault, long fromNanos, long toNanos, boolean contiguous, List<Tally> tallies) {
         public Part {
             tallies = List.copyOf(tallies);
-        }
-
-        /** Whether it is one stretch of time, so that a silence in it is one. */
-        public boolean contiguous() {
-            return !name.equals(OUTSIDE);
         }
     }
 
@@ -31,20 +28,22 @@ public record Traffic(List<String> kinds, List<Part> parts) {
         List<FaultWindow> inForce = faults.stream().filter(FaultWindow::inForce).toList();
         List<Part> parts = new ArrayList<>();
         parts.add(part("whole run", 0, startNanos, endNanos, kinds));
-        parts.add(part(OUTSIDE, 0, startNanos, endNanos, kinds));
+        parts.add(new Part("outside of faults", 0, startNanos, endNanos, false, tallies(kinds, startNanos)));
         inForce.forEach(f -> parts.add(part(f.fault(), f.id(), f.fromNanos(), f.toNanos(), kinds)));
         count(kinds, parts);
         silences(kinds, parts);
         if (inForce.isEmpty()) {
             parts.remove(1);
         }
-        return new Traffic(kinds.names(), parts);
+        return new Traffic(kinds.names(), kinds.labels(), parts);
     }
 
     private static Part part(String name, int fault, long from, long to, OperationGroups kinds) {
-        List<Tally> tallies = new ArrayList<>();
-        kinds.names().forEach(kind -> tallies.add(new Tally(from)));
-        return new Part(name, fault, from, to, tallies);
+        return new Part(name, fault, from, to, true, tallies(kinds, from));
+    }
+
+    private static List<Tally> tallies(OperationGroups kinds, long from) {
+        return kinds.names().stream().map(kind -> new Tally(from)).toList();
     }
 
     private static void count(OperationGroups kinds, List<Part> parts) {

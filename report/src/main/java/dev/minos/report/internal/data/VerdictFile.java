@@ -2,8 +2,8 @@ package dev.minos.report.internal.data;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.report.internal.data.ModeVerdict.StaleReads;
-import dev.minos.report.internal.data.ModeVerdict.Violation;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * {@code verdict.json}: what the judge said of the run.
  *
  * @param heldUp by the number of a fault, how it held clients up; nothing in runs of older versions
+ * @param saturation null unless the machine was saturated
+ * @param earlierScenarios the scenarios that ran on the same cluster before
  * @param outcome {@code expected}, {@code violated}, {@code unknown} or {@code failed}
  */
 public record VerdictFile(
@@ -21,13 +23,17 @@ public record VerdictFile(
         List<ModeVerdict> modes,
         Map<Integer, HeldUp> heldUp,
         List<LostKey> lost,
-        List<Unexplained> unexplained) {
+        List<Unexplained> unexplained,
+        @Nullable Saturation saturation,
+        List<String> earlierScenarios) {
     private static final VerdictFile NONE = new VerdictFile(
             "unknown",
             "The run has no verdict: it ended before it was judged. `minos check` judges its history.",
             List.of(),
             Map.of(),
             List.of(),
+            List.of(),
+            null,
             List.of());
 
     /** The longest time without an acknowledged write because of a fault, and until it was over for clients. */
@@ -38,6 +44,9 @@ public record VerdictFile(
 
     /** Responses that no rule of the system file explains. */
     public record Unexplained(String request, int status, long count, String example) {}
+
+    /** The load of a saturated machine; a figure that was not measured is negative. */
+    public record Saturation(double cpuUtilization, double schedulingDelayMillis) {}
 
     public VerdictFile {
         lost = List.copyOf(lost);
@@ -64,7 +73,22 @@ public record VerdictFile(
                 json.path("unexplainedResponses")
                         .valueStream()
                         .map(VerdictFile::unexplained)
-                        .toList());
+                        .toList(),
+                saturation(json.path("saturation")),
+                RunInfo.texts(json.path("earlierScenarios")));
+    }
+
+    /** The verdict of a history that was checked by itself. */
+    public static VerdictFile of(String outcome, List<ModeVerdict> modes) {
+        return new VerdictFile(outcome, "", modes, Map.of(), List.of(), List.of(), null, List.of());
+    }
+
+    private static @Nullable Saturation saturation(JsonNode json) {
+        return json.path("saturated").asBoolean()
+                ? new Saturation(
+                        json.path("cpuUtilization").asDouble(-1),
+                        json.path("schedulingDelayMillis").asDouble(-1))
+                : null;
     }
 
     private static LostKey lostKey(JsonNode json) {
@@ -104,6 +128,13 @@ public record VerdictFile(
         return heldUp;
     }
 
+    public List<ModeVerdict> modesInOrderOf(RunInfo info) {
+        List<String> order = info.ordered(modes.stream().map(ModeVerdict::mode).toList());
+        return modes.stream()
+                .sorted(Comparator.comparingInt(mode -> order.indexOf(mode.mode())))
+                .toList();
+    }
+
     public @Nullable ModeVerdict mode(String name) {
         return modes.stream()
                 .filter(mode -> mode.mode().equals(name))
@@ -112,8 +143,9 @@ public record VerdictFile(
     }
 
     private static ModeVerdict mode(String name, JsonNode json) {
-        List<Violation> violations = new ArrayList<>();
-        json.path("counterexamples").forEach(violation -> violations.add(violation(violation)));
+        List<Violation> violations = Violation.in(json);
+        Map<String, List<String>> details = new LinkedHashMap<>();
+        json.path("details").properties().forEach(one -> details.put(one.getKey(), RunInfo.texts(one.getValue())));
         return new ModeVerdict(
                 name,
                 json.path("verdict").asText("unknown"),
@@ -126,19 +158,8 @@ public record VerdictFile(
                 violations,
                 json.path("staleness").isObject() ? staleness(json.path("staleness")) : null,
                 json.path("measures"),
-                json.path("promise").asText(""));
-    }
-
-    private static Violation violation(JsonNode json) {
-        List<Long> operations = new ArrayList<>();
-        json.path("operations").forEach(index -> operations.add(index.asLong()));
-        Map<Long, String> roles = new LinkedHashMap<>();
-        json.path("roles").properties().forEach(role -> {
-            if (role.getKey().matches("\\d{1,18}")) {
-                roles.put(Long.parseLong(role.getKey()), role.getValue().asText());
-            }
-        });
-        return new Violation(json.path("key").asText(""), json.path("sentence").asText(""), operations, roles);
+                json.path("promise").asText(""),
+                details);
     }
 
     private static StaleReads staleness(JsonNode json) {

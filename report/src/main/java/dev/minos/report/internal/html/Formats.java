@@ -1,7 +1,9 @@
 package dev.minos.report.internal.html;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Numbers, times and stored values as people read them. */
@@ -12,16 +14,48 @@ public final class Formats {
 
     /** A stored value: quoted text, shortened, with control and direction characters made visible. */
     public static String value(@Nullable Object value) {
+        return value(value, VALUE_LENGTH);
+    }
+
+    /** The same in about {@code limit} characters. Of a collection, only the elements that fit are visited. */
+    public static String value(@Nullable Object value, int limit) {
         if (value == null) {
             return "nothing";
         }
-        return value instanceof String text
-                ? '"' + visible(text, VALUE_LENGTH) + '"'
-                : visible(value.toString(), VALUE_LENGTH);
+        if (value instanceof Collection<?> elements) {
+            return elements("[", elements, "]", limit);
+        }
+        if (value instanceof Map<?, ?> map) {
+            return elements("{", map.entrySet(), "}", limit);
+        }
+        if (value instanceof Map.Entry<?, ?> entry) {
+            return visible(String.valueOf(entry.getKey()), limit) + ": " + element(entry.getValue(), limit);
+        }
+        return value instanceof String text ? '"' + visible(text, limit) + '"' : visible(value.toString(), limit);
     }
 
+    private static String elements(String open, Collection<?> elements, String close, int limit) {
+        StringBuilder out = new StringBuilder(open);
+        int shown = 0;
+        for (Object element : elements) {
+            out.append(shown == 0 ? "" : ", ");
+            if (out.length() >= limit) {
+                return out + "… " + count(elements.size() - shown) + " more" + close;
+            }
+            // An element that has begun is not cut off after a few characters; the limit shrinks with the depth.
+            out.append(element(element, Math.max(limit - out.length(), Math.min(limit - 1, VALUE_LENGTH / 2))));
+            shown++;
+        }
+        return out + close;
+    }
+
+    private static String element(@Nullable Object element, int limit) {
+        return element == null ? "null" : value(element, limit);
+    }
+
+    /** Empty for an operation without a key. */
     public static String key(@Nullable Object key) {
-        return key == null ? "the register" : visible(key.toString(), VALUE_LENGTH);
+        return key == null ? "" : visible(key.toString(), VALUE_LENGTH);
     }
 
     /**

@@ -7,7 +7,6 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.report.internal.data.FaultWindow;
 import dev.minos.report.internal.data.LinkTraffic;
-import dev.minos.report.internal.data.ModeVerdict;
 import dev.minos.report.internal.data.Neighbours;
 import dev.minos.report.internal.data.NodeLog;
 import dev.minos.report.internal.data.NodeSpan;
@@ -16,6 +15,7 @@ import dev.minos.report.internal.data.OperationGroups;
 import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.data.Selection;
 import dev.minos.report.internal.data.Series;
+import dev.minos.report.internal.data.Violation;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import java.io.IOException;
@@ -57,7 +57,7 @@ public final class ChartData {
 
     /** In at most about {@code room} bytes, as they stand in the page. */
     public static String of(Run run, OperationGroups kinds, List<ReadStaleness> staleness, int room) {
-        int perRow = OperationRows.bytesPerRow(kinds);
+        int perRow = OperationRows.bytesPerRow(kinds, run.timing());
         int rows = Math.min(MOST_ROWS, Math.max(200, room / perRow));
         Series series = Series.of(kinds, run.startNanos(), run.endNanos(), Math.min(MOST_SAMPLED, rows / 8));
         ChartData data = new ChartData(run, kinds, series, staleness, room);
@@ -66,7 +66,7 @@ public final class ChartData {
         String operations = "";
         for (rows = Math.min(rows, Math.max(200, (room - bytes(rest)) / perRow)); ; rows = rows * 4 / 5) {
             Selection selection = Selection.of(kinds.history(), neighbours, data.violations, series.sample, rows);
-            operations = text(json -> OperationRows.write(json, kinds, selection));
+            operations = text(json -> OperationRows.write(json, kinds, run.timing(), selection));
             if (rows <= 200 || bytes(operations) + bytes(rest) <= room) {
                 break;
             }
@@ -97,7 +97,7 @@ public final class ChartData {
     /** Of each violation the numbers of its operations in the history. */
     private static List<List<Integer>> violations(Run run) {
         Map<Long, Integer> numbers = new HashMap<>();
-        List<ModeVerdict.Violation> violations = run.judgement().modes().stream()
+        List<Violation> violations = run.judgement().modes().stream()
                 .flatMap(mode -> mode.violations().stream())
                 .toList();
         violations.forEach(violation -> violation.operations().forEach(index -> numbers.put(index, -1)));
@@ -114,10 +114,10 @@ public final class ChartData {
 
     private void write(JsonGenerator json) throws IOException {
         json.writeStartObject();
-        json.writeNumberField("start", seconds(run.startNanos()));
-        json.writeNumberField("end", seconds(run.endNanos()));
+        json.writeNumberField("start", seconds(run.timing().shown(run.startNanos())));
+        json.writeNumberField("end", seconds(run.timing().shown(run.endNanos())));
         json.writeFieldName("kinds");
-        strings(json, kinds.names());
+        strings(json, kinds.labels());
         series(json);
         stale(json);
         faults(json);

@@ -25,15 +25,15 @@ public record Digest(RunInfo info, VerdictFile judgement, double seconds, List<C
     }
 
     /** What one kind of operation cost; {@code stale} is -1 for kinds that cannot be stale. */
-    public record Cost(String kind, Tally tally, int stale) {}
+    public record Cost(String kind, String label, Tally tally, int stale) {}
 
     public static Digest of(Path runDirectory) throws IOException {
         Run run = Run.read(runDirectory);
-        OperationGroups kinds = OperationGroups.of(run.history());
+        OperationGroups kinds = OperationGroups.of(run);
         Traffic.Part whole = Traffic.of(kinds, List.of(), run.startNanos(), run.servedUntilNanos())
                 .parts()
                 .get(0);
-        List<ReadStaleness> staleness = StalenessSection.measure(run.history());
+        List<ReadStaleness> staleness = StalenessSection.measure(run);
         List<Cost> costs = new ArrayList<>();
         for (int kind = 0; kind < kinds.size(); kind++) {
             String name = kinds.names().get(kind);
@@ -42,7 +42,7 @@ public record Digest(RunInfo info, VerdictFile judgement, double seconds, List<C
                     .mapToInt(ReadStaleness::stale)
                     .findFirst()
                     .orElse(-1);
-            costs.add(new Cost(name, whole.tallies().get(kind), stale));
+            costs.add(new Cost(name, kinds.labels().get(kind), whole.tallies().get(kind), stale));
         }
         return new Digest(run.info(), run.judgement(), run.servedSeconds(), costs, answered(run));
     }

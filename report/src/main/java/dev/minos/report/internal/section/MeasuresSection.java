@@ -2,45 +2,39 @@ package dev.minos.report.internal.section;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.report.internal.data.ModeVerdict;
-import dev.minos.report.internal.data.OperationGroups;
-import dev.minos.report.internal.data.VerdictFile;
+import dev.minos.report.internal.data.Timing;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import java.util.ArrayList;
 import java.util.List;
 
 /** How far each mode was from linearizable: what docs/measures.md explains, side by side. */
-final class MeasuresSection {
+public final class MeasuresSection {
     private static final List<String> SESSIONS =
             List.of("read-your-writes", "monotonic-reads", "monotonic-writes", "writes-follow-reads");
     private static final List<String> LOSSES = List.of("lost", "resurrected", "failedButSeen");
 
-    private final VerdictFile judgement;
+    private final List<ModeVerdict> modes;
+    private final Timing timing;
 
-    MeasuresSection(VerdictFile judgement) {
-        this.judgement = judgement;
+    public MeasuresSection(List<ModeVerdict> modes, Timing timing) {
+        this.modes = modes;
+        this.timing = timing;
     }
 
-    Markup markup() {
+    public Markup markup() {
         List<ModeVerdict> measured =
-                OperationGroups.ordered(judgement.modes().stream()
-                                .map(ModeVerdict::mode)
-                                .toList())
-                        .stream()
-                        .flatMap(mode -> judgement.modes().stream()
-                                .filter(verdict -> verdict.mode().equals(mode)))
-                        .filter(verdict -> verdict.measures().isObject())
-                        .toList();
+                modes.stream().filter(verdict -> verdict.measures().isObject()).toList();
         if (measured.isEmpty()) {
             return Markup.NONE;
         }
         List<Markup> rows = new ArrayList<>();
         measured.forEach(verdict -> rows.add(row(verdict)));
-        return Markup.of("""
+        return Markup.of(
+                """
                 <section class="measures"><h3>How far from linearizable</h3>
                 <div class="scroll" tabindex="0" role="group" aria-label="Consistency by read mode"><table>
-                <thead><tr><th scope="col">mode</th><th scope="col">reads return what was there at most … ago</th>
-                <th scope="col">if all lasted … longer</th><th scope="col" class="n">latest versions needed</th>
+                <thead><tr><th scope="col">mode</th>{}<th scope="col" class="n">latest versions needed</th>
                 <th scope="col">sequential per key</th>
                 <th scope="col" class="n">own writes not read</th><th scope="col" class="n">reads going back</th>
                 <th scope="col" class="n">writes seen out of order</th><th scope="col" class="n">answers seen before questions</th>
@@ -49,10 +43,15 @@ final class MeasuresSection {
                 <tbody>{}</tbody></table></div>
                 <p class="hint">Each row knows the reads of its mode alone. Everything counted is certain; the truth may be more. <code>minos check --measure</code>
                 names the operations that show each number.</p></section>
-                """, rows);
+                """,
+                Markup.when(
+                        timing.known(),
+                        Markup.of("<th scope=\"col\">reads return what was there at most … ago (Δ)</th>"
+                                + "<th scope=\"col\">if all lasted … longer (Γ)</th>")),
+                rows);
     }
 
-    private static Markup row(ModeVerdict verdict) {
+    private Markup row(ModeVerdict verdict) {
         JsonNode measures = verdict.measures();
         List<Markup> counts = new ArrayList<>();
         for (String guarantee : SESSIONS) {
@@ -62,10 +61,12 @@ final class MeasuresSection {
             counts.add(count(measures.path("losses").path(loss).path("count")));
         }
         return Markup.of(
-                "<tr><th scope=\"row\">{}</th><td>{}</td><td>{}</td><td class=\"n\">{}</td><td>{}</td>{}</tr>",
-                Formats.visible(verdict.mode(), 40),
-                time(measures.path("delta")),
-                time(measures.path("gamma")),
+                "<tr><th scope=\"row\">{}</th>{}<td class=\"n\">{}</td><td>{}</td>{}</tr>",
+                verdict.mode().isEmpty() ? "all reads" : Formats.visible(verdict.mode(), 40),
+                Markup.when(
+                        timing.known(),
+                        Markup.of(
+                                "<td>{}</td><td>{}</td>", time(measures.path("delta")), time(measures.path("gamma")))),
                 versions(measures.path("versions")),
                 Formats.visible(measures.path("sequential").path("answer").asText("unknown"), 20),
                 counts);

@@ -4,6 +4,7 @@ import dev.minos.checker.measure.ReadStaleness;
 import dev.minos.report.internal.data.ModeVerdict;
 import dev.minos.report.internal.data.OperationGroups;
 import dev.minos.report.internal.data.Run;
+import dev.minos.report.internal.data.RunInfo;
 import dev.minos.report.internal.data.Tally;
 import dev.minos.report.internal.data.Traffic;
 import dev.minos.report.internal.html.Formats;
@@ -52,7 +53,7 @@ final class ModesSection {
                 <thead><tr><th scope="col"></th>{}</tr></thead>
                 <tbody><tr class="part"><th colspan="{}" scope="rowgroup"><span>what it gives</span></th></tr>{}</tbody>
                 <tbody><tr class="part"><th colspan="{}" scope="rowgroup"><span>what it costs</span></th></tr>{}</tbody>
-                </table></div></section>
+                </table></div>{}</section>
                 """,
                 modes.stream()
                         .map(mode -> Markup.of("<th scope=\"col\">{}</th>", Formats.visible(mode.name(), 40)))
@@ -60,15 +61,29 @@ final class ModesSection {
                 modes.size() + 1,
                 gives(),
                 modes.size() + 1,
-                costs());
+                costs(),
+                SaturationNote.of(run.judgement()));
     }
 
     private List<Markup> gives() {
-        return List.of(
-                row("verdict", ModesSection::verdict),
-                row("stale reads", mode -> stale(mode, ModesSection::staleReads)),
-                row("oldest value", mode -> stale(mode, reads -> Formats.duration(Math.max(0, reads.maxNanos())))),
-                row("most versions missed", mode -> stale(mode, reads -> Formats.count(reads.maxVersions()))));
+        List<Markup> rows = new ArrayList<>();
+        if (!run.info().readModes().isEmpty()) {
+            rows.add(row("role", this::role));
+            rows.add(row("claims", mode -> VerdictText.guarantee(run.info(), mode.name())));
+        }
+        rows.add(row("verdict", ModesSection::verdict));
+        if (modes.stream().anyMatch(mode -> mode.reads() != null)) {
+            rows.add(row("stale reads", mode -> stale(mode, ModesSection::staleReads)));
+            rows.add(row(
+                    "oldest value", mode -> stale(mode, reads -> Formats.duration(Math.max(0, reads.maxNanos())))));
+            rows.add(row("most versions missed", mode -> stale(mode, reads -> Formats.count(reads.maxVersions()))));
+        }
+        return rows;
+    }
+
+    private String role(Mode mode) {
+        RunInfo.ReadMode declared = run.info().readMode(mode.name());
+        return declared == null ? "" : Formats.visible(declared.role(), 40);
     }
 
     private List<Markup> costs() {

@@ -1,6 +1,5 @@
 package dev.minos.report.internal.section;
 
-import dev.minos.report.internal.data.OperationGroups;
 import dev.minos.report.internal.data.Tally;
 import dev.minos.report.internal.data.Traffic;
 import dev.minos.report.internal.html.Formats;
@@ -14,8 +13,10 @@ final class NumbersSection {
     private static final int WINDOWS_OPEN = 4;
 
     private final Traffic traffic;
+    private final Markup warning;
 
-    NumbersSection(Traffic traffic) {
+    NumbersSection(Traffic traffic, Markup warning) {
+        this.warning = warning;
         this.traffic = traffic;
     }
 
@@ -31,7 +32,8 @@ final class NumbersSection {
             open.addAll(windows);
         }
         return Markup.of(
-                "<section class=\"numbers\"><h3>Part by part</h3>{}{}</section>",
+                "<section class=\"numbers\"><h3>Part by part</h3>{}{}{}</section>",
+                warning,
                 table(open),
                 Markup.when(
                         folded,
@@ -55,7 +57,7 @@ final class NumbersSection {
     private Markup body(Traffic.Part part) {
         List<Markup> rows = new ArrayList<>();
         for (int kind = 0; kind < traffic.kinds().size(); kind++) {
-            rows.add(row(traffic.kinds().get(kind), part.tallies().get(kind), part.contiguous()));
+            rows.add(row(traffic.labels().get(kind), part.tallies().get(kind), part.contiguous()));
         }
         String when =
                 part.contiguous() ? Formats.moment(part.fromNanos()) + " to " + Formats.moment(part.toNanos()) : "";
@@ -71,7 +73,7 @@ final class NumbersSection {
         return Markup.of(
                 "<tr><th scope=\"row\">{}</th><td class=\"n\">{}</td><td class=\"n\">{}</td><td class=\"n\">{}</td>"
                         + "<td class=\"n\">{}</td><td class=\"n\">{}</td><td class=\"n\">{}</td><td class=\"n\">{}</td><td class=\"n\">{}</td></tr>",
-                OperationGroups.label(Formats.visible(kind, 40)).replace("`", ""),
+                Formats.visible(kind, 60),
                 Formats.count(tally.invoked()),
                 Formats.percent(tally.ok(), tally.invoked()),
                 Formats.count(tally.failedOps()),

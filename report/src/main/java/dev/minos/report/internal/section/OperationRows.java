@@ -7,6 +7,7 @@ import dev.minos.history.Operation;
 import dev.minos.report.internal.anomaly.OperationText;
 import dev.minos.report.internal.data.OperationGroups;
 import dev.minos.report.internal.data.Selection;
+import dev.minos.report.internal.data.Timing;
 import dev.minos.report.internal.html.Formats;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -25,19 +26,21 @@ final class OperationRows {
 
     private final OperationGroups kinds;
     private final History history;
+    private final Timing timing;
     private final Map<String, Integer> keys = new LinkedHashMap<>();
     private final Map<String, Integer> nodes = new LinkedHashMap<>();
 
-    private OperationRows(OperationGroups kinds) {
+    private OperationRows(OperationGroups kinds, Timing timing) {
+        this.timing = timing;
         this.kinds = kinds;
         this.history = kinds.history();
     }
 
     /** About how many bytes one operation of this history takes. */
-    static int bytesPerRow(OperationGroups kinds) {
+    static int bytesPerRow(OperationGroups kinds, Timing timing) {
         int n = kinds.history().size();
         int looked = Math.min(n, 400);
-        OperationRows rows = new OperationRows(kinds);
+        OperationRows rows = new OperationRows(kinds, timing);
         StringWriter out = new StringWriter();
         try (JsonGenerator json = JSON.createGenerator(out)) {
             json.writeStartArray();
@@ -51,8 +54,9 @@ final class OperationRows {
         return Math.max(40, ChartData.bytes(out.toString()) / Math.max(1, looked) + 2);
     }
 
-    static void write(JsonGenerator json, OperationGroups kinds, Selection selection) throws IOException {
-        OperationRows rows = new OperationRows(kinds);
+    static void write(JsonGenerator json, OperationGroups kinds, Timing timing, Selection selection)
+            throws IOException {
+        OperationRows rows = new OperationRows(kinds, timing);
         int[] carried = selection.carried();
         json.writeStartObject();
         json.writeNumberField("total", kinds.history().size());
@@ -69,7 +73,7 @@ final class OperationRows {
     }
 
     private void row(JsonGenerator json, int i, int flags) throws IOException {
-        Operation op = history.operation(i);
+        Operation op = timing.shown(history.operation(i));
         boolean ended = op.completed() != History.NEVER;
         boolean answered = op.completedNanos() >= 0;
         json.writeStartArray();

@@ -49,9 +49,9 @@ public final class RunSection {
                 Markup.of(
                         "{}{}{}{}",
                         new ModesSection(run, traffic, staleness).markup(),
-                        new NumbersSection(traffic).markup(),
+                        new NumbersSection(traffic, SaturationNote.of(run.judgement())).markup(),
                         new StalenessSection(staleness).markup(),
-                        new MeasuresSection(run.judgement()).markup()),
+                        new MeasuresSection(run.verdicts(), run.timing()).markup()),
                 Markup.of(
                         "{}{}", new FaultsSection(run.faults(), run.judgement().heldUp()).markup(), facts()));
     }
@@ -59,13 +59,9 @@ public final class RunSection {
     /** The verdict in words, for a page on which it does not stand on top already. */
     public Markup verdict() {
         List<Markup> modes = new ArrayList<>();
-        for (String mode : OperationGroups.ordered(
-                run.judgement().modes().stream().map(ModeVerdict::mode).toList())) {
-            ModeVerdict verdict = run.judgement().mode(mode);
-            if (verdict != null) {
-                modes.add(Markup.of(
-                        "<li><code>{}</code> {}</li>", Formats.visible(mode, 40), VerdictText.sentence(verdict)));
-            }
+        for (ModeVerdict verdict : run.verdicts()) {
+            modes.add(Markup.of(
+                    "<li><code>{}</code> {}</li>", Formats.visible(verdict.mode(), 40), VerdictText.sentence(verdict)));
         }
         String outcome = run.judgement().outcome();
         return Markup.of(
@@ -87,9 +83,9 @@ public final class RunSection {
                 <section class="charts-section"><h3>What happened when</h3>
                 <p class="hint">Drag over a chart to zoom into a time, double-click to see all of it again. Click near a
                 point of the latencies to see that operation, its neighbours and what its node logged then. Shaded: a
-                fault was in force.</p>
+                fault was in force.</p>{}
                 <div class="charts" data-run="{}"></div></section>
-                """, run.anchor());
+                """, SaturationNote.of(run.judgement()), run.anchor());
     }
 
     private Markup facts() {
@@ -99,7 +95,9 @@ public final class RunSection {
         fact(facts, "lasted", info.millis() == 0 ? "" : Formats.duration(info.millis() * 1_000_000));
         fact(facts, "seed", info.seed());
         fact(facts, "system", info.system());
+        fact(facts, "workload", info.workload());
         fact(facts, "nodes", String.join(", ", info.nodes()));
+        fact(facts, "cluster used before by", String.join(", ", run.judgement().earlierScenarios()));
         fact(facts, "clients", info.clients() == 0 ? "" : Formats.count(info.clients()));
         fact(facts, "network", info.network());
         fact(facts, "operations", Formats.count(run.history().size()));

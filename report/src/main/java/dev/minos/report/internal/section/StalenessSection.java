@@ -3,7 +3,7 @@ package dev.minos.report.internal.section;
 import dev.minos.checker.measure.ReadStaleness;
 import dev.minos.checker.measure.Staleness;
 import dev.minos.history.History;
-import dev.minos.report.internal.data.OperationGroups;
+import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import java.util.ArrayList;
@@ -26,13 +26,16 @@ public final class StalenessSection {
     }
 
     /** The staleness of each mode's reads; nothing where the history is of another model than keys and values. */
-    public static List<ReadStaleness> measure(History history) {
-        boolean comparable = history.functions().stream()
-                .allMatch(f -> List.of("read", "write", "delete", "cas").contains(f));
+    public static List<ReadStaleness> measure(Run run) {
+        History history = run.history();
+        // Another workload may call its operations read and write, too.
+        boolean comparable = run.info().isOfRegisters()
+                && history.functions().stream()
+                        .allMatch(f -> List.of("read", "write", "delete", "cas").contains(f));
         if (!comparable || history.size() == 0) {
             return List.of();
         }
-        List<String> order = OperationGroups.ordered(history.modes());
+        List<String> order = run.info().ordered(history.modes());
         return Staleness.of(history).modes().stream()
                 .sorted(Comparator.comparingInt(reads -> order.indexOf(Objects.requireNonNullElse(reads.mode(), ""))))
                 .toList();

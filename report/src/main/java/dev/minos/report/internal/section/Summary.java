@@ -1,7 +1,6 @@
 package dev.minos.report.internal.section;
 
 import dev.minos.report.internal.data.ModeVerdict;
-import dev.minos.report.internal.data.OperationGroups;
 import dev.minos.report.internal.data.RunInfo;
 import dev.minos.report.internal.data.VerdictFile;
 import dev.minos.report.internal.html.Formats;
@@ -35,7 +34,7 @@ public final class Summary {
         this.rows = List.copyOf(rows);
         Set<String> names = new LinkedHashSet<>();
         rows.forEach(row -> row.judgement().modes().forEach(mode -> names.add(mode.mode())));
-        modes = OperationGroups.ordered(names);
+        modes = rows.isEmpty() ? List.of() : rows.get(0).info().ordered(names);
     }
 
     public String outcome() {
@@ -145,9 +144,7 @@ public final class Summary {
     }
 
     private Markup matrix() {
-        List<Markup> heads = modes.stream()
-                .map(m -> Markup.of("<th scope=\"col\"><code>{}</code></th>", Formats.visible(m, 40)))
-                .toList();
+        List<Markup> heads = modes.stream().map(this::matrixHead).toList();
         List<Markup> body = rows.stream().map(this::matrixRow).toList();
         return Markup.of("""
                 <section id="matrix" aria-labelledby="matrix-heading">
@@ -157,6 +154,14 @@ public final class Summary {
                 <tbody>{}</tbody></table></div>
                 </section>
                 """, heads, body);
+    }
+
+    private Markup matrixHead(String mode) {
+        String guarantee = VerdictText.guarantee(rows.get(0).info(), mode);
+        return Markup.of(
+                "<th scope=\"col\"><code>{}</code>{}</th>",
+                Formats.visible(mode, 40),
+                Markup.when(!guarantee.isEmpty(), Markup.of("<small>claims {}</small>", guarantee)));
     }
 
     private Markup matrixRow(Row row) {
@@ -186,11 +191,15 @@ public final class Summary {
             default -> mode.met() ? "as expected" : "expected: " + Formats.visible(mode.expectation(), 20);
         };
         return Markup.of(
-                "<td class=\"cell cell-{}{}\"><span aria-hidden=\"true\">{}</span> {}<small>{}</small></td>",
+                "<td class=\"cell cell-{}{}\"><span aria-hidden=\"true\">{}</span> {}{}<small>{}</small></td>",
                 mode.verdict(),
                 mode.met() ? "" : " unmet",
                 mark,
                 mode.violated() && lostWrites > 0 ? "lost writes" : mode.verdict(),
+                mode.anomalyNames().stream()
+                        .limit(3)
+                        .map(name -> Markup.of("<small>{}</small>", Formats.visible(name, 40)))
+                        .toList(),
                 note);
     }
 }

@@ -2,9 +2,11 @@ package dev.minos.report.internal.section;
 
 import dev.minos.report.internal.data.ModeVerdict;
 import dev.minos.report.internal.data.ModeVerdict.StaleReads;
+import dev.minos.report.internal.data.RunInfo;
 import dev.minos.report.internal.html.Formats;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** Verdicts in sentences. */
 public final class VerdictText {
@@ -19,24 +21,53 @@ public final class VerdictText {
             default ->
                 "could not be decided" + (mode.reason() == null ? "." : ": " + Formats.visible(mode.reason(), 300));
         };
-        return found + stale(mode);
+        return found
+                + (mode.anomalyNames().isEmpty() ? "" : " Anomalies: " + anomalies(mode) + ".")
+                + details(mode)
+                + stale(mode);
+    }
+
+    /** The names of a mode's anomalies, each once. */
+    public static String anomalies(ModeVerdict mode) {
+        return Formats.visible(String.join(", ", mode.anomalyNames()), 200);
+    }
+
+    /** The further facts that the checker reported, each after a space. */
+    public static String details(ModeVerdict mode) {
+        return mode.details().entrySet().stream()
+                .filter(detail -> !detail.getValue().isEmpty())
+                .map(detail ->
+                        " " + Formats.visible(detail.getKey() + ": " + String.join(", ", detail.getValue()), 400) + ".")
+                .collect(Collectors.joining());
+    }
+
+    /** The guarantee that the system claims for a read mode; empty if the run does not say. */
+    public static String guarantee(RunInfo info, String mode) {
+        RunInfo.ReadMode declared = info.readMode(mode);
+        if (declared == null) {
+            return "";
+        }
+        return declared.guarantee().equals("none") ? "no guarantee" : Formats.visible(declared.guarantee(), 40);
     }
 
     private static String linearizable(ModeVerdict mode) {
         String found = mode.operations() == 0
                 ? "had no operation to judge."
-                : "was linearizable: one order explains all " + Formats.count(mode.operations(), "operation") + " on "
-                        + Formats.count(mode.keys(), "key") + ".";
+                : "was linearizable: one order explains all " + Formats.count(mode.operations(), "operation")
+                        + (mode.keys() == 0 ? "" : " on " + Formats.count(mode.keys(), "key")) + ".";
         return mode.met() ? found : found + " The scenario was meant to show a violation, and did not.";
     }
 
     private static String kept(ModeVerdict mode) {
-        return "kept its promise in all " + Formats.count(mode.operations(), "operation") + ": "
-                + Formats.visible(mode.promise(), 200) + ".";
+        return "kept its promise in all " + Formats.count(mode.operations(), "operation") + promise(mode);
     }
 
     private static String broken(ModeVerdict mode) {
-        return "broke its promise" + stance(mode) + ": " + Formats.visible(mode.promise(), 200) + ".";
+        return "broke its promise" + stance(mode) + promise(mode);
+    }
+
+    private static String promise(ModeVerdict mode) {
+        return mode.promise().isEmpty() ? "." : ": " + Formats.visible(mode.promise(), 200) + ".";
     }
 
     private static String violated(ModeVerdict mode) {
@@ -93,7 +124,7 @@ public final class VerdictText {
     }
 
     /** The worst of several outcomes. */
-    static String worst(List<String> outcomes) {
+    public static String worst(List<String> outcomes) {
         return List.of("violated", "failed", "unknown").stream()
                 .filter(outcomes::contains)
                 .findFirst()

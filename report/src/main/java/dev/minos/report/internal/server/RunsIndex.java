@@ -1,7 +1,6 @@
 package dev.minos.report.internal.server;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.minos.report.ReportPage;
 import dev.minos.report.internal.data.ModeVerdict;
 import dev.minos.report.internal.data.RunDirectories;
 import dev.minos.report.internal.data.RunFiles;
@@ -88,14 +87,14 @@ public final class RunsIndex {
         try {
             RunInfo info = RunInfo.of(files.object("run.json"), String.valueOf(run.getFileName()));
             VerdictFile judgement = VerdictFile.of(files.object("verdict.json"));
-            JsonNode summary = files.object(ReportPage.SUMMARY);
+            JsonNode summary = files.object(RunFiles.SUMMARY);
             return new Entry(
                     relative(run),
                     info.scenario(),
                     info.system(),
                     info.started(),
                     judgement.outcome(),
-                    judgement.modes(),
+                    judgement.modesInOrderOf(info),
                     summary.path("answersPerSecond").asDouble(-1),
                     summary.path("longestWriteSilenceMillis").asDouble(-1));
         } catch (IOException e) {

@@ -113,7 +113,11 @@ public final class RunsPage {
     private static Markup mode(ModeVerdict mode) {
         String mark = mode.good() ? "✓" : mode.violated() ? "✗" : "?";
         return Markup.of(
-                "<span class=\"mode cell-{}\">{} {}</span> ", mode.verdict(), mark, Formats.visible(mode.mode(), 30));
+                "<span class=\"mode cell-{}\">{} {}{}</span> ",
+                mode.verdict(),
+                mark,
+                Formats.visible(mode.mode(), 30),
+                Markup.when(!mode.anomalyNames().isEmpty(), Markup.of(" ({})", VerdictText.anomalies(mode))));
     }
 
     /** Each segment of a path of a run as it stands in an address. */

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.measure.Consistency;
 import dev.minos.history.History;
+import dev.minos.report.internal.data.Timing;
 import dev.minos.report.internal.data.VerdictFile;
 import dev.minos.scenario.MeasuresJson;
 import java.io.IOException;
@@ -42,7 +43,9 @@ final class MeasuresSectionTest {
     @Test
     void runWithoutMeasuresHasNoSection() throws IOException {
         VerdictFile judgement = VerdictFile.of(new ObjectMapper().readTree("{\"modes\":{\"default\":{}}}"));
-        assertEquals("", new MeasuresSection(judgement).markup().html());
+        assertEquals(
+                "",
+                new MeasuresSection(judgement.modes(), Timing.OF_RUN).markup().html());
     }
 
     private static String html(History history) throws IOException {
@@ -52,6 +55,8 @@ final class MeasuresSectionTest {
         MeasuresJson.write(
                 mode.putObject("measures"),
                 Consistency.measure(history, CheckOptions.defaults()).modes().get(0));
-        return new MeasuresSection(VerdictFile.of(verdict)).markup().html();
+        return new MeasuresSection(VerdictFile.of(verdict).modes(), Timing.OF_RUN)
+                .markup()
+                .html();
     }
 }

@@ -1,0 +1,136 @@
+package dev.minos.report.internal.anomaly;
+
+import dev.minos.history.Operation;
+import dev.minos.report.internal.data.FaultWindow;
+import dev.minos.report.internal.data.Run;
+import dev.minos.report.internal.data.Violation;
+import dev.minos.report.internal.html.Formats;
+import dev.minos.report.internal.html.Markup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** One anomaly: its name and description, its evidence, and its operations as a picture and as a table. */
+public final class ViolationFigure {
+    /** A picture of more operations explains nothing. */
+    public static final int MAX_DRAWN = 40;
+
+    private static final int MAX_EVIDENCE = 30;
+    private static final int MAX_INDEXES = 12;
+
+    private final Run run;
+    private final Violation violation;
+    private final List<Operation> operations;
+
+    /** @param operations those of the violation that the history has, in the order of their invocations */
+    ViolationFigure(Run run, Violation violation, List<Operation> operations) {
+        this.run = run;
+        this.violation = violation;
+        this.operations = operations;
+    }
+
+    /** All operations of a history of at most {@link #MAX_DRAWN}, none of them singled out. */
+    public static Markup ofWholeHistory(Run run) {
+        List<Operation> all = IntStream.range(0, run.history().size())
+                .mapToObj(i -> run.timing().shown(run.history().operation(i)))
+                .toList();
+        Violation none = new Violation("", "", List.of(), Map.of(), List.of());
+        return Markup.of(
+                "<figure class=\"why-figure\">{}</figure>",
+                new ViolationFigure(run, none, all).drawing("All operations of the history", -1));
+    }
+
+    Markup markup(String title) {
+        FaultContext context = new FaultContext(run.faults(), run.tracks());
+        Optional<Operation> culprit = context.culprit(operations, violation);
+        String testbed =
+                culprit.map(op -> context.of(op, operations, violation)).orElse("");
+        return Markup.of(
+                """
+                <figure class="why-figure"><figcaption><p class="sentence">{}</p>{}</figcaption>
+                {}{}</figure>
+                """,
+                caption(violation),
+                Markup.when(!testbed.isEmpty(), Markup.of("<p class=\"circumstances\">{}</p>", testbed)),
+                evidence(),
+                operations.isEmpty()
+                        ? Markup.when(
+                                !violation.operations().isEmpty(),
+                                Markup.of("<p>Its operations are not in the history.</p>"))
+                        : drawing(title, culprit.map(Operation::index).orElse(-1)));
+    }
+
+    /** The name of the anomaly and what happened. */
+    public static Markup caption(Violation violation) {
+        String sentence = Formats.visible(violation.sentence(), 900);
+        return Markup.of(
+                "{}<bdi>{}</bdi>",
+                Markup.when(
+                        !violation.name().isEmpty(),
+                        Markup.of("<b class=\"anomaly\">{}</b> ", Formats.visible(violation.name(), 60))),
+                sentence.isEmpty() || sentence.endsWith(".") ? sentence : sentence + ".");
+    }
+
+    private Markup evidence() {
+        List<Violation.Evidence> facts = violation.evidence();
+        List<Markup> items = new ArrayList<>();
+        facts.stream()
+                .limit(MAX_EVIDENCE)
+                .forEach(fact -> items.add(Markup.of(
+                        "<li><bdi>{}</bdi> <small>{}</small></li>", Formats.visible(fact.text(), 400), indexes(fact))));
+        if (facts.size() > MAX_EVIDENCE) {
+            items.add(Markup.of("<li>and {} more</li>", Formats.count(facts.size() - MAX_EVIDENCE)));
+        }
+        return Markup.when(!items.isEmpty(), Markup.of("<ol class=\"facts-of-anomaly\">{}</ol>", items));
+    }
+
+    private static String indexes(Violation.Evidence fact) {
+        List<Long> indexes = fact.operations();
+        String edge = fact.edge();
+        if (edge != null && indexes.size() == 2) {
+            return "#" + indexes.get(0) + " –" + Formats.visible(edge, 20) + "→ #" + indexes.get(1);
+        }
+        return indexes.stream()
+                .limit(MAX_INDEXES)
+                .map(index -> "#" + index)
+                .collect(Collectors.joining(", ", "", indexes.size() > MAX_INDEXES ? ", …" : ""));
+    }
+
+    private Markup drawing(String title, int culprit) {
+        List<Operation> drawn = excerpt(culprit, MAX_DRAWN);
+        return Markup.of(
+                "{}{}{}",
+                new ViolationPicture(scene(drawn, culprit), violation).svg(title),
+                Markup.when(
+                        drawn.size() < operations.size(),
+                        Markup.of(
+                                "<p class=\"hint\">The picture shows {} of the {}.</p>",
+                                drawn.size(),
+                                Formats.count(operations.size(), "operation"))),
+                new OperationTable(excerpt(culprit, OperationTable.MAX_ROWS), violation).markup(operations.size()));
+    }
+
+    /** At most {@code limit} operations: the first ones, or those that lead up to the culprit. */
+    private List<Operation> excerpt(int culprit, int limit) {
+        int afterCulprit = operations.stream().map(Operation::index).toList().indexOf(culprit) + 1;
+        int end = Math.min(operations.size(), Math.max(limit, afterCulprit));
+        return operations.subList(Math.max(0, end - limit), end);
+    }
+
+    private ViolationPicture.Scene scene(List<Operation> drawn, int culprit) {
+        long from = drawn.get(0).invokedNanos();
+        long to = drawn.stream()
+                .mapToLong(op -> Math.max(op.invokedNanos(), op.completedNanos()))
+                .max()
+                .orElse(from);
+        List<FaultWindow> faults = run.faults().stream()
+                .filter(f -> f.inForce() && f.fromNanos() <= to && f.toNanos() >= from)
+                .limit(4)
+                .toList();
+        return new ViolationPicture.Scene(
+                drawn, culprit, faults, run.tracks().stream().limit(9).toList());
+    }
+}

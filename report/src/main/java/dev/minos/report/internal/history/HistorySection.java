@@ -1,0 +1,160 @@
+package dev.minos.report.internal.history;
+
+import dev.minos.history.History;
+import dev.minos.report.internal.anomaly.ViolationFigure;
+import dev.minos.report.internal.anomaly.WhySection;
+import dev.minos.report.internal.data.ModeVerdict;
+import dev.minos.report.internal.data.OperationGroups;
+import dev.minos.report.internal.data.Run;
+import dev.minos.report.internal.data.VerdictFile;
+import dev.minos.report.internal.html.Formats;
+import dev.minos.report.internal.html.Markup;
+import dev.minos.report.internal.section.ChartData;
+import dev.minos.report.internal.section.MeasuresSection;
+import dev.minos.report.internal.section.VerdictText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/** One history on the page. It shows only what the file contains: no faults or nodes, and times only if it has them. */
+final class HistorySection {
+    /** Curves of fewer operations, or of a shorter time, would be noise. */
+    private static final int MIN_CHARTED_OPERATIONS = 100;
+
+    private static final long MIN_CHARTED_NANOS = 500_000_000;
+    private static final int MAX_CHARTED_GROUPS = 16;
+
+    private final CheckedHistory checked;
+    private final History history;
+    private final Run run;
+    private final OperationGroups groups;
+
+    HistorySection(String anchor, CheckedHistory checked) {
+        this.checked = checked;
+        history = checked.history();
+        run = Run.of(anchor, history, VerdictFile.of(checked.outcome(), checked.modes()));
+        groups = OperationGroups.byFunction(history);
+    }
+
+    /** The verdict of each mode, and the warnings. */
+    Markup summary() {
+        return Markup.of(
+                "<ul class=\"sentences\">{}</ul>{}",
+                checked.modes().stream().map(HistorySection::verdict).toList(),
+                checked.warnings().stream()
+                        .map(text -> Markup.of("<p class=\"warning\">Warning: {}</p>", Formats.visible(text, 600)))
+                        .toList());
+    }
+
+    private static Markup verdict(ModeVerdict mode) {
+        String subject = mode.mode().isEmpty() ? "The history" : "";
+        return Markup.of(
+                "<li>{}{} {}{}</li>",
+                subject,
+                Markup.when(subject.isEmpty(), Markup.of("<code>{}</code>", Formats.visible(mode.mode(), 40))),
+                predicate(mode),
+                VerdictText.details(mode));
+    }
+
+    private static String predicate(ModeVerdict mode) {
+        String expected = mode.expectation().isEmpty() ? "" : " Expected: " + mode.expectation() + ".";
+        if (mode.violated()) {
+            String keys = mode.keys() > 1 && mode.violatedKeys() > 0
+                    ? " on " + Formats.count(mode.violatedKeys()) + " of " + Formats.count(mode.keys(), "key")
+                    : "";
+            return "is not " + mode.promise() + keys + ". Anomalies: " + VerdictText.anomalies(mode) + "." + expected;
+        }
+        if (mode.good()) {
+            return "is " + mode.promise() + " (" + Formats.count(mode.operations(), "operation") + ")." + expected;
+        }
+        String reason = Formats.visible(Objects.requireNonNullElse(mode.reason(), ""), 900);
+        return "could not be decided: " + reason + (reason.endsWith(".") ? "" : ".") + expected;
+    }
+
+    boolean canBeCharted() {
+        return run.timing().known()
+                && history.size() >= MIN_CHARTED_OPERATIONS
+                && run.endNanos() - run.startNanos() >= MIN_CHARTED_NANOS
+                && groups.size() <= MAX_CHARTED_GROUPS;
+    }
+
+    String chartData(int roomBytes) {
+        return ChartData.of(run, groups, List.of(), roomBytes);
+    }
+
+    Markup withCharts() {
+        return markup(Markup.of("""
+                <section class="charts-section"><h3>Throughput and latency</h3>
+                <p class="hint">Drag over a chart to zoom in, double-click to zoom out. Click near a point of the latencies
+                to see that operation and its neighbours.</p>
+                <div class="charts" data-run="{}"></div></section>
+                """, run.anchor()));
+    }
+
+    Markup withoutCharts() {
+        boolean isDrawn = history.size() > 0
+                && history.size() <= ViolationFigure.MAX_DRAWN
+                && checked.modes().stream().noneMatch(ModeVerdict::violated);
+        return markup(
+                isDrawn
+                        ? Markup.of("<section><h3>Timeline</h3>{}</section>", ViolationFigure.ofWholeHistory(run))
+                        : Markup.NONE);
+    }
+
+    /** The first anomaly in words, for a page that has no room left. */
+    Markup brief() {
+        return Markup.of(
+                "{}<p class=\"hint\">The page is full. Check this file by itself for the details.</p>",
+                checked.modes().stream()
+                        .flatMap(mode -> mode.violations().stream())
+                        .limit(1)
+                        .map(violation -> Markup.of("<p>{}</p>", ViolationFigure.caption(violation)))
+                        .toList());
+    }
+
+    private Markup markup(Markup timeline) {
+        return Markup.of(
+                "{}{}{}{}{}{}",
+                new WhySection(run).markup(),
+                notes(),
+                timeline,
+                new OutcomeTable(groups, run.timing()).markup(),
+                new MeasuresSection(checked.modes(), run.timing()).markup(),
+                facts());
+    }
+
+    private Markup notes() {
+        List<Markup> notes = checked.notes().stream()
+                .map(note -> Markup.of("<li><bdi>{}</bdi></li>", Formats.visible(note, 900)))
+                .toList();
+        return Markup.when(
+                !notes.isEmpty(), Markup.of("<section class=\"notes\"><h3>Notes</h3><ul>{}</ul></section>", notes));
+    }
+
+    private Markup facts() {
+        long keys = IntStream.range(0, history.size())
+                .map(history::key)
+                .filter(key -> key != History.NONE)
+                .distinct()
+                .count();
+        long processes = IntStream.range(0, history.size())
+                .map(history::process)
+                .distinct()
+                .count();
+        List<Markup> facts = new ArrayList<>();
+        facts.add(fact("format", checked.format()));
+        facts.add(fact("model", checked.model()));
+        facts.add(fact("operations", Formats.count(history.size())));
+        facts.add(fact("processes", Formats.count(processes)));
+        facts.add(Markup.when(keys > 0, fact("keys", Formats.count(keys))));
+        if (run.timing().known()) {
+            facts.add(fact("duration", Formats.duration(run.endNanos() - run.startNanos())));
+        }
+        return Markup.of("<section class=\"facts\"><h3>The history</h3><dl>{}</dl></section>", facts);
+    }
+
+    private static Markup fact(String name, String value) {
+        return Markup.of("<div><dt>{}</dt><dd>{}</dd></div>", name, Formats.visible(value, 300));
+    }
+}

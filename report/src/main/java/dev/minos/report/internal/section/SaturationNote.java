@@ -1,0 +1,35 @@
+package dev.minos.report.internal.section;
+
+import dev.minos.report.internal.data.VerdictFile;
+import dev.minos.report.internal.html.Formats;
+import dev.minos.report.internal.html.Markup;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The warning next to latencies that were measured on a saturated machine; empty for other runs. */
+public final class SaturationNote {
+    private SaturationNote() {}
+
+    /** @param run the run in the sentence, such as "this run" */
+    public static Markup of(VerdictFile judgement, String run) {
+        VerdictFile.Saturation load = judgement.saturation();
+        if (load == null) {
+            return Markup.NONE;
+        }
+        List<String> figures = new ArrayList<>();
+        if (load.cpuUtilization() >= 0) {
+            figures.add("CPU " + Math.round(100 * load.cpuUtilization()) + " % busy");
+        }
+        if (load.schedulingDelayMillis() >= 0) {
+            figures.add("scheduling delay " + Formats.duration(Math.round(load.schedulingDelayMillis() * 1e6)));
+        }
+        return Markup.of(
+                "<p class=\"warning\">The machine was saturated during {}{}. These latencies are the machine's, not the store's.</p>",
+                run,
+                figures.isEmpty() ? "" : " (" + String.join(", ", figures) + ")");
+    }
+
+    static Markup of(VerdictFile judgement) {
+        return of(judgement, "this run");
+    }
+}
