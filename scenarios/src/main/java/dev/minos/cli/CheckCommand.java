@@ -7,18 +7,16 @@ import dev.minos.checker.Models;
 import dev.minos.checker.NilRead;
 import dev.minos.cli.internal.bench.CheckBench;
 import dev.minos.cli.internal.bench.PeerCommand;
-import dev.minos.cli.internal.check.CheckJson;
-import dev.minos.cli.internal.check.CheckText;
+import dev.minos.cli.internal.check.CheckProgress;
+import dev.minos.cli.internal.check.CheckReport;
+import dev.minos.cli.internal.check.CheckSession;
 import dev.minos.cli.internal.check.HistoryFiles;
 import dev.minos.cli.internal.check.HistoryJudge;
 import dev.minos.cli.internal.check.HistoryJudge.Depth;
 import dev.minos.cli.internal.check.InitialOption;
-import dev.minos.cli.internal.check.JudgedHistory;
-import dev.minos.cli.internal.check.JudgedMode;
 import dev.minos.cli.internal.check.ModelChoice;
-import dev.minos.cli.internal.check.WitnessOrder;
+import dev.minos.cli.internal.support.Terminal;
 import dev.minos.history.Format;
-import dev.minos.history.HistoryFormatException;
 import dev.minos.history.ReadOptions;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
@@ -144,6 +142,12 @@ public final class CheckCommand implements Callable<Integer> {
     private boolean json;
 
     @Option(
+            names = "--report",
+            paramLabel = "FILE.html",
+            description = "Write one HTML page with the verdict of every history and its counterexamples drawn.")
+    private @Nullable Path report;
+
+    @Option(
             names = "--bench",
             paramLabel = "N",
             arity = "0..1",
@@ -161,23 +165,27 @@ public final class CheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        HistoryJudge judge = judge();
-        List<Path> files = files();
-        if (bench > 0) {
-            return bench(judge, files);
+        boolean showsProgress =
+                !json && bench == 0 && Terminal.standardOutput(out()).rewritable();
+        try (CheckProgress progress = showsProgress ? CheckProgress.on(out()) : CheckProgress.none()) {
+            HistoryJudge judge = judge(progress);
+            List<Path> files = files();
+            if (bench > 0) {
+                return bench(judge, files);
+            }
+            if (peer != null) {
+                throw usage("--peer is measured by --bench, which is missing.");
+            }
+            CheckSession.Output output =
+                    new CheckSession.Output(out(), spec.commandLine().getErr(), json, witness);
+            return new CheckSession(judge, output, report == null ? null : new CheckReport(report, files)).run(files);
         }
-        if (peer != null) {
-            throw usage("--peer is measured by --bench, which is missing.");
-        }
-        List<Integer> codes = new ArrayList<>();
-        for (Path file : files) {
-            codes.add(check(judge, file));
-            out().flush();
-        }
-        return JudgedHistory.worst(codes);
     }
 
     private int bench(HistoryJudge judge, List<Path> files) throws IOException {
+        if (report != null) {
+            throw usage("--report and --bench exclude each other.");
+        }
         try {
             new CheckBench(judge, bench, peer == null ? null : new PeerCommand(peer), timeout(), out()).run(files);
             return ExitCode.AS_EXPECTED;
@@ -186,65 +194,7 @@ public final class CheckCommand implements Callable<Integer> {
         }
     }
 
-    private int check(HistoryJudge judge, Path file) {
-        JudgedHistory judged;
-        try {
-            judged = judge.judge(file);
-        } catch (HistoryFormatException e) {
-            return unreadable(file, String.valueOf(e.getMessage()));
-        } catch (IOException e) {
-            return unreadable(file, "cannot read " + file + ": " + e.getMessage());
-        } catch (OutOfMemoryError e) {
-            return undecided(
-                    file, file + " does not fit into the heap; give the JVM more memory (MINOS_JAVA_OPTS=-Xmx8g)");
-        } catch (StackOverflowError e) {
-            return undecided(file, file + " could not be judged: the checker ran out of stack");
-        } catch (IllegalArgumentException e) {
-            return notJudged(file, file + ": " + e.getMessage(), ExitCode.USAGE);
-        }
-        if (json) {
-            out().println(witness ? CheckJson.lineWithWitness(judged) : CheckJson.line(judged));
-        } else {
-            new CheckText(out()).print(judged);
-        }
-        if (witness && !json) {
-            printWitness(judged);
-        }
-        return judged.exitCode();
-    }
-
-    private void printWitness(JudgedHistory judged) {
-        for (JudgedMode mode : judged.modes()) {
-            if (mode.good().equals(JudgedMode.VALID)) {
-                out().println("  no order: this model checks an invariant");
-            }
-            for (WitnessOrder order : WitnessOrder.of(mode)) {
-                String which = (mode.mode() == null ? "" : mode.mode() + " ")
-                        + (order.key() == null ? "" : "key " + order.key());
-                out().println("  order of " + (which.isEmpty() ? "the operations" : which.trim()) + ":");
-                order.lines().forEach(line -> out().println("    " + line));
-            }
-        }
-    }
-
-    private int unreadable(Path file, String sentence) {
-        return notJudged(file, sentence, ExitCode.UNREADABLE_INPUT);
-    }
-
-    /** A checker that breaks down has decided nothing. */
-    private int undecided(Path file, String sentence) {
-        return notJudged(file, sentence, ExitCode.UNKNOWN);
-    }
-
-    private int notJudged(Path file, String sentence, int code) {
-        if (json) {
-            out().println(CheckJson.unreadable(file.toString(), sentence));
-        }
-        spec.commandLine().getErr().println("minos: " + sentence);
-        return code;
-    }
-
-    private HistoryJudge judge() {
+    private HistoryJudge judge(CheckProgress progress) {
         try {
             ReadOptions reading = ReadOptions.detect();
             reading = format.equals("auto") ? reading : reading.as(Format.of(format));
@@ -265,7 +215,8 @@ public final class CheckCommand implements Callable<Integer> {
                     options,
                     mode,
                     measure ? Depth.MEASURES : Depth.VERDICT,
-                    failOnVacuous);
+                    failOnVacuous,
+                    progress);
         } catch (IllegalArgumentException e) {
             throw usage(String.valueOf(e.getMessage()));
         }

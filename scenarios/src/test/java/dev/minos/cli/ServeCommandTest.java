@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.testing.Await;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
@@ -12,6 +13,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
@@ -50,16 +52,12 @@ class ServeCommandTest {
         assertEquals(ExitCode.AS_EXPECTED, code.get(), err::toString);
     }
 
-    private URI address(Thread command) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (command.isAlive() && System.nanoTime() < deadline) {
+    private URI address(Thread command) {
+        return Await.value(() -> "the address in: " + out + err, Duration.ofSeconds(60), () -> {
+            assertTrue(command.isAlive(), () -> out + "" + err);
             Matcher said = ADDRESS.matcher(out.toString());
-            if (said.find()) {
-                return URI.create(said.group());
-            }
-            Thread.sleep(20);
-        }
-        throw new AssertionError("it never said where: " + out + err);
+            return said.find() ? URI.create(said.group()) : null;
+        });
     }
 
     @Test

@@ -3,9 +3,12 @@ package dev.minos.cli.internal.check;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.minos.checker.Anomaly;
+import dev.minos.checker.CheckResult;
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.measure.ModeConsistency;
 import dev.minos.cli.ExitCode;
+import dev.minos.scenario.AnomaliesJson;
 import dev.minos.scenario.MeasuresJson;
 import java.util.List;
 import java.util.Objects;
@@ -16,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** What was found of a file, as the one line of JSON of {@code minos check --json}. */
 public final class CheckJson {
     private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final int MAX_ANOMALIES = 100;
 
     private CheckJson() {}
 
@@ -55,7 +59,7 @@ public final class CheckJson {
         json.put("keys", judged.keys());
         json.put("millis", modes.stream().mapToDouble(JudgedMode::millis).sum());
         String engines = modes.stream()
-                .flatMap(mode -> Stream.of(mode.verdict().engines().split(", ")))
+                .flatMap(mode -> Stream.of(mode.engines().split(", ")))
                 .filter(engine -> !engine.isEmpty())
                 .distinct()
                 .sorted()
@@ -100,6 +104,7 @@ public final class CheckJson {
                 .put("keys", 0)
                 .put("millis", 0);
         json.put("engine", "").put("reason", reason).putArray("operations");
+        json.put("anomalyCount", 0).putArray("anomalies");
         return json.toString();
     }
 
@@ -110,7 +115,7 @@ public final class CheckJson {
             one.put("ops", mode.operations());
             one.put("keys", mode.keys());
             one.put("millis", mode.millis());
-            one.put("engine", mode.verdict().engines());
+            one.put("engine", mode.engines());
             found(one, mode);
             one.put("vacuous", mode.vacuous());
             if (mode.expectation() != null) {
@@ -129,24 +134,29 @@ public final class CheckJson {
     }
 
     private static void valid(ObjectNode json, JudgedMode mode) {
-        if (mode.unknown()) {
-            json.put("valid", "unknown");
-        } else {
-            json.put("valid", !mode.violated());
-        }
+        json.set("valid", general(mode).get("valid"));
+    }
+
+    /** The fields that {@code verdict.json} has for any workload. */
+    private static ObjectNode general(JudgedMode mode) {
+        ObjectNode json = MAPPER.createObjectNode();
+        CheckResult result = mode.result();
+        List<Anomaly> listed = result.anomalies().stream().limit(MAX_ANOMALIES).toList();
+        AnomaliesJson.write(json, result.validity(), listed, result.details());
+        return json.put("anomalyCount", result.anomalies().size());
     }
 
     private static void found(ObjectNode json, JudgedMode mode) {
         json.put("reason", mode.reason());
         texts(json, "hints", mode.remarks().hints());
         ArrayNode operations = json.putArray("operations");
+        mode.result().anomalies().stream()
+                .limit(1)
+                .forEach(first -> first.operations().forEach(operations::add));
         List<Counterexample> counterexamples = mode.counterexamples();
-        if (!counterexamples.isEmpty()) {
-            Counterexample first = counterexamples.get(0);
-            first.indexes().forEach(operations::add);
-            if (first.start() != null) {
-                json.put("start", first.start());
-            }
+        if (!counterexamples.isEmpty() && counterexamples.get(0).start() != null) {
+            json.put("start", counterexamples.get(0).start());
         }
+        json.setAll(general(mode));
     }
 }

@@ -1,8 +1,10 @@
 package dev.minos.cli.internal.check;
 
+import dev.minos.checker.Anomaly;
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.measure.ModeConsistency;
 import dev.minos.cli.ExitCode;
+import dev.minos.cli.internal.support.AnomalyText;
 import dev.minos.cli.internal.support.OperationPicture;
 import java.io.PrintWriter;
 import java.util.List;
@@ -35,7 +37,7 @@ public final class CheckText {
                 .max()
                 .orElse(0);
         for (JudgedMode mode : judged.modes()) {
-            print(mode, width);
+            print(judged, mode, width);
         }
         if (judged.expectationsKnown()) {
             boolean met = judged.exitCode() == ExitCode.AS_EXPECTED;
@@ -43,7 +45,7 @@ public final class CheckText {
         }
     }
 
-    private void print(JudgedMode mode, int width) {
+    private void print(JudgedHistory judged, JudgedMode mode, int width) {
         String expected = mode.expectation() == null
                 ? ""
                 : ", expected: " + mode.expectation().word();
@@ -56,17 +58,20 @@ public final class CheckText {
                                 + " ".repeat(width - name(mode.mode()).length() + 2),
                 word(mode),
                 mode.millis(),
-                mode.verdict().engines().isEmpty()
-                        ? "no engine"
-                        : mode.verdict().engines(),
+                mode.engines().isEmpty() ? (mode.unknown() ? "no engine" : judged.model()) : mode.engines(),
                 expected);
         if (mode.unknown()) {
             out.println("    " + mode.reason());
         }
         List<Counterexample> found = mode.counterexamples();
+        List<Anomaly> anomalies = mode.result().anomalies();
         if (!found.isEmpty()) {
+            out.println("    " + AnomalyText.names(anomalies));
             explain(found);
+        } else {
+            AnomalyText.lines(anomalies, judged.history()).forEach(line -> out.println(indented(line)));
         }
+        AnomalyText.details(mode.result().details()).forEach(line -> out.println(indented(line)));
         mode.remarks().hints().forEach(hint -> out.println("    hint: " + hint));
         mode.warnings().forEach(warning -> out.println("    warning: " + warning));
         ModeConsistency measures = mode.measures();
@@ -100,6 +105,24 @@ public final class CheckText {
                     names,
                     more);
         }
+    }
+
+    void printWitness(JudgedHistory judged) {
+        for (JudgedMode mode : judged.modes()) {
+            if (mode.good().equals(JudgedMode.VALID)) {
+                out.println("  no order: this model checks an invariant");
+            }
+            for (WitnessOrder order : WitnessOrder.of(mode)) {
+                String which = (mode.mode() == null ? "" : mode.mode() + " ")
+                        + (order.key() == null ? "" : "key " + order.key());
+                out.println("  order of " + (which.isEmpty() ? "the operations" : which.trim()) + ":");
+                order.lines().forEach(line -> out.println("    " + line));
+            }
+        }
+    }
+
+    private static String indented(String line) {
+        return line.isEmpty() ? line : "    " + line;
     }
 
     private static String word(JudgedMode mode) {

@@ -1,6 +1,7 @@
 package dev.minos.cli.internal.check;
 
 import dev.minos.checker.CheckOptions;
+import dev.minos.checker.CheckResult;
 import dev.minos.checker.Linearizability;
 import dev.minos.checker.Models;
 import dev.minos.checker.NilRead;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -38,7 +40,8 @@ public record HistoryJudge(
         CheckOptions options,
         @Nullable String mode,
         Depth depth,
-        boolean failOnVacuous) {
+        boolean failOnVacuous,
+        CheckProgress progress) {
     /** How much is wanted. */
     public enum Depth {
         VERDICT,
@@ -65,7 +68,7 @@ public record HistoryJudge(
 
     private JudgedHistory judge(Path content, Path file) throws IOException {
         Format format = format(content);
-        History history = Histories.read(content, reading);
+        History history = Histories.read(content, reading, progress.reading(Files.size(content)));
         ReadOptions.Keys keysIn = reading.forFile(file).keys();
         ModelChoice.Chosen chosen = models.forHistory(history, format, keysIn);
         RunExpectations expectations = RunExpectations.beside(file);
@@ -102,7 +105,9 @@ public record HistoryJudge(
                 && looksIndependent(history)) {
             notes.add("every value read is a pair; if these are Jepsen's [key value], judge with --independent");
         }
-        return new JudgedHistory(file, format.label(), history.size(), keys, judged, notes);
+        judged.sort(Comparator.comparingInt(one -> expectations.rank(one.mode())));
+        String model = promising == null ? chosen.model().name() : promising.word();
+        return new JudgedHistory(file, format.label(), model, history, keys, judged, notes);
     }
 
     /** Each promise of a run whose clients used the store as something else than keys that hold values. */
@@ -114,12 +119,14 @@ public record HistoryJudge(
         List<JudgedMode> judged = new ArrayList<>();
         for (String each : expectations.promises()) {
             if (mode == null || mode.equals(each)) {
+                progress.checking(each, 0);
                 Verdict verdict = kind.judge(history, each, options);
                 judged.add(new JudgedMode(
                                 each,
                                 (int) verdict.operations(),
                                 verdict.keys().size(),
-                                verdict,
+                                CheckResult.of(verdict),
+                                verdict.nanos(),
                                 expectations.of(each),
                                 kind.good(each).text(),
                                 null,
@@ -140,8 +147,7 @@ public record HistoryJudge(
         List<JudgedMode> unseen = new ArrayList<>();
         for (String expected : new TreeSet<>(expectations.byMode().keySet())) {
             if (judged.stream().noneMatch(one -> expected.equals(one.mode()))) {
-                Verdict none = new Verdict.Unknown("no read has this mode", List.of(), 0);
-                unseen.add(new JudgedMode(expected, 0, 0, none, expectations.of(expected), null, null));
+                unseen.add(JudgedMode.unseen(expected, expectations.of(expected)));
             }
         }
         return unseen;
@@ -193,13 +199,15 @@ public record HistoryJudge(
     private JudgedMode judge(
             History history, @Nullable String named, ModelChoice.Chosen chosen, RunExpectations expectations) {
         CheckOptions fitting = options.withModel(chosen.model());
+        int keys = history.byKey().size();
         Verdict verdict = history.size() == 0
                 ? new Verdict.Unknown("there is nothing to judge: the file holds no operation", List.of(), 0)
-                : Linearizability.check(history, fitting);
+                : Linearizability.check(history, fitting, progress.checking(named, keys));
+        progress.doing("measuring");
         ModeConsistency measures = depth == Depth.VERDICT || !Models.register(fitting.model())
                 ? null
                 : Consistency.measure(named, history, fitting, verdict);
-        int keys = history.byKey().size();
+        progress.doing("looking for hints");
         // The options of a run of ours are known, and it records an unknown outcome as such.
         List<String> hints = verdict instanceof Verdict.Violated violated && expectations.kind() == null
                 ? Hints.of(history, chosen, options, violated)
@@ -218,7 +226,8 @@ public record HistoryJudge(
                 named,
                 history.size(),
                 keys,
-                verdict,
+                CheckResult.of(verdict),
+                verdict.nanos(),
                 expectations.of(named),
                 invariant ? JudgedMode.VALID : "linearizable",
                 measures,

@@ -1,6 +1,7 @@
 package dev.minos.cli.internal.check;
 
 import dev.minos.cli.ExitCode;
+import dev.minos.history.History;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -8,15 +9,19 @@ import java.util.List;
  * What was found of one file.
  *
  * @param format the label of its format
- * @param operations how many operations it has
+ * @param model the name of the model, or of the workload whose checker was used
  * @param modes one for each read mode; a single one without a name when its reads name none
  * @param notes what a person should know of how it was read
  */
 public record JudgedHistory(
-        Path file, String format, int operations, int keys, List<JudgedMode> modes, List<String> notes) {
+        Path file, String format, String model, History history, int keys, List<JudgedMode> modes, List<String> notes) {
     public JudgedHistory {
         modes = List.copyOf(modes);
         notes = List.copyOf(notes);
+    }
+
+    int operations() {
+        return history.size();
     }
 
     boolean expectationsKnown() {

@@ -1,6 +1,9 @@
 package dev.minos.cli.internal.check;
 
+import dev.minos.checker.CheckResult;
 import dev.minos.checker.Counterexample;
+import dev.minos.checker.KeyResult;
+import dev.minos.checker.Validity;
 import dev.minos.checker.Verdict;
 import dev.minos.checker.measure.ModeConsistency;
 import dev.minos.cli.ExitCode;
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param mode null when the history's reads name none
  * @param operations how many operations were judged
+ * @param nanos how long the check took
  * @param expectation what {@code run.json} expects of the mode; null without one
  * @param good what a verdict without violation is called
  * @param measures the weaker consistency that it had; null if nobody asked
@@ -22,7 +26,8 @@ public record JudgedMode(
         @Nullable String mode,
         int operations,
         int keys,
-        Verdict verdict,
+        CheckResult result,
+        long nanos,
         @Nullable Expected expectation,
         String good,
         @Nullable ModeConsistency measures,
@@ -76,12 +81,12 @@ public record JudgedMode(
 
     /** Unknown instead of linearizable if nothing was observed that could have been wrong. */
     JudgedMode unknownIfVacuous() {
-        if (!vacuous() || !(verdict instanceof Verdict.Linearizable)) {
+        if (!vacuous() || result.validity() != Validity.VALID) {
             return this;
         }
-        Verdict unknown =
-                new Verdict.Unknown("there is nothing to judge: " + remarks.vacuous(), verdict.keys(), verdict.nanos());
-        return new JudgedMode(mode, operations, keys, unknown, expectation, good, measures, history, remarks);
+        Verdict unknown = new Verdict.Unknown("there is nothing to judge: " + remarks.vacuous(), keyResults(), nanos);
+        return new JudgedMode(
+                mode, operations, keys, CheckResult.of(unknown), nanos, expectation, good, measures, history, remarks);
     }
 
     boolean vacuous() {
@@ -90,61 +95,65 @@ public record JudgedMode(
 
     /** What deserves a warning although it is no violation. */
     List<String> warnings() {
-        if (!(verdict instanceof Verdict.Linearizable)) {
+        if (result.validity() != Validity.VALID) {
             return List.of();
         }
         if (vacuous()) {
             return List.of("vacuous history: " + remarks.vacuous()
                     + ", so any store would pass; --fail-on-vacuous makes this exit 2");
         }
-        return verdict.keys().stream()
+        return keyResults().stream()
                 .filter(key -> good.equals(VALID) && !key.reason().isEmpty())
                 .limit(KEYS_WARNED_OF)
                 .map(key -> (key.key() == null ? "" : "key " + key.key() + ": ") + key.reason())
                 .toList();
     }
 
-    /** Of a model of the checker. */
-    JudgedMode(
-            @Nullable String mode,
-            int operations,
-            int keys,
-            Verdict verdict,
-            @Nullable Expected expectation,
-            @Nullable ModeConsistency measures,
-            @Nullable History history) {
-        this(mode, operations, keys, verdict, expectation, "linearizable", measures, history, Remarks.NONE);
+    /** A mode that the run expects something of, but that no operation has. */
+    static JudgedMode unseen(String mode, @Nullable Expected expectation) {
+        CheckResult none = CheckResult.unknown("no read has this mode");
+        return new JudgedMode(mode, 0, 0, none, 0, expectation, "linearizable", null, null, Remarks.NONE);
+    }
+
+    /** Empty for a checker that does not work key by key. */
+    List<KeyResult> keyResults() {
+        Verdict verdict = result.verdict();
+        return verdict == null ? List.of() : verdict.keys();
+    }
+
+    /** The engines that decided, with commas; empty if none did. */
+    String engines() {
+        Verdict verdict = result.verdict();
+        return verdict == null ? "" : verdict.engines();
     }
 
     /** The verdict in a word. */
     String word() {
-        return verdict instanceof Verdict.Linearizable ? good : verdict.word();
+        return violated() ? "violated" : unknown() ? "unknown" : good;
     }
 
     boolean violated() {
-        return verdict instanceof Verdict.Violated;
+        return result.validity() == Validity.INVALID;
     }
 
     boolean unknown() {
-        return verdict instanceof Verdict.Unknown;
+        return result.validity() == Validity.UNKNOWN;
     }
 
     List<Counterexample> counterexamples() {
-        return verdict instanceof Verdict.Violated violated ? violated.counterexamples() : List.of();
+        return result.verdict() instanceof Verdict.Violated violated ? violated.counterexamples() : List.of();
     }
 
     double millis() {
-        return Math.round(verdict.nanos() / 1e4) / 100.0;
+        return Math.round(nanos / 1e4) / 100.0;
     }
 
     /** What is impossible, or why it is not known; null for a linearizable history. */
     @Nullable
     String reason() {
-        if (verdict instanceof Verdict.Unknown unknown) {
-            return unknown.reason();
-        }
-        List<Counterexample> found = counterexamples();
-        return found.isEmpty() ? null : found.get(0).sentence();
+        return result.anomalies().isEmpty()
+                ? result.reason()
+                : result.anomalies().get(0).description();
     }
 
     /** The exit code for this mode alone. */

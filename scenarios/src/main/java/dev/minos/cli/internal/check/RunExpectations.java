@@ -22,16 +22,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind the workload; null when the history is no run of ours
  * @param promises what is judged of it: read modes, and promises of the workload; nothing when it is no run of ours
+ * @param readModes in the order in which the system declares them; empty in runs of older versions
  * @param notes what a person should know of how the run ended
  */
 record RunExpectations(
         Map<String, JudgedMode.Expected> byMode,
         @Nullable WorkloadKind kind,
         List<String> promises,
+        List<String> readModes,
         List<String> notes) {
     RunExpectations {
         byMode = Map.copyOf(byMode);
         promises = List.copyOf(promises);
+        readModes = List.copyOf(readModes);
         notes = List.copyOf(notes);
     }
 
@@ -39,7 +42,7 @@ record RunExpectations(
     static RunExpectations beside(Path history) throws IOException {
         Path file = history.resolveSibling("run.json");
         if (!Files.isRegularFile(file)) {
-            return new RunExpectations(Map.of(), null, List.of(), List.of());
+            return new RunExpectations(Map.of(), null, List.of(), List.of(), List.of());
         }
         Path verdict = history.resolveSibling("verdict.json");
         JsonNode said = Files.isRegularFile(verdict) ? read(verdict) : MissingNode.getInstance();
@@ -64,7 +67,11 @@ record RunExpectations(
         List<String> notes = Stream.of(trouble, otherwise(said) != null ? otherwise(said) : lostWrites(said))
                 .filter(Objects::nonNull)
                 .toList();
-        return new RunExpectations(byMode, kind(run, file), promises, notes);
+        List<String> readModes = run.path("readModes")
+                .valueStream()
+                .map(mode -> mode.path("name").asText())
+                .toList();
+        return new RunExpectations(byMode, kind(run, file), promises, readModes, notes);
     }
 
     /** What was wrong with a run all of whose reads were as expected, which its history does not show; null if nothing was. */
@@ -120,6 +127,11 @@ record RunExpectations(
             long line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
             throw new HistoryFormatException(file.toString(), line, "expected JSON: " + e.getOriginalMessage());
         }
+    }
+
+    /** The position of a declared read mode; everything else comes after them. */
+    int rank(@Nullable String mode) {
+        return mode != null && readModes.contains(mode) ? readModes.indexOf(mode) : readModes.size();
     }
 
     JudgedMode.@Nullable Expected of(@Nullable String mode) {

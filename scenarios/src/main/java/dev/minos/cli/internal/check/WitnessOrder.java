@@ -22,7 +22,7 @@ public record WitnessOrder(@Nullable String key, List<Operation> operations) {
         History history = mode.history();
         return history == null
                 ? List.of()
-                : mode.verdict().keys().stream()
+                : mode.keyResults().stream()
                         .filter(key -> key.decision() == Decision.LINEARIZABLE)
                         .map(key -> of(history, key))
                         .toList();

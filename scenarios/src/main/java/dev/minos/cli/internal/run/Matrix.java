@@ -1,12 +1,15 @@
 package dev.minos.cli.internal.run;
 
+import dev.minos.checker.Anomaly;
+import dev.minos.cli.internal.support.AnomalyText;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
 
 /** Scenario × read mode, for the terminal. */
 final class Matrix {
@@ -14,6 +17,8 @@ final class Matrix {
     private static final String GREEN = "\033[32m";
     private static final String YELLOW = "\033[33m";
     private static final String PLAIN = "\033[0m";
+
+    private static final int MIN_WIDTH = 16;
 
     private final boolean colours;
 
@@ -23,18 +28,24 @@ final class Matrix {
 
     /** The table, and under it a line for everything that was not as expected. */
     String of(List<RunResult> results) {
-        Set<String> modes = new TreeSet<>();
-        results.forEach(result -> result.modes().forEach(mode -> modes.add(mode.mode())));
+        List<String> modes = columns(results);
+        Map<String, Integer> widths = new HashMap<>();
+        for (RunResult result : results) {
+            for (ModeResult mode : result.modes()) {
+                int width = Math.max(mode.mode().length(), word(result, mode).length());
+                widths.merge(mode.mode(), Math.max(MIN_WIDTH, width), Math::max);
+            }
+        }
         int first = results.stream()
                 .mapToInt(result -> result.scenario().name().length())
                 .reduce("scenario".length(), Math::max);
         StringBuilder text = new StringBuilder();
         text.append(pad("scenario", first));
-        modes.forEach(mode -> text.append("  ").append(pad(mode, 16)));
+        modes.forEach(mode -> text.append("  ").append(pad(mode, widths.getOrDefault(mode, 0))));
         text.append("  operations  outcome\n");
         for (RunResult result : results) {
             text.append(pad(result.scenario().name(), first));
-            modes.forEach(mode -> text.append("  ").append(cell(result, mode)));
+            modes.forEach(mode -> text.append("  ").append(cell(result, mode, widths.getOrDefault(mode, 0))));
             text.append(
                     String.format(Locale.ROOT, "  %10d  %s%n", result.operations(), outcome(result) + lost(result)));
         }
@@ -65,30 +76,48 @@ final class Matrix {
                 : ": " + paint(RED, result.lostWrites().headline());
     }
 
-    private static String violation(RunResult result, ModeResult mode) {
+    /** The modes in the order of each result. A mode that earlier results lack goes before the next one that they have. */
+    private static List<String> columns(List<RunResult> results) {
+        List<String> columns = new ArrayList<>();
+        for (RunResult result : results) {
+            int next = columns.size();
+            for (int i = result.modes().size() - 1; i >= 0; i--) {
+                String mode = result.modes().get(i).mode();
+                if (!columns.contains(mode)) {
+                    columns.add(next, mode);
+                }
+                next = columns.indexOf(mode);
+            }
+        }
+        return columns;
+    }
+
+    private static String word(RunResult result, ModeResult mode) {
+        if (mode.verdict() != ModeResult.Word.VIOLATED) {
+            return mode.verdict().text();
+        }
         if (!result.lostWrites().isEmpty()) {
             return "lost writes";
+        }
+        if (mode.violations().isEmpty() && !mode.anomalies().isEmpty()) {
+            List<String> names =
+                    mode.anomalies().stream().map(Anomaly::name).distinct().toList();
+            return "violated: " + AnomalyText.plain(names.get(0)) + (names.size() > 1 ? " +" + (names.size() - 1) : "");
         }
         return mode.staleness() == null || mode.staleness().stale() == 0 ? "violated" : "stale reads";
     }
 
-    private String cell(RunResult result, String name) {
+    private String cell(RunResult result, String name, int width) {
         for (ModeResult mode : result.modes()) {
             if (mode.mode().equals(name)) {
-                String word = pad(
-                        switch (mode.verdict()) {
-                            case LINEARIZABLE, KEPT -> mode.verdict().text();
-                            case VIOLATED -> violation(result, mode);
-                            case UNKNOWN -> "unknown";
-                        },
-                        16);
+                String word = pad(word(result, mode), width);
                 if (!mode.met()) {
                     return paint(RED, word);
                 }
                 return mode.verdict().isGood() ? paint(GREEN, word) : paint(YELLOW, word);
             }
         }
-        return pad("-", 16);
+        return pad("-", width);
     }
 
     private String paint(String colour, String text) {

@@ -5,11 +5,14 @@ import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +25,7 @@ public final class OperationPicture {
     private static final int MOST_OPERATIONS = 16;
 
     private static final int LONGEST_VALUE = 24;
+    private static final int LONGEST_STRUCTURE = 60;
     private static final int MOST_STEPS = 4;
 
     private final List<Integer> moments;
@@ -39,26 +43,35 @@ public final class OperationPicture {
 
     /** Lines to print, without line ends. */
     public static List<String> draw(Counterexample example) {
-        int hidden = Math.max(0, example.operations().size() - MOST_OPERATIONS);
-        List<Operation> inOrder = example.operations().stream()
+        return draw(example.operations(), example.roles());
+    }
+
+    /** The same for any operations; {@code roles} has a remark for some of them, by index. */
+    static List<String> draw(List<Operation> operations, Map<Integer, String> roles) {
+        int hidden = Math.max(0, operations.size() - MOST_OPERATIONS);
+        boolean severalKeys = operations.stream().map(Operation::key).distinct().count() > 1;
+        Function<Operation, String> label =
+                o -> (severalKeys && o.key() != null ? value(o.key()) + ": " : "") + label(o);
+        List<Operation> inOrder = operations.stream()
                 .sorted(Comparator.comparingInt(Operation::invoked))
                 .skip(hidden)
                 .toList();
         OperationPicture picture = new OperationPicture(inOrder);
         int names = inOrder.stream().mapToInt(o -> name(o).length()).max().orElse(0);
-        int labels = inOrder.stream().mapToInt(o -> label(o).length()).max().orElse(0);
+        int labels =
+                inOrder.stream().mapToInt(o -> label.apply(o).length()).max().orElse(0);
         List<String> lines = new ArrayList<>();
         if (hidden > 0) {
             lines.add("(" + hidden + " earlier operations; --json names them all)");
         }
         for (Operation operation : inOrder) {
-            String role = example.roles().getOrDefault(operation.index(), "");
+            String role = roles.getOrDefault(operation.index(), "");
             String line = String.format(
                     Locale.ROOT,
                     "%-" + names + "s  %s  %-" + labels + "s  %s",
                     name(operation),
                     picture.bar(operation),
-                    label(operation),
+                    label.apply(operation),
                     role);
             lines.add(line.stripTrailing());
         }
@@ -89,10 +102,16 @@ public final class OperationPicture {
         String f = operation.f();
         return switch (f) {
             case Operation.READ ->
-                "read" + (operation.outcome() == Outcome.OK ? " -> " + value(operation.result()) : "");
+                "read" + (operation.argument() == null ? "" : " " + value(operation.argument()))
+                        + (operation.outcome() == Outcome.OK ? " -> " + value(operation.result()) : "");
             case Operation.CAS ->
                 "cas " + value(operation.expected()) + " to " + value(operation.argument()) + refusal(operation);
-            case "txn" -> "txn " + steps(operation.result() != null ? operation.result() : operation.argument());
+            case "txn" -> {
+                Object result = operation.result();
+                yield isSteps(result)
+                        ? "txn " + steps(result)
+                        : "txn " + steps(operation.argument()) + (result == null ? "" : " -> " + value(result));
+            }
             default -> {
                 String argument = operation.argument() == null ? "" : " " + value(operation.argument());
                 // Jepsen's responses repeat the argument.
@@ -102,6 +121,11 @@ public final class OperationPicture {
                 yield f + argument + result;
             }
         };
+    }
+
+    private static boolean isSteps(@Nullable Object value) {
+        return value instanceof List<?> all
+                && all.stream().allMatch(one -> one instanceof List<?> step && step.size() == 3);
     }
 
     /** "r :x 1, w :y 2". */
@@ -131,6 +155,7 @@ public final class OperationPicture {
     private static String value(@Nullable Object value) {
         String text = value == null ? "nothing" : value instanceof String ? "\"" + value + "\"" : value.toString();
         String shown = text.replaceAll("\\p{Cntrl}", "?");
-        return shown.length() <= LONGEST_VALUE ? shown : shown.substring(0, LONGEST_VALUE - 3) + "...";
+        int limit = value instanceof Collection || value instanceof Map ? LONGEST_STRUCTURE : LONGEST_VALUE;
+        return shown.length() <= limit ? shown : shown.substring(0, limit - 3) + "...";
     }
 }

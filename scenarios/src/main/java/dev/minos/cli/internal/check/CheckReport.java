@@ -1,0 +1,139 @@
+package dev.minos.cli.internal.check;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.minos.checker.measure.ModeConsistency;
+import dev.minos.cli.ExitCode;
+import dev.minos.cli.UsageException;
+import dev.minos.report.internal.data.ModeVerdict;
+import dev.minos.report.internal.data.Violation;
+import dev.minos.report.internal.history.CheckedHistory;
+import dev.minos.report.internal.history.HistoryReport;
+import dev.minos.scenario.MeasuresJson;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** {@code minos check --report}: collects the result of each file and writes one page at the end. One thread. */
+public final class CheckReport {
+    private static final String LINEARIZABLE = "linearizable";
+
+    private final Path path;
+    private final ReportFile file;
+    private final HistoryReport page;
+    private boolean hasVerdict;
+    private @Nullable String failure;
+
+    /** @throws UsageException if the page cannot be written to {@code path} */
+    public CheckReport(Path path, List<Path> inputs) {
+        this.path = path;
+        file = ReportFile.at(path, inputs);
+        page = new HistoryReport(inputs.size());
+    }
+
+    /** A page that cannot be made does not cost the verdict; {@link #write} reports it. */
+    void add(JudgedHistory judged) {
+        hasVerdict = true;
+        try {
+            page.add(checked(judged));
+        } catch (OutOfMemoryError e) {
+            failure = judged.file() + " needs a larger heap (MINOS_JAVA_OPTS=-Xmx8g)";
+        } catch (RuntimeException | StackOverflowError e) {
+            failure = judged.file() + " could not be drawn (" + e + ")";
+        }
+    }
+
+    void addUnchecked(Path history, String reason) {
+        page.addUnchecked(history.toString(), reason);
+    }
+
+    /** Whether any file was checked. Otherwise there is nothing to show, and an earlier page is left alone. */
+    boolean hasVerdict() {
+        return hasVerdict;
+    }
+
+    /**
+     * Returns the path as the user gave it.
+     *
+     * @throws IOException with the message for the user
+     */
+    Path write() throws IOException {
+        if (failure != null) {
+            throw new IOException(ReportFile.failure(path, failure));
+        }
+        try {
+            file.write(page.html());
+            return path;
+        } catch (IOException e) {
+            throw new IOException(ReportFile.failure(path, ReportFile.reason(e)), e);
+        }
+    }
+
+    private static CheckedHistory checked(JudgedHistory judged) {
+        List<String> warnings = new ArrayList<>();
+        List<String> notes = new ArrayList<>(judged.notes());
+        for (JudgedMode mode : judged.modes()) {
+            String name = mode.mode() == null ? "" : " (" + mode.mode() + ")";
+            mode.warnings().forEach(warning -> warnings.add(warning + name));
+            mode.remarks().hints().forEach(hint -> notes.add("hint" + name + ": " + hint));
+        }
+        int code = judged.exitCode();
+        return new CheckedHistory(
+                judged.file().toString(),
+                judged.format(),
+                judged.model(),
+                judged.history(),
+                code == ExitCode.AS_EXPECTED ? "expected" : code == ExitCode.VIOLATED ? "violated" : "unknown",
+                label(judged),
+                judged.modes().stream().map(CheckReport::verdict).toList(),
+                warnings,
+                notes);
+    }
+
+    private static String label(JudgedHistory judged) {
+        int code = judged.exitCode();
+        if (code == ExitCode.UNKNOWN) {
+            return "Unknown";
+        }
+        if (judged.expectationsKnown()) {
+            return code == ExitCode.AS_EXPECTED ? "As expected" : "Not as expected";
+        }
+        if (code == ExitCode.VIOLATED) {
+            return "Violated";
+        }
+        return judged.modes().stream().allMatch(mode -> mode.good().equals(LINEARIZABLE)) ? "Linearizable" : "Valid";
+    }
+
+    private static ModeVerdict verdict(JudgedMode mode) {
+        boolean linearizability = mode.good().equals(LINEARIZABLE);
+        String good = linearizability ? LINEARIZABLE : "kept";
+        return new ModeVerdict(
+                Objects.requireNonNullElse(mode.mode(), ""),
+                mode.violated() ? "violated" : mode.unknown() ? "unknown" : good,
+                mode.expectation() == null ? "" : mode.expectation().word(),
+                mode.exitCode() == ExitCode.AS_EXPECTED,
+                mode.operations(),
+                mode.keys(),
+                mode.counterexamples().size(),
+                mode.reason(),
+                Violation.of(mode.counterexamples(), mode.result().anomalies()),
+                null,
+                measures(mode.measures()),
+                linearizability ? LINEARIZABLE : JudgedMode.VALID,
+                mode.result().details());
+    }
+
+    private static JsonNode measures(@Nullable ModeConsistency measures) {
+        if (measures == null) {
+            return MissingNode.getInstance();
+        }
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        MeasuresJson.write(json, measures);
+        return json;
+    }
+}

@@ -1,0 +1,113 @@
+package dev.minos.cli.internal.check;
+
+import dev.minos.cli.ExitCode;
+import dev.minos.history.HistoryFormatException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Checks files one after the other and prints each result as soon as it is known. One thread. */
+public final class CheckSession {
+    private final HistoryJudge judge;
+    private final Output output;
+    private final @Nullable CheckReport report;
+
+    /** Where and how results are printed. */
+    public record Output(PrintWriter out, PrintWriter err, boolean json, boolean witness) {}
+
+    /** @param report null without {@code --report} */
+    public CheckSession(HistoryJudge judge, Output output, @Nullable CheckReport report) {
+        this.judge = judge;
+        this.output = output;
+        this.report = report;
+    }
+
+    /** Returns the exit code. */
+    public int run(List<Path> files) {
+        List<Integer> codes = new ArrayList<>();
+        for (Path file : files) {
+            codes.add(check(file, codes.size() + 1, files.size()));
+            output.out().flush();
+        }
+        if (report != null) {
+            codes.add(write(report));
+        }
+        return JudgedHistory.worst(codes);
+    }
+
+    private int check(Path file, int number, int files) {
+        CheckProgress progress = judge.progress();
+        progress.begin(file, number, files);
+        JudgedHistory judged;
+        try {
+            judged = judge.judge(file);
+        } catch (HistoryFormatException e) {
+            return unchecked(file, String.valueOf(e.getMessage()), ExitCode.UNREADABLE_INPUT);
+        } catch (IOException e) {
+            return unchecked(file, "cannot read " + file + ": " + e.getMessage(), ExitCode.UNREADABLE_INPUT);
+        } catch (OutOfMemoryError e) {
+            // A checker that breaks down has decided nothing.
+            return unchecked(
+                    file,
+                    file + " does not fit into the heap; give the JVM more memory (MINOS_JAVA_OPTS=-Xmx8g)",
+                    ExitCode.UNKNOWN);
+        } catch (StackOverflowError e) {
+            return unchecked(file, file + " could not be judged: the checker ran out of stack", ExitCode.UNKNOWN);
+        } catch (IllegalArgumentException e) {
+            return unchecked(file, file + ": " + e.getMessage(), ExitCode.USAGE);
+        }
+        progress.end();
+        print(judged);
+        if (report != null) {
+            output.out().flush();
+            progress.begin(file, number, files);
+            progress.doing("drawing the report");
+            report.add(judged);
+            progress.end();
+        }
+        return judged.exitCode();
+    }
+
+    private void print(JudgedHistory judged) {
+        if (output.json()) {
+            output.out().println(output.witness() ? CheckJson.lineWithWitness(judged) : CheckJson.line(judged));
+            return;
+        }
+        CheckText text = new CheckText(output.out());
+        text.print(judged);
+        if (output.witness()) {
+            text.printWitness(judged);
+        }
+    }
+
+    private int unchecked(Path file, String sentence, int code) {
+        judge.progress().end();
+        if (output.json()) {
+            output.out().println(CheckJson.unreadable(file.toString(), sentence));
+        }
+        output.err().println("minos: " + sentence);
+        if (report != null) {
+            report.addUnchecked(file, sentence);
+        }
+        return code;
+    }
+
+    private int write(CheckReport page) {
+        String line = "report   none: no history was checked";
+        if (page.hasVerdict()) {
+            try {
+                line = "report   " + page.write();
+            } catch (IOException e) {
+                output.err().println("minos: " + e.getMessage());
+                return ExitCode.TESTBED;
+            }
+        }
+        if (!output.json()) {
+            output.out().println(line);
+        }
+        return ExitCode.AS_EXPECTED;
+    }
+}
