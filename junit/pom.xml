@@ -10,6 +10,7 @@
   </parent>
 
   <artifactId>junit</artifactId>
+  <name>junit</name>
   <description>Scenarios as JUnit 5 tests, and operations of one's own that must be linearizable.</description>
 
   <dependencies>

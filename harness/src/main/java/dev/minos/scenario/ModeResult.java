@@ -122,7 +122,7 @@ public record ModeResult(
             long reads, long stale, double p50Millis, double p99Millis, double maxMillis, long maxVersions) {}
 
     /** Unknown in place of a good verdict, if there is a reason why the run did not test this mode. */
-    public ModeResult unlessVacuous(@Nullable String why) {
+    ModeResult unlessVacuous(@Nullable String why) {
         return why == null || !verdict.isGood()
                 ? this
                 : new ModeResult(mode, Word.UNKNOWN, expectation, size, why, violations, staleness, null);

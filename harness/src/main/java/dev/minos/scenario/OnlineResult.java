@@ -1,14 +1,10 @@
 package dev.minos.scenario;
 
-import dev.minos.checker.KeyResult.Decision;
 import dev.minos.checker.online.OnlineVerdict;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,36 +22,12 @@ public record OnlineResult(
     }
 
     /** The first violation, and when it was found on the run's clock. */
-    public record Stop(String mode, long nanos) {
-        /** A sentence about a run of which clients began at {@code begunNanos}. */
-        public String sentence(long begunNanos) {
-            double seconds = Duration.ofNanos(nanos - begunNanos).toMillis() / 1e3;
-            return String.format(
-                    Locale.ROOT,
-                    "It was ended %.1f s after its clients began, at a violation by %s reads.",
-                    seconds,
-                    mode);
-        }
-    }
-
-    /** What the judgement during the run and that of its history say of each other, null if they agree. */
-    public @Nullable String disagreement(List<ModeResult> judged) {
-        List<String> sentences = new ArrayList<>();
-        for (ModeResult mode : judged) {
-            OnlineVerdict verdict = modes.get(mode.mode());
-            if (verdict != null && opposed(verdict.decision(), mode.verdict())) {
-                sentences.add("the " + mode.mode() + " reads were "
-                        + verdict.decision().name().toLowerCase(Locale.ROOT) + " while the run went on and are "
-                        + mode.verdict().text() + " in its history");
-            }
-        }
-        return sentences.isEmpty() ? null : "The checker contradicts itself: " + String.join("; ", sentences) + ".";
-    }
+    public record Stop(String mode, long nanos) {}
 
     /** As the verdict of a run that has no other; what was not decided is unknown. */
     List<ModeResult> asModes(Scenario scenario) {
         List<ModeResult> results = new ArrayList<>();
-        for (String mode : new TreeSet<>(scenario.workload().modes())) {
+        for (String mode : scenario.workload().modes()) {
             OnlineVerdict verdict = modes.get(mode);
             results.add(verdict == null ? unjudged(mode, scenario) : judged(mode, verdict, scenario));
         }
@@ -86,10 +58,5 @@ public record OnlineResult(
         };
         String reason = verdict.reason().isEmpty() ? null : verdict.reason();
         return new ModeResult(mode, word, scenario.expected(mode), size, reason, violations, null, null);
-    }
-
-    private static boolean opposed(Decision online, ModeResult.Word offline) {
-        return (online == Decision.VIOLATED && offline == ModeResult.Word.LINEARIZABLE)
-                || (online == Decision.LINEARIZABLE && offline == ModeResult.Word.VIOLATED);
     }
 }

@@ -4,8 +4,14 @@ import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** One thing a client may do, as a workload names it: {@code write}, {@code delete}, {@code add}, {@code default-read}. */
-public record OperationKind(Verb verb, @Nullable String mode) {
+/**
+ * One entry of a scenario's {@code mix}, such as {@code write}, {@code transfer} or {@code strongest-read}.
+ *
+ * @param verb the operation if a built-in workload has it; otherwise {@code OTHER}
+ * @param mode the read mode that it runs in; null if it has none
+ * @param name the operation without its mode
+ */
+public record OperationKind(Verb verb, @Nullable String mode, String name) {
     private static final String READ = "-read";
 
     /** What clients of one kind of workload or another do. */
@@ -23,25 +29,49 @@ public record OperationKind(Verb verb, @Nullable String mode) {
         /** A lock, for longer than that. */
         OVERSTAY,
         /** The changes of keys. */
-        WATCH
+        WATCH,
+        /** An operation that is known only by its {@link OperationKind#name}. */
+        OTHER
     }
 
     public OperationKind {
-        if ((verb == Verb.READ) != (mode != null)) {
-            throw new IllegalArgumentException("a read, and only a read, has a mode");
+        if (verb != verbOf(name, mode)) {
+            throw new IllegalArgumentException(
+                    name.equals(word(verb))
+                            ? "a read, and only a read, has a mode"
+                            : "'" + name + "' is not the name of " + verb);
         }
     }
 
-    /** Null where the word means nothing. */
+    /** An operation of a built-in workload. */
+    public OperationKind(Verb verb, @Nullable String mode) {
+        this(verb, mode, word(verb));
+    }
+
+    /** An operation without a mode. */
+    public static OperationKind of(String name) {
+        return new OperationKind(verbOf(name, null), null, name);
+    }
+
+    /** This operation in the given read mode. */
+    public OperationKind inMode(String other) {
+        return new OperationKind(verbOf(name, other), other, name);
+    }
+
+    private static Verb verbOf(String name, @Nullable String mode) {
+        return Arrays.stream(Verb.values())
+                .filter(verb -> word(verb).equals(name) && (verb == Verb.READ) == (mode != null))
+                .findFirst()
+                .orElse(Verb.OTHER);
+    }
+
+    /** An operation of a built-in workload; null for any other word. */
     static @Nullable OperationKind parse(String word) {
         if (word.endsWith(READ) && word.length() > READ.length()) {
             return new OperationKind(Verb.READ, word.substring(0, word.length() - READ.length()));
         }
-        return Arrays.stream(Verb.values())
-                .filter(verb -> verb != Verb.READ && word(verb).equals(word))
-                .findFirst()
-                .map(verb -> new OperationKind(verb, null))
-                .orElse(null);
+        OperationKind operation = of(word);
+        return operation.verb() == Verb.OTHER ? null : operation;
     }
 
     static String word(Verb verb) {
@@ -50,6 +80,6 @@ public record OperationKind(Verb verb, @Nullable String mode) {
 
     @Override
     public String toString() {
-        return mode == null ? word(verb) : mode + READ;
+        return mode == null ? name : mode + "-" + name;
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
  * @param lostWrites what the final reads prove lost
  * @param unexplained the responses that no rule of the system file explains
  * @param conditions the machine's load, and what the cluster was used for before
+ * @param cause why it has this conclusion
  */
 public record RunResult(
         Scenario scenario,
@@ -25,7 +26,8 @@ public record RunResult(
         Duration took,
         LostWrites lostWrites,
         List<UnexplainedResponses> unexplained,
-        RunConditions conditions) {
+        RunConditions conditions,
+        Cause cause) {
     public RunResult {
         modes = List.copyOf(modes);
         windows = List.copyOf(windows);
@@ -57,7 +59,8 @@ public record RunResult(
                 took,
                 lostWrites,
                 unexplained,
-                RunConditions.NONE);
+                RunConditions.NONE,
+                Cause.of(conclusion));
     }
 
     /** A result without lost writes or unexplained responses. */

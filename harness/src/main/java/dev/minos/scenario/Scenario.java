@@ -4,8 +4,10 @@ import dev.minos.fault.Durations;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
+import dev.minos.scenario.internal.file.FaultLineCheck;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
-import dev.minos.system.Build;
+import dev.minos.scenario.internal.verdict.TrafficKinds;
+import dev.minos.system.SystemFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -72,12 +74,7 @@ public record Scenario(
 
     /** Whether somebody notices when the cluster does not go on though it could: that takes a client at every node. */
     public boolean isLivenessJudged() {
-        return !owed().isEmpty();
-    }
-
-    /** What its clients may expect of a cluster that can serve, by kind of request. */
-    public Set<String> owed() {
-        return workload.owed(nodes, mode -> expected(mode) != Expectation.ANY);
+        return !TrafficKinds.owed(this).isEmpty();
     }
 
     /** What its faults need beside processes and links; the cluster must be given it before its nodes start. */
@@ -106,7 +103,7 @@ public record Scenario(
     /** Why a fault can never be done to so many nodes, without a full stop; null when all can. */
     public @Nullable String misfit() {
         return faults().stream()
-                .map(fault -> FaultLines.problem(fault.line(), nodes))
+                .map(fault -> FaultLineCheck.problem(fault.line(), nodes))
                 .filter(Objects::nonNull)
                 .map(problem -> problem.substring(0, problem.length() - 1))
                 .findFirst()
@@ -206,7 +203,7 @@ public record Scenario(
     /** What somebody must say before it can be run, as a sentence's end; null when it is complete. */
     @Nullable
     String unsaid() {
-        boolean open = nodeOptions.getOrDefault(Build.UPGRADE, "-").isBlank();
+        boolean open = nodeOptions.getOrDefault(SystemFactory.UPGRADE_OPTION, "-").isBlank();
         return open ? "it restarts nodes as another build, and none is named (--upgrade-to)" : null;
     }
 

@@ -11,7 +11,6 @@ import dev.minos.scenario.internal.reuse.SharedCluster;
 import dev.minos.scenario.internal.run.LiveRun;
 import dev.minos.scenario.internal.run.RunDisplays;
 import dev.minos.scenario.internal.run.RunExecution;
-import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.scenario.internal.verdict.Judge;
 import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.LivenessViolation;
@@ -20,6 +19,7 @@ import dev.minos.scenario.internal.verdict.RunningTally;
 import dev.minos.scenario.internal.verdict.Traffic;
 import dev.minos.scenario.internal.verdict.TrafficCount;
 import dev.minos.scenario.internal.verdict.Verdicts;
+import dev.minos.scenario.internal.verdict.WorkloadCheck;
 import dev.minos.system.Means;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
@@ -27,7 +27,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -40,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * #run} belongs to one thread; {@link #interrupt} may come from any, and makes the run heal, stop and judge what it has.
  */
 public final class ScenarioRun {
-    private final RunFacts facts;
+    private RunFacts facts;
     private final RunState state = new RunState();
     /** Null if the run has a cluster of its own. */
     private final @Nullable SharedCluster shared;
@@ -125,6 +124,7 @@ public final class ScenarioRun {
         try (SystemUnderTest system = shared == null
                 ? facts.setup().systems().make(facts.scenario(), directory)
                 : shared.lease(facts.scenario(), directory)) {
+            facts = facts.on(system);
             RunDirectory.write(directory.scenario(), ScenarioYaml.text(facts.scenario()));
             if (!facts.setup().drawn()) {
                 requireBearable(system.cluster());
@@ -214,40 +214,24 @@ public final class ScenarioRun {
                         scenario.workload(),
                         observed.endNanos())
                 .until(observed.online().stop());
-        String untested = scenario.workload().kind().untested(observed.history(), traffic.windows());
+        List<String> untested = new ArrayList<>(
+                WorkloadCheck.untested(scenario.workload().kind(), observed.history(), modes, traffic.windows()));
+        Stream.ofNullable(traffic.detour(observed.faults(), observed.linkBytes())).forEach(untested::add);
         Verdicts.Found found = observed.found()
                 .and(stalls(observed), observed.machine())
                 .and(new Verdicts.Found(
                         List.of(),
-                        Stream.of(
-                                        Optional.ofNullable(untested),
-                                        Optional.ofNullable(vacuity(observed, modes)),
-                                        Optional.ofNullable(traffic.detour(observed.faults(), observed.linkBytes())))
-                                .flatMap(Optional::stream)
-                                .toList(),
+                        untested,
                         List.of()));
         Verdicts.Said said = Verdicts.of(scenario, modes, traffic, found, state.interrupted())
                 .with(observed.lostWrites(), scenario)
                 .after(observed.online(), modes, observed.begunNanos());
-        String remark = scenario.workload().kind().remark(observed.history());
-        return result(
-                said.conclusion(),
+        String remark = WorkloadCheck.remark(scenario.workload().kind(), observed.history());
+        return result(said,
                 remark.isEmpty() ? said.sentence() : said.sentence() + " " + remark,
                 modes,
                 traffic,
                 observed);
-    }
-
-    /** A mode of which nothing is expected may be unknown, but not if the run has no other and tested none. */
-    private @Nullable String vacuity(Observed observed, List<ModeResult> modes) {
-        String why = null;
-        for (ModeResult mode : modes) {
-            why = facts.scenario().workload().kind().vacuity(observed.history(), mode.mode());
-            if (why == null || mode.expectation() != Expectation.ANY) {
-                return null;
-            }
-        }
-        return why;
     }
 
     /** Of a run without end there is no history to judge: what was decided while it went on is the verdict. */
@@ -264,15 +248,15 @@ public final class ScenarioRun {
         Traffic traffic = tally.traffic().until(observed.online().stop());
         Verdicts.Said said = Verdicts.of(facts.scenario(), modes, traffic, found, false)
                 .after(observed.online(), modes, observed.begunNanos());
-        return result(said.conclusion(), said.sentence() + " " + tally.text() + ".", modes, traffic, observed);
+        return result(said, said.sentence() + " " + tally.text() + ".", modes, traffic, observed);
     }
 
     private RunResult result(
-            Conclusion conclusion, String sentence, List<ModeResult> modes, Traffic traffic, Observed observed) {
+            Verdicts.Said said, String sentence, List<ModeResult> modes, Traffic traffic, Observed observed) {
         return new RunResult(
                 facts.scenario(),
                 facts.directory().path(),
-                conclusion,
+                said.conclusion(),
                 sentence,
                 traffic.whole().values().stream()
                         .mapToLong(Window.Counts::invocations)
@@ -283,7 +267,8 @@ public final class ScenarioRun {
                 Duration.ofNanos(facts.clock().getAsLong()),
                 observed.lostWrites(),
                 observed.unexplained(),
-                conditions);
+                conditions,
+                said.cause());
     }
 
     /** Times in which the cluster should have gone on and did not. */
@@ -291,15 +276,6 @@ public final class ScenarioRun {
         if (observed.begunNanos() == 0 || state.interrupted()) {
             return List.of();
         }
-        Scenario scenario = facts.scenario();
-        Liveness liveness =
-                new Liveness(observed.history(), scenario.workload().kinds(), scenario.owed(), observed.endNanos());
-        List<FaultTimeline.Span> faults = new ArrayList<>(observed.faults());
-        faults.addAll(observed.attempts());
-        return liveness.stalls(
-                observed.voters(),
-                faults,
-                observed.begunNanos(),
-                scenario.timing().recoverWithin());
+        return Liveness.stalls(observed, facts.scenario());
     }
 }

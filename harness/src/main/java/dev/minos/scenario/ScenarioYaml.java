@@ -1,6 +1,7 @@
 package dev.minos.scenario;
 
 import dev.minos.fault.Durations;
+import dev.minos.scenario.internal.workload.RegisterWorkload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,10 +29,10 @@ public final class ScenarioYaml {
             lines.add("seed: " + scenario.seed());
         }
         lines.add("workload:");
-        if (!scenario.workload().kind().isOfRegisters()) {
+        if (!(scenario.workload().kind() instanceof RegisterWorkload)) {
             lines.add("  kind: " + scenario.workload().kind().word());
         }
-        scenario.workload().kind().settings().forEach((name, value) -> lines.add("  " + name + ": " + quoted(value)));
+        new TreeMap<>(scenario.workload().kind().settings()).forEach((name, value) -> lines.add("  " + name + ": " + quoted(value)));
         lines.add("  keys: " + scenario.workload().keys());
         lines.add("  timeout: " + Durations.text(scenario.workload().timeout()));
         lines.add("  clients:");
@@ -64,8 +65,17 @@ public final class ScenarioYaml {
             scenario.plan().lines().forEach(line -> lines.add("  - " + quoted(line)));
         }
         lines.add("expect:");
-        scenario.expectations().forEach((mode, expected) -> lines.add("  " + mode + ": " + expected.text()));
+        scenario.expectations().forEach((mode, expected) -> lines.add("  " + mode + ": " + expectation(scenario, mode)));
         return String.join("\n", lines) + "\n";
+    }
+
+    private static String expectation(Scenario scenario, String mode) {
+        Expectation expected = scenario.expected(mode);
+        String level = scenario.workload().levels().get(mode);
+        if (level == null || expected == Expectation.ANY) {
+            return expected.text();
+        }
+        return expected == Expectation.VIOLATION ? "not " + level : level;
     }
 
     private static String group(ClientGroup group) {

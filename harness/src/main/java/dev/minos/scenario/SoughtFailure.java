@@ -2,7 +2,6 @@ package dev.minos.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.minos.scenario.internal.verdict.Verdicts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Collection;
@@ -42,11 +41,17 @@ public record SoughtFailure(Set<String> modes) {
         if (!unexpected.isEmpty()) {
             return new SoughtFailure(unexpected);
         }
-        if (verdict.path("outcome").asText().equals(Conclusion.VIOLATED.text())
-                && !Verdicts.isOfViolationNotShown(verdict.path("sentence").asText())) {
+        if (verdict.path("outcome").asText().equals(Conclusion.VIOLATED.text()) && !isViolationNotShown(verdict)) {
             return new SoughtFailure(Set.of());
         }
         return violated.isEmpty() ? null : new SoughtFailure(violated);
+    }
+
+    /** The files of release 0.1.0 have no {@code cause}; their sentence tells it. */
+    private static boolean isViolationNotShown(JsonNode verdict) {
+        return verdict.has("cause")
+                ? verdict.path("cause").asText().equals(Cause.VIOLATION_NOT_SHOWN.text())
+                : verdict.path("sentence").asText().startsWith("This scenario is to show a violation by ");
     }
 
     /**

@@ -1,33 +1,36 @@
 package dev.minos.scenario;
 
+import dev.minos.system.ReadMode;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The time in which a fault was in force, and what clients did meanwhile.
  *
  * @param traffic counts by read mode; everything that changes a key counts as {@code write}
  * @param left whether anything can have succeeded at some moment of it
+ * @param nodeLocalModes the modes that nodes serve from their own replicas, whatever the fault
  */
 public record Window(
-        int id, String fault, long fromNanos, long toNanos, Map<String, Counts> traffic, Left left, Recovery recovery) {
+        int id, String fault, long fromNanos, long toNanos, Map<String, Counts> traffic, Left left, Recovery recovery, Set<String> nodeLocalModes) {
     public Window {
         traffic = Collections.unmodifiableMap(new LinkedHashMap<>(traffic));
+        nodeLocalModes = Set.copyOf(nodeLocalModes);
+    }
+
+    /** A window of a system with the standard read modes. */
+    public Window(int id, String fault, long fromNanos, long toNanos, Map<String, Counts> traffic, Left left, Recovery recovery) {
+        this(id, fault, fromNanos, toNanos, traffic, left, recovery, ReadMode.withRole(ReadMode.STANDARD, ReadMode.Role.NODE_LOCAL).stream().map(ReadMode::name).collect(Collectors.toSet()));
     }
 
     /** Whether every kind of request was answered again after it; reads of a node's own state go on anyway. */
     public boolean recovered() {
         return traffic.keySet().stream()
                 .allMatch(kind ->
-                        kind.equals(Workload.OWN_STATE) || recovery.afterNanos().containsKey(kind));
-    }
-
-    /** The same of a run that was ended at this moment: a fault that was cut short left no time that a store must use. */
-    public Window stoppedAt(long nanos) {
-        return left == Left.A_SERVING_MAJORITY && toNanos >= nanos
-                ? new Window(id, fault, fromNanos, toNanos, traffic, Left.A_MAJORITY, recovery)
-                : this;
+                        nodeLocalModes.contains(kind) || recovery.afterNanos().containsKey(kind));
     }
 
     /** What the faults in force left of the cluster. */
@@ -43,7 +46,5 @@ public record Window(
      * Operations that were under way within the window, and how those ended that were invoked within it; what succeeded only
      * after the window is in neither.
      */
-    public record Counts(long invocations, long oks, long fails, long infos) {
-        public static final Counts NONE = new Counts(0, 0, 0, 0);
-    }
+    public record Counts(long invocations, long oks, long fails, long infos) {}
 }

@@ -1,29 +1,44 @@
 package dev.minos.scenario;
 
-import dev.minos.history.History;
-import dev.minos.history.Operation;
 import dev.minos.scenario.internal.workload.RegisterWorkload;
+import dev.minos.system.ReadMode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients do.
+ * What the clients of a scenario do.
  *
  * @param kind what they use the store as
  * @param keys how many keys (counters, sets, locks …) they share
  * @param timeout how long a client waits for an answer
+ * @param levels by mode, the one of {@link WorkloadKind#levels} that the scenario's {@code expect} names
+ * @param systemModes the read modes that the system declares; {@link ReadMode#STANDARD} until a system is chosen
  */
-public record Workload(WorkloadKind kind, int keys, Duration timeout, List<ClientGroup> groups) {
+public record Workload(
+        WorkloadKind kind,
+        int keys,
+        Duration timeout,
+        List<ClientGroup> groups,
+        Map<String, String> levels,
+        List<ReadMode> systemModes) {
+    /** The name under which {@link Window#traffic} counts the operations that have no mode. */
     public static final String WRITE = "write";
-    /** The read mode in which a node answers from what it has itself, and so says nothing of the cluster. */
-    public static final String OWN_STATE = "stale";
-    /** The read mode in which a cluster answers for certain, if it can. */
+
+    static final String OWN_STATE = "stale";
     static final String CONFIRMED = "consistent";
 
     public Workload {
@@ -31,6 +46,13 @@ public record Workload(WorkloadKind kind, int keys, Duration timeout, List<Clien
             throw new IllegalArgumentException("a workload has keys and clients");
         }
         groups = List.copyOf(groups);
+        levels = Collections.unmodifiableMap(new TreeMap<>(levels));
+        systemModes = List.copyOf(systemModes);
+    }
+
+    /** A workload without levels, for a system with the standard read modes. */
+    public Workload(WorkloadKind kind, int keys, Duration timeout, List<ClientGroup> groups) {
+        this(kind, keys, timeout, groups, Map.of(), ReadMode.STANDARD);
     }
 
     /** Of registers. */
@@ -42,92 +64,104 @@ public record Workload(WorkloadKind kind, int keys, Duration timeout, List<Clien
         return groups.stream().mapToInt(ClientGroup::clients).sum();
     }
 
-    /** What is judged: the reads of each mode that occurs, and what else the kind promises. */
+    /** The operations in the mixes of all groups. */
+    public Set<OperationKind> operations() {
+        Set<OperationKind> operations = new LinkedHashSet<>();
+        groups.forEach(group -> operations.addAll(group.mix().keySet()));
+        return operations;
+    }
+
+    /** What is checked: the read modes that occur, in the order that the system declares, then the kind's promises. */
     public Set<String> modes() {
-        Set<String> modes = new TreeSet<>(readModes());
-        modes.addAll(kind.promises());
+        Set<String> used = readModes();
+        Set<String> modes = new LinkedHashSet<>();
+        systemModes.stream().map(ReadMode::name).filter(used::contains).forEach(modes::add);
+        modes.addAll(used);
+        modes.addAll(new TreeSet<>(kind.promises()));
         return modes;
     }
 
-    /** The read modes that occur. */
+    /** The read modes that occur in the mixes. */
     public Set<String> readModes() {
-        Set<String> modes = new TreeSet<>();
-        for (ClientGroup group : groups) {
-            for (OperationKind kind : group.mix().keySet()) {
-                if (kind.mode() != null) {
-                    modes.add(kind.mode());
-                }
-            }
-        }
-        return modes;
+        return operations().stream()
+                .map(OperationKind::mode)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Whether some client stores values; reads, deletes and watches alone leave the store empty. */
-    boolean hasWriter() {
-        Set<OperationKind.Verb> others = Set.of(
-                OperationKind.Verb.READ,
-                OperationKind.Verb.DELETE,
-                OperationKind.Verb.REMOVE,
-                OperationKind.Verb.WATCH);
-        return groups.stream()
-                .flatMap(group -> group.mix().keySet().stream())
-                .anyMatch(operation -> !others.contains(operation.verb()));
+    public boolean hasWriter() {
+        return operations().stream().anyMatch(operation -> kind.writes(operation.name()));
     }
 
-    /** What is judged under this name: reads of a mode, or a promise of the kind's own. */
+    /** The role that the system gives a mode; {@code OTHER} for a promise or a name that it does not declare. */
+    public ReadMode.Role role(String mode) {
+        return kind.promises().contains(mode)
+                ? ReadMode.Role.OTHER
+                : ReadMode.resolve(systemModes, mode).map(ReadMode::role).orElse(ReadMode.Role.OTHER);
+    }
+
+    /** The system's most consistent read mode, whether or not a mix names it. */
+    public String strongestMode() {
+        return systemModes.stream()
+                .min(Comparator.comparingInt(mode -> switch (mode.role()) {
+                    case STRONGEST -> 0;
+                    case LEADER_LOCAL, OTHER -> 1;
+                    case NODE_LOCAL -> 2;
+                }))
+                .orElseThrow(() -> new IllegalStateException("The system declares no read mode."))
+                .name();
+    }
+
+    /** The system's mode that reads a node's own replica, preferably one that a mix names; null if it has none. */
+    public @Nullable String nodeLocalMode() {
+        return Stream.concat(readModes().stream(), systemModes.stream().map(ReadMode::name))
+                .filter(mode -> role(mode) == ReadMode.Role.NODE_LOCAL)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** How messages name what is checked under this mode: {@code strong reads}, or the name of a promise. */
     public String title(String mode) {
-        return kind.promises().contains(mode) ? mode : mode + " reads";
-    }
-
-    /** What traffic is counted by: each read mode, and {@code write} if anything changes keys. */
-    public Set<String> kinds() {
-        Set<String> kinds = new LinkedHashSet<>(readModes());
-        boolean writes =
-                groups.stream().flatMap(group -> group.mix().keySet().stream()).anyMatch(kind -> kind.mode() == null);
-        if (writes) {
-            kinds.add(WRITE);
+        if (kind.promises().contains(mode)) {
+            return mode;
         }
-        return kinds;
+        boolean onlyReads = operations().stream()
+                .noneMatch(operation -> mode.equals(operation.mode()) && operation.verb() != OperationKind.Verb.READ);
+        return mode + (onlyReads ? " reads" : " operations");
     }
 
-    /**
-     * What an operation of a history is counted as: its mode, if it is one that changes nothing, or {@code write}; null for
-     * a read that names no mode.
-     */
-    public static @Nullable String kind(History history, int operation) {
-        String mode = history.mode(operation);
-        return mode == null && !history.f(operation).equals(Operation.READ) ? WRITE : mode;
+    /** This workload on a system with these read modes. */
+    public Workload on(List<ReadMode> modes) {
+        return new Workload(kind, keys, timeout, groups, levels, modes);
     }
 
-    /**
-     * What a cluster owes its clients as long as it can serve, by kind of request: that of which there are clients at every
-     * one of so many nodes. A single one may be at a node that is cut off.
-     */
-    Set<String> owed(int nodes, Predicate<String> isExpected) {
-        Set<String> owed = new TreeSet<>();
+    /** This workload with other clients. */
+    public Workload withGroups(List<ClientGroup> others) {
+        return new Workload(kind, keys, timeout, others, levels, systemModes);
+    }
+
+    /** This workload with other names for its read modes. Operations that become equal add up their weights. */
+    public Workload withModesRenamed(UnaryOperator<String> rename) {
+        List<ClientGroup> renamed = new ArrayList<>();
         for (ClientGroup group : groups) {
-            for (OperationKind operation : group.clients() < nodes
-                    ? Set.<OperationKind>of()
-                    : group.mix().keySet()) {
-                String kind = operation.mode() == null ? WRITE : operation.mode();
-                if (kind.equals(WRITE) || (kind.equals(CONFIRMED) && isExpected.test(kind))) {
-                    owed.add(kind);
-                }
-            }
+            Map<OperationKind, Integer> mix = new LinkedHashMap<>();
+            group.mix().forEach((operation, weight) -> {
+                String mode = operation.mode();
+                mix.merge(mode == null ? operation : operation.inMode(rename.apply(mode)), weight, Integer::sum);
+            });
+            renamed.add(new ClientGroup(group.clients(), group.rate(), mix));
         }
-        return owed;
+        Map<String, String> renamedLevels = new TreeMap<>();
+        levels.forEach((mode, level) -> renamedLevels.put(kind.promises().contains(mode) ? mode : rename.apply(mode), level));
+        return new Workload(kind, keys, timeout, renamed, renamedLevels, systemModes);
     }
 
     /** The same for another number of nodes: a group that had a client at each of them has one at each still. */
     Workload atEvery(int before, int now) {
-        return new Workload(
-                kind,
-                keys,
-                timeout,
-                groups.stream()
-                        .map(group ->
-                                group.clients() < before ? group : group.withClients(Math.max(group.clients(), now)))
-                        .toList());
+        return withGroups(groups.stream()
+                .map(group -> group.clients() < before ? group : group.withClients(Math.max(group.clients(), now)))
+                .toList());
     }
 
     /** The same mix with another number of clients, at least one for each group. */
@@ -137,6 +171,6 @@ public record Workload(WorkloadKind kind, int keys, Duration timeout, List<Clien
         for (ClientGroup group : groups) {
             scaled.add(group.withClients(Math.max(1, Math.round((float) group.clients() * number / all))));
         }
-        return new Workload(kind, keys, timeout, scaled);
+        return withGroups(scaled);
     }
 }

@@ -1,133 +1,211 @@
 package dev.minos.scenario;
 
 import dev.minos.checker.CheckOptions;
+import dev.minos.checker.CheckResult;
 import dev.minos.checker.Verdict;
 import dev.minos.history.History;
-import dev.minos.scenario.internal.client.ClientContext;
-import dev.minos.scenario.internal.client.WorkloadClients;
+import dev.minos.history.Operation;
 import dev.minos.scenario.internal.verdict.Vacuity;
-import dev.minos.scenario.internal.workload.CounterWorkload;
-import dev.minos.scenario.internal.workload.LockWorkload;
-import dev.minos.scenario.internal.workload.PageWorkload;
-import dev.minos.scenario.internal.workload.RegisterWorkload;
-import dev.minos.scenario.internal.workload.SetWorkload;
-import dev.minos.scenario.internal.workload.WatchWorkload;
+import dev.minos.scenario.internal.workload.WorkloadKinds;
+import dev.minos.system.Capability;
+import dev.minos.system.Guarantee;
 import dev.minos.yaml.YamlMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients use the store as, and what it promises them then: the one place where a workload is defined. What its
- * clients do is its {@link WorkloadClients}; how that is recorded is said on the class of the kind; {@link #judge} decides, from the
- * history alone, so that {@code minos check} gives the verdict of the run again.
+ * Defines a workload: its operations, its clients and its checker. A scenario selects one with {@code workload: {kind:
+ * NAME}}.
  *
- * <p>A kind judges one promise for each read mode, and may have promises of its own beside ({@link #promises}), which have
- * names like modes. Immutable.
+ * <p>Workloads are found by {@link java.util.ServiceLoader}. An implementation is a public class with a public
+ * constructor without parameters, named in {@code META-INF/services/dev.minos.scenario.WorkloadKind} of a jar on the
+ * class path ({@code MINOS_CLASSPATH}). It must be immutable; the state of a run belongs to its {@link WorkloadClients}.
+ *
+ * <p>Four methods are required: {@link #word}, {@link #operations}, {@link #clients} and {@link #check}. A run has one
+ * result for each read mode in its mix, and one for each of the workload's {@link #promises}. Both are called modes.
  */
 public interface WorkloadKind {
-    /** By the word in a scenario's file, with its usual settings; null for another word. */
+    /**
+     * The workload of this name with its default settings; null if there is none.
+     *
+     * @throws IllegalStateException if two workloads have this name, or its declaration is invalid
+     */
     static @Nullable WorkloadKind named(String word) {
-        return all().stream()
-                .filter(kind -> kind.word().equals(word))
-                .findFirst()
-                .orElse(null);
+        return WorkloadKinds.load().find(word);
     }
 
-    /** Every kind with its usual settings. */
+    /** Every usable workload on the class path with its default settings, the built-in ones first. */
     static List<WorkloadKind> all() {
-        return List.of(
-                new RegisterWorkload(),
-                new CounterWorkload(),
-                new SetWorkload(),
-                new LockWorkload(LockWorkload.USUAL_TTL),
-                new WatchWorkload(),
-                new PageWorkload(PageWorkload.USUAL_LIMIT));
+        return WorkloadKinds.load().usable();
     }
 
-    /** As scenario files and {@code run.json} name it. */
+    /** The name in scenario files and {@code run.json}: lower-case letters, digits and dashes. */
     String word();
 
-    /** What clients may do beside reading in a mode. */
-    Set<OperationKind.Verb> verbs();
+    /** The operations that a scenario's {@code mix} names as they are, such as {@code transfer}. They count as writes. */
+    Set<String> operations();
 
-    /** Whether clients read, in modes that the mix names. */
-    default boolean reads() {
-        return true;
+    /** Creates the clients of one run. */
+    WorkloadClients clients(WorkloadRun run);
+
+    /**
+     * Checks one mode. The result must follow from the arguments and the settings alone, so that {@code minos check}
+     * reproduces it. An exception, or a check that runs far past its timeout, makes the result unknown.
+     *
+     * @param history the whole history, with the operations of all modes, the set-up and the final reads
+     */
+    CheckResult check(History history, CheckContext context);
+
+    /** One sentence for {@code minos list workloads}. */
+    default String description() {
+        return "";
     }
 
-    /** What is judged beside the reads of each mode, by name. */
-    default Set<String> promises() {
+    // Operations
+
+    /**
+     * The operations that run in one of the system's read modes. A mix names them {@code MODE-NAME}, such as {@code
+     * strongest-read} or {@code serializable-txn}. Default: {@code read}.
+     */
+    default Set<String> modalOperations() {
+        return reads() ? Set.of(Operation.READ) : Set.of();
+    }
+
+    /** Whether an operation stores values. A scenario needs at least one that does. Default: the {@link #operations}. */
+    default boolean writes(String operation) {
+        return operations().contains(operation);
+    }
+
+    /** Why one client cannot perform all of these operations, as a sentence; null if it can. */
+    default @Nullable String conflict(Set<OperationKind> mix) {
+        return mistake(mix.stream().map(OperationKind::verb).collect(Collectors.toUnmodifiableSet()));
+    }
+
+    // Requirements
+
+    /** What a system must support beyond reads and writes of one key. A system that lacks any of it is not tested. */
+    default Set<Capability> needs() {
         return Set.of();
     }
 
-    /** What a kept promise is called: {@code linearizable}, or {@code kept} where that is not what is promised. */
-    ModeResult.Word good(String mode);
-
-    /** What is promised, as the end of a sentence that begins with the name of the promise or mode. */
-    String claim(String mode);
-
-    /** What a system must have beside reads and writes of a key, as the end of a sentence; null when nothing. */
-    default @Nullable String need() {
-        return null;
+    /** What one operation needs in addition. It is left out of the mix for a system that lacks any of it. */
+    default Set<Capability> needs(OperationKind operation) {
+        return switch (operation.verb()) {
+            case CAS -> Set.of(Capability.CAS);
+            case DELETE -> Set.of(Capability.DELETE);
+            default -> Set.of();
+        };
     }
 
-    /** The keys under {@code workload} that only this kind knows. */
-    default List<String> settingKeys() {
-        return List.of();
-    }
-
-    /** The same kind with the settings that a file gives. */
-    default WorkloadKind with(YamlMap workload) {
-        return this;
-    }
-
-    /** The settings as they are written in a file. */
-    default Map<String, String> settings() {
-        return Map.of();
-    }
-
-    /** Why no client can do all of this, as a sentence; null when one can. */
-    default @Nullable String mistake(Set<OperationKind.Verb> verbs) {
-        return null;
-    }
-
-    /** Whether it is judged by one log of all changes, which a cluster of several Raft groups has not. */
+    /** Whether the checker relies on one log of all changes, which a cluster of several Raft groups does not have. */
     default boolean needsOneLog() {
         return false;
     }
 
-    /** Who does the work of one run. */
-    WorkloadClients crew(ClientContext shift);
+    // Settings
+
+    /** The settings with their current values, as a scenario file writes them under {@code workload}. */
+    default Map<String, String> settings() {
+        return Map.of();
+    }
+
+    /** The keys that a scenario file may give. Default: those of {@link #settings}. */
+    default List<String> settingKeys() {
+        return List.copyOf(new TreeSet<>(settings().keySet()));
+    }
+
+    /** This workload with the settings of a scenario file. Reject a bad value by throwing {@link YamlMap#mistake}. */
+    default WorkloadKind with(YamlMap workload) {
+        return this;
+    }
+
+    // Results
+
+    /** The names of guarantees that are checked beside the read modes, such as {@code fencing}. */
+    default Set<String> promises() {
+        return Set.of();
+    }
+
+    /** The consistency levels that a scenario's {@code expect} may name; see {@link CheckContext#level}. */
+    default Set<String> levels() {
+        return Set.of();
+    }
+
+    /** The word for a valid result: {@code KEPT}, or {@code LINEARIZABLE} if that is what the checker proves. */
+    default ModeResult.Word good(String mode) {
+        return ModeResult.Word.KEPT;
+    }
+
+    /** The guarantee of a mode, as the rest of a sentence that begins with "strong reads" or the promise's name. */
+    default String claim(String mode) {
+        return (promises().contains(mode) ? "holds" : "are valid") + " for the workload '" + word() + "'";
+    }
 
     /**
-     * Decides from a history.
-     *
-     * @param mode a read mode, or one of {@link #promises}
+     * Why a history without an anomaly proves nothing about a mode; null if it proves something. The result is then
+     * unknown instead of valid. By default a write must have been acknowledged, and a read mode needs an operation that
+     * returned something other than null, zero or empty collections.
      */
-    Verdict judge(History history, String mode, CheckOptions options);
-
-    /** Why a history without a violation says nothing about a mode: no write, or no read that saw one; else null. */
     default @Nullable String vacuity(History history, String mode) {
         if (isOfRegisters()) {
             return Vacuity.ofRegisters(history, mode);
         }
-        return promises().contains(mode) ? Vacuity.ofWrites(history) : Vacuity.ofReads(history, mode);
+        return promises().contains(mode)
+                ? Vacuity.ofWrites(history, this::writes)
+                : Vacuity.ofReads(history, mode, this::writes);
     }
 
-    /** What clients of this kind did not meet while faults were in force, though they should have; null when nothing. */
+    /** What the clients should have encountered during the faults and did not; null if nothing. Makes the run unknown. */
     default @Nullable String untested(History history, List<Window> windows) {
         return null;
     }
 
-    /** What a person may learn from a run beside its verdict, as a sentence; empty when there is nothing. */
+    /** A sentence that is appended to the verdict of a run; empty for none. */
     default String remark(History history) {
         return "";
     }
 
-    /** Whether a history of it is one of keys that hold values, which the online check and the measures understand. */
+    /** Whether the history is one of linearizable registers, which the online check and the measures understand. */
     default boolean isOfRegisters() {
         return false;
+    }
+
+    // Views of the above in terms of the built-in workloads. A new workload overrides none of them.
+
+    /** The {@link #operations} as verbs. */
+    default Set<OperationKind.Verb> verbs() {
+        return operations().stream()
+                .map(name -> OperationKind.of(name).verb())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Whether {@link #modalOperations} has its default. */
+    default boolean reads() {
+        return true;
+    }
+
+    /** {@link #conflict} for verbs. */
+    default @Nullable String mistake(Set<OperationKind.Verb> verbs) {
+        return null;
+    }
+
+    /** {@link #needs()} in words; null if there are none. */
+    default @Nullable String need() {
+        return needs().isEmpty()
+                ? null
+                : needs().stream().map(Capability::name).sorted().collect(Collectors.joining(", "));
+    }
+
+    /** The per-key verdict behind {@link #check}; unknown if the checker does not produce one. */
+    default Verdict judge(History history, String mode, CheckOptions options) {
+        Verdict verdict = check(history, new CheckContext(mode, null, Guarantee.NONE, 0, options))
+                .verdict();
+        return verdict != null
+                ? verdict
+                : new Verdict.Unknown("the workload '" + word() + "' has no per-key verdict", List.of(), 0);
     }
 }

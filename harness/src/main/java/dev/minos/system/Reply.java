@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param refusal the actual value that such a refusal reported; null where it reported none
  * @param node who answered, null where nobody did
  * @param page what a page showed; null for everything else
+ * @param data the structured result of a request that is not one of the standard ones, such as the values of several
+ *     keys; otherwise null
  */
 public record Reply(
         Outcome outcome,
@@ -21,9 +23,23 @@ public record Reply(
         @Nullable String error,
         @Nullable Actual refusal,
         @Nullable String node,
-        @Nullable Page page) {
+        @Nullable Page page,
+        @Nullable Object data) {
     /** The error of a conditional write that observed another value or version. */
     public static final String MISMATCH = "mismatch";
+
+    private static final String UNSUPPORTED = "unsupported request: ";
+
+    public Reply(
+            Outcome outcome,
+            @Nullable String value,
+            long version,
+            @Nullable String error,
+            @Nullable Actual refusal,
+            @Nullable String node,
+            @Nullable Page page) {
+        this(outcome, value, version, error, refusal, node, page, null);
+    }
 
     public Reply(
             Outcome outcome,
@@ -61,6 +77,16 @@ public record Reply(
         return new Reply(Outcome.OK, null, index, null, null, node, page);
     }
 
+    /** A success with a structured result. A history can hold it if it is a JSON value, such as a list or a map. */
+    public static Reply data(Object data, @Nullable String node) {
+        return new Reply(Outcome.OK, null, -1, null, null, node, null, data);
+    }
+
+    /** The definite failure with which a client answers a request that it does not know, without sending anything. */
+    public static Reply unsupported(Request request) {
+        return fail(UNSUPPORTED + request.f(), null);
+    }
+
     /** It certainly had no effect. */
     public static Reply fail(String error, @Nullable String node) {
         return new Reply(Outcome.FAIL, null, -1, error, null, node);
@@ -73,6 +99,16 @@ public record Reply(
 
     public static Reply mismatch(@Nullable Actual actual, long version, @Nullable String node) {
         return new Reply(Outcome.FAIL, null, version, MISMATCH, actual, node);
+    }
+
+    /** What was returned: {@link #data} if there is any, otherwise {@link #value}. */
+    public @Nullable Object result() {
+        return data != null ? data : value;
+    }
+
+    /** Whether this reply was made by {@link #unsupported}. */
+    public boolean isUnsupported() {
+        return outcome == Outcome.FAIL && error != null && error.startsWith(UNSUPPORTED);
     }
 
     /** Whether the store has decided what was asked: it happened, or its condition did not hold. */

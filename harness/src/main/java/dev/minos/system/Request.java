@@ -1,11 +1,32 @@
 package dev.minos.system;
 
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a client asks a key-value store. A null value is an absent key. */
-public sealed interface Request {
+/**
+ * What a client asks a store. A null value is an absent key. The records in here are the standard requests; a workload
+ * and a system may agree on further ones, and name a {@link Capability} for them.
+ */
+public interface Request {
+    /** The key, or the first of several. */
     String key();
+
+    /** Every key that the request touches. */
+    default List<String> keys() {
+        return List.of(key());
+    }
+
+    /** What the history records as the argument: a JSON value, or null. */
+    default @Nullable Object argument() {
+        return null;
+    }
+
+    /** The name of the read mode that the request runs in; null if it has none. */
+    default @Nullable String mode() {
+        return null;
+    }
 
     /** The operation's name in a history. */
     String f();
@@ -13,6 +34,18 @@ public sealed interface Request {
     /** Whether the store changes; such a request must never be sent twice, unless it is to happen {@link Once}. */
     default boolean changes() {
         return true;
+    }
+
+    /** A request that touches several keys. The history records no key for it, so its argument should name them. */
+    interface MultiKey extends Request {
+        /** At least one key. */
+        @Override
+        List<String> keys();
+
+        @Override
+        default String key() {
+            return keys().get(0);
+        }
     }
 
     /** A read in one of the modes that the system knows. */
@@ -34,6 +67,11 @@ public sealed interface Request {
         public String f() {
             return "write";
         }
+
+        @Override
+        public Object argument() {
+            return value;
+        }
     }
 
     /** Makes the key absent, whatever it was. */
@@ -50,6 +88,11 @@ public sealed interface Request {
         public String f() {
             return "cas";
         }
+
+        @Override
+        public Object argument() {
+            return Arrays.asList(expected, value);
+        }
     }
 
     /** Keys that begin with {@code key}, in their order, behind {@code after} (null: from the first on). */
@@ -57,6 +100,11 @@ public sealed interface Request {
         @Override
         public String f() {
             return "page";
+        }
+
+        @Override
+        public Object argument() {
+            return Arrays.asList(after, (long) limit);
         }
 
         @Override
@@ -101,6 +149,21 @@ public sealed interface Request {
         @Override
         public String f() {
             return write.f();
+        }
+
+        @Override
+        public List<String> keys() {
+            return write.keys();
+        }
+
+        @Override
+        public @Nullable Object argument() {
+            return write.argument();
+        }
+
+        @Override
+        public @Nullable String mode() {
+            return write.mode();
         }
     }
 }

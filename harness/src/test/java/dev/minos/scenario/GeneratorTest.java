@@ -50,7 +50,7 @@ final class GeneratorTest {
 
     @Test
     void compareAndSetExpectsWhatTheClientLastSaw() {
-        Generator generator = new Generator(0, 1, only("cas"), new SplittableRandom(1));
+        DrawingGenerator generator = new DrawingGenerator(0, 1, only("cas"), new SplittableRandom(1));
         Request first = generator.next();
         assertEquals(new Request.Write("k0", "0-1"), first, "nothing has been seen yet");
         generator.learn(first, Reply.ok(null, 1, "n1"));
@@ -71,7 +71,7 @@ final class GeneratorTest {
     }
 
     private static List<Request> thousand(long seed) {
-        Generator generator = new Generator(3, 5, EVERYTHING, new SplittableRandom(seed));
+        DrawingGenerator generator = new DrawingGenerator(3, 5, EVERYTHING, new SplittableRandom(seed));
         List<Request> requests = new ArrayList<>();
         for (int i = 0; i < 1000; i++) {
             Request request = generator.next();
@@ -87,5 +87,20 @@ final class GeneratorTest {
 
     private static OperationKind kind(String word) {
         return Objects.requireNonNull(OperationKind.parse(word));
+    }
+
+    /** Draws each operation from the group's mix, as the harness does. */
+    private record DrawingGenerator(Generator generator, ClientGroup group, SplittableRandom random) {
+        DrawingGenerator(int client, int keys, ClientGroup group, SplittableRandom random) {
+            this(new Generator(client, keys, random), group, random);
+        }
+
+        Request next() {
+            return generator.next(group.draw(random));
+        }
+
+        void learn(Request request, Reply reply) {
+            generator.learn(request, reply);
+        }
     }
 }

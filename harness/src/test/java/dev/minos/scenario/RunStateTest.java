@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.scenario.internal.verdict.RunningTally;
+import dev.minos.scenario.internal.verdict.TrafficKinds;
 import dev.minos.system.Reply;
 import java.time.Duration;
 import java.util.List;
@@ -26,8 +27,9 @@ final class RunStateTest {
     @Test
     void theTallyEndsWithTheClients() {
         RunState state = new RunState();
+        Set<String> writes = Set.of(Workload.WRITE);
         RunningTally tally =
-                new RunningTally(List.of("n1"), Set.of(Workload.WRITE), Set.of(Workload.WRITE), Duration.ofSeconds(15));
+                new RunningTally(List.of("n1"), new TrafficKinds(writes, writes, Set.of()), writes, Duration.ofSeconds(15));
         tally.begin(0, new MachineLoad(() -> 0));
         state.tellOf(tally, () -> Duration.ofSeconds(60).toNanos());
         state.stopClients();

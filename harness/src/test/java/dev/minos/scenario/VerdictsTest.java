@@ -46,11 +46,11 @@ final class VerdictsTest {
     void lostWritesLeadTheSentenceAndFailARunThatIsNotThereToShowThem() {
         LostWrites lost = new LostWrites(List.of(new LostWrites.Key("k1", List.of(4, 9), "It is gone.")));
         String headline = "2 acknowledged writes lost on 1 key. It is gone.";
-        Verdicts.Said fine = new Verdicts.Said(Conclusion.EXPECTED, "As expected.");
+        Verdicts.Said fine = new Verdicts.Said(Conclusion.EXPECTED, Cause.NONE, "As expected.");
         assertEquals(fine, fine.with(LostWrites.NONE, scenario(Expectation.ANY)));
-        assertEquals(new Verdicts.Said(Conclusion.VIOLATED, headline), fine.with(lost, scenario(Expectation.ANY)));
+        assertEquals(new Verdicts.Said(Conclusion.VIOLATED, Cause.LOST_WRITES, headline), fine.with(lost, scenario(Expectation.ANY)));
         assertEquals(
-                new Verdicts.Said(Conclusion.EXPECTED, headline + " As expected."),
+                new Verdicts.Said(Conclusion.EXPECTED, Cause.NONE, headline + " As expected."),
                 fine.with(lost, scenario(Expectation.VIOLATION)));
     }
 
@@ -100,7 +100,7 @@ final class VerdictsTest {
         Verdicts.Found found = new Verdicts.Found(List.of(), List.of("'pause leader' did not apply: no"), List.of());
         List<ModeResult> good = List.of(mode(Expectation.LINEARIZABLE, ModeResult.Word.LINEARIZABLE));
         assertEquals(
-                new Verdicts.Said(Conclusion.UNKNOWN, "'pause leader' did not apply: no."),
+                new Verdicts.Said(Conclusion.UNKNOWN, Cause.INCONCLUSIVE, "'pause leader' did not apply: no."),
                 Verdicts.of(scenario(Expectation.LINEARIZABLE), good, traffic(BUSY), found, false));
     }
 
@@ -163,11 +163,11 @@ final class VerdictsTest {
         assertEquals(Conclusion.UNKNOWN, of(Expectation.LINEARIZABLE, ModeResult.Word.LINEARIZABLE, readsOnly));
         assertEquals(
                 Conclusion.EXPECTED,
-                of(Expectation.VIOLATION, ModeResult.Word.VIOLATED, readsOnly.stoppedAt(readsOnly.toNanos() - 1)),
+                of(Expectation.VIOLATION, ModeResult.Word.VIOLATED, stoppedAt(readsOnly, readsOnly.toNanos() - 1)),
                 "cut short by the violation that was sought");
         assertEquals(
                 Conclusion.UNKNOWN,
-                of(Expectation.VIOLATION, ModeResult.Word.VIOLATED, readsOnly.stoppedAt(readsOnly.toNanos() + 1)),
+                of(Expectation.VIOLATION, ModeResult.Word.VIOLATED, stoppedAt(readsOnly, readsOnly.toNanos() + 1)),
                 "it had all its time");
     }
 
@@ -224,7 +224,7 @@ final class VerdictsTest {
         List<ModeResult> clean = List.of(mode(Expectation.LINEARIZABLE, ModeResult.Word.LINEARIZABLE));
         List<ModeResult> violated = List.of(mode(Expectation.LINEARIZABLE, ModeResult.Word.VIOLATED));
         List<ModeResult> undecided = List.of(mode(Expectation.LINEARIZABLE, ModeResult.Word.UNKNOWN));
-        Verdicts.Said said = new Verdicts.Said(Conclusion.EXPECTED, "As expected.");
+        Verdicts.Said said = new Verdicts.Said(Conclusion.EXPECTED, Cause.NONE, "As expected.");
         for (Decision decision : Decision.values()) {
             OnlineResult online =
                     new OnlineResult(Map.of("consistent", new OnlineVerdict(decision, "", null, 10, 0)), null);
@@ -243,12 +243,16 @@ final class VerdictsTest {
     @Test
     void runThatEndedEarlySaysSo() {
         OnlineResult online = new OnlineResult(Map.of(), new OnlineResult.Stop("consistent", 5_300_000_000L));
-        Verdicts.Said said = new Verdicts.Said(Conclusion.VIOLATED, "It is bad.");
+        Verdicts.Said said = new Verdicts.Said(Conclusion.VIOLATED, Cause.ANOMALY, "It is bad.");
         assertEquals(
                 new Verdicts.Said(
-                        Conclusion.VIOLATED,
+                        Conclusion.VIOLATED, Cause.ANOMALY,
                         "It is bad. It was ended 4.3 s after its clients began, at a violation by consistent reads."),
                 said.after(online, List.of(), 1_000_000_000));
+    }
+
+    private static Window stoppedAt(Window window, long nanos) {
+        return traffic(window).until(new OnlineResult.Stop("consistent", nanos)).windows().get(0);
     }
 
     private static Traffic traffic(Window... windows) {

@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.checker.Anomaly;
 import dev.minos.checker.CheckOptions;
+import dev.minos.checker.CheckResult;
 import dev.minos.checker.Counterexample;
+import dev.minos.checker.Validity;
 import dev.minos.checker.Verdict;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
@@ -17,7 +20,7 @@ import dev.minos.scenario.FakeStore.Bug;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.Clients;
 import dev.minos.scenario.internal.client.RunState;
-import dev.minos.scenario.internal.client.WorkloadClients;
+import dev.minos.scenario.internal.verdict.WorkloadCheck;
 import dev.minos.scenario.internal.workload.LockWorkload;
 import dev.minos.scenario.internal.workload.SetWorkload;
 import dev.minos.scenario.promise.WatchPromise;
@@ -98,34 +101,38 @@ final class WorkloadKindsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "counter, FORGETS_WHAT_IT_DID, consistent",
-        "counter, SWAPS_WITHOUT_COMPARING, consistent",
-        "set, FORGETS_WHAT_IT_DID, consistent",
-        "set, LOSES_WRITES, consistent",
-        "set, LOSES_DELETES, consistent",
-        "set, SKIPS_A_KEY, consistent",
-        "lock, SWAPS_WITHOUT_COMPARING, consistent",
-        "lock, EXPIRES_EARLY, fencing",
-        "lock, FORGETS_TOKENS, fencing",
-        "watch, FORGETS_WHAT_IT_DID, watch",
-        "watch, LOSES_WRITES, watch",
-        "watch, TELLS_TWICE, watch",
-        "watch, SKIPS_A_CHANGE, watch",
-        "pages, LOSES_WRITES, consistent",
-        "pages, LOSES_DELETES, consistent",
-        "pages, SKIPS_A_KEY, consistent",
-        "pages, TEARS_PAGES, page",
-        "pages, REPEATS_A_KEY, page",
+        "counter, FORGETS_WHAT_IT_DID, consistent, wrong-count",
+        "counter, SWAPS_WITHOUT_COMPARING, consistent, wrong-count",
+        "set, FORGETS_WHAT_IT_DID, consistent, [a-z-]+",
+        "set, LOSES_WRITES, consistent, [a-z-]+",
+        "set, LOSES_DELETES, consistent, [a-z-]+",
+        "set, SKIPS_A_KEY, consistent, [a-z-]+",
+        "lock, SWAPS_WITHOUT_COMPARING, consistent, [a-z-]+",
+        "lock, EXPIRES_EARLY, fencing, overlapping-leases",
+        "lock, FORGETS_TOKENS, fencing, token-regression",
+        "watch, FORGETS_WHAT_IT_DID, watch, [a-z-]+-events?",
+        "watch, LOSES_WRITES, watch, [a-z-]+-events?",
+        "watch, TELLS_TWICE, watch, duplicate-event",
+        "watch, SKIPS_A_CHANGE, watch, lost-event",
+        "pages, LOSES_WRITES, consistent, [a-z-]+",
+        "pages, LOSES_DELETES, consistent, [a-z-]+",
+        "pages, SKIPS_A_KEY, consistent, [a-z-]+",
+        "pages, TEARS_PAGES, page, torn-page",
+        "pages, REPEATS_A_KEY, page, malformed-page",
     })
-    void aStoreThatIsWrongIsConvicted(String word, Bug bug, String mode) throws Exception {
+    void aStoreThatIsWrongIsConvicted(String word, Bug bug, String mode, String names) throws Exception {
         Workload workload = workload(word);
-        Verdict verdict =
-                judge(workload, run(workload, bug, 0, OPERATIONS_OF_A_RUN).history(), mode);
-        for (int seed = 1; seed < RUNS && !(verdict instanceof Verdict.Violated); seed++) {
-            verdict = judge(
-                    workload, run(workload, bug, seed, OPERATIONS_OF_A_RUN).history(), mode);
+        CheckContext context = WorkloadCheck.context(workload, mode, CheckOptions.defaults());
+        CheckResult result = CheckResult.unknown("not run");
+        for (int seed = 0; seed < RUNS && result.validity() != Validity.INVALID; seed++) {
+            result = workload.kind().check(run(workload, bug, seed, OPERATIONS_OF_A_RUN).history(), context);
         }
-        Verdict.Violated violated = assertInstanceOf(Verdict.Violated.class, verdict);
+        Verdict.Violated violated = assertInstanceOf(Verdict.Violated.class, result.verdict());
+        assertEquals(violated.counterexamples().size(), result.anomalies().size());
+        for (Anomaly anomaly : result.anomalies()) {
+            assertTrue(anomaly.name().matches(names), anomaly::toString);
+            assertFalse(anomaly.operations().isEmpty(), anomaly::toString);
+        }
         for (Counterexample example : violated.counterexamples()) {
             assertFalse(example.operations().isEmpty(), example.sentence());
             assertTrue(example.operations().contains(example.culprit()), example.sentence());
@@ -148,18 +155,18 @@ final class WorkloadKindsTest {
                     state,
                     Set.of(),
                     Timing.SETTLE_WITHIN);
-            WorkloadClients crew = workload.kind().crew(shift);
             List<String> wrong;
-            try (Clients clients = Clients.start(crew, shift, new SplittableRandom(seed))) {
+            try (Clients clients = Clients.start(shift, new SplittableRandom(seed))) {
                 long deadline = System.nanoTime() + DEADLINE.toNanos();
                 while (recorder.events() < 2 * operations && System.nanoTime() < deadline) {
                     LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
                 }
                 assertTrue(clients.stop(DEADLINE), "clients stop");
                 assertEquals(List.of(), clients.failures());
+                // A wrong store may never come to an end that all agree on.
+                wrong = bug == Bug.NONE ? clients.finish() : List.of();
+                assertEquals(List.of(), clients.failures());
             }
-            // A wrong store may never come to an end that all agree on.
-            wrong = bug == Bug.NONE ? crew.finish() : List.of();
             return new Ran(recorder.snapshot(), file, wrong);
         }
     }

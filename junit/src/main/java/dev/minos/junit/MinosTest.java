@@ -15,7 +15,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * <ul>
  *   <li>as expected: the statements of the test follow, which may look at the {@link dev.minos.scenario.RunResult} that
  *       they take as a parameter;
- *   <li>violated: the test fails with the counterexample and the path of the report;
+ *   <li>violated: the test fails with the anomalies, their evidence and the path of the report;
  *   <li>unknown (too little was seen to say anything): the test fails, too; it is never green;
  *   <li>the machine cannot inject the scenario's faults: the test is aborted, which reports show as skipped;
  *   <li>the testbed itself failed: the test ends with that exception, an error and no failure.
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock("dev.minos.machine")
 @ExtendWith(ScenarioExtension.class)
 public @interface MinosTest {
-    /** The name of a built-in scenario ({@code minos list}), or the path of a file that ends with {@code .yaml}. */
+    /** The name of a built-in scenario ({@code minos list scenarios}), or the path of a file that ends with {@code .yaml}. */
     String scenario();
 
     /** Decides every draw; 0 leaves it to the file, and where that names none draws one, which a failure tells. */

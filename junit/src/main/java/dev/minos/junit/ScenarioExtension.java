@@ -6,6 +6,7 @@ import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Timing;
+import dev.minos.scenario.internal.output.AnomalyText;
 import dev.minos.system.Means;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
@@ -93,6 +94,7 @@ final class ScenarioExtension implements BeforeTestExecutionCallback, ParameterR
                     .filter(Objects::nonNull)
                     .findFirst()
                     .ifPresent(example -> lines.addAll(SingleRun.picture(example)));
+            result.modes().stream().filter(mode -> !mode.met()).forEach(mode -> lines.addAll(AnomalyText.lines(mode.anomalies())));
             lines.add(where(result, seed));
             throw new AssertionFailedError(String.join(System.lineSeparator(), lines));
         }

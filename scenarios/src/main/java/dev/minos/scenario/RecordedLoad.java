@@ -53,9 +53,9 @@ public final class RecordedLoad {
         double rate;
         Duration recording;
         try (Recorder recorder = Recorder.create(file, () -> System.nanoTime() - origin)) {
-            ClientContext shift = new ClientContext(workload, system, recorder, state, Set.of(), Timing.SETTLE_WITHIN);
+            ClientContext shift = new ClientContext(workload, system, recorder, state, Set.of(), Duration.ZERO);
             try (Clients clients =
-                    Clients.start(workload.kind().crew(shift), shift, List.of(node), new SplittableRandom(seed))) {
+                    Clients.start(shift, List.of(node), new SplittableRandom(seed))) {
                 Thread.sleep(times.warmUp().toMillis());
                 long before = state.operations();
                 long from = System.nanoTime();

@@ -9,8 +9,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Schedules;
+import dev.minos.scenario.internal.file.ScenarioReader;
+import dev.minos.scenario.internal.file.ScheduleReader;
+import dev.minos.scenario.internal.file.WorkloadReader;
+import dev.minos.scenario.internal.workload.WorkloadKinds;
 import dev.minos.system.MinosOptions;
+import dev.minos.system.ReadMode;
 import dev.minos.yaml.FileMistakeException;
+import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -120,7 +126,7 @@ final class ScenarioFileTest {
     void mistakesAreToldWithLineAndSuggestion(String right, String wrong, String sentence) {
         assertTrue(GOOD.contains(right), right);
         FileMistakeException e = assertThrows(
-                FileMistakeException.class, () -> ScenarioFile.parse("f.yaml", GOOD.replace(right, wrong)));
+                FileMistakeException.class, () -> ScenarioReader.read(YamlMap.parse("f.yaml", GOOD.replace(right, wrong)), ReadMode.STANDARD));
         assertEquals(sentence, e.getMessage());
     }
 
@@ -309,9 +315,9 @@ final class ScenarioFileTest {
         try (InputStream in = Catalogue.class.getResourceAsStream("/dev/minos/scenarios/scenario.schema.json")) {
             schema = new ObjectMapper().readTree(in);
         }
-        assertEquals(Set.copyOf(ScenarioFile.KEYS), names(schema.path("properties")));
-        assertEquals(Set.copyOf(ScenarioFile.STEP_KEYS), names(schema.at("/properties/schedule/items/properties")));
-        Set<String> workload = new HashSet<>(ScenarioFile.WORKLOAD_KEYS);
+        assertEquals(Set.copyOf(ScenarioReader.KEYS), names(schema.path("properties")));
+        assertEquals(Set.copyOf(ScheduleReader.STEP_KEYS), names(schema.at("/properties/schedule/items/properties")));
+        Set<String> workload = new HashSet<>(WorkloadKinds.COMMON_KEYS);
         Set<String> kinds = new HashSet<>();
         Set<String> expectations = new HashSet<>();
         for (WorkloadKind kind : WorkloadKind.all()) {
@@ -322,8 +328,8 @@ final class ScenarioFileTest {
             expectations.add(expectation.text());
         }
         assertEquals(workload, names(schema.at("/properties/workload/properties")));
-        assertEquals(kinds, words(schema.at("/properties/workload/properties/kind/enum")));
-        assertEquals(expectations, words(schema.at("/properties/expect/additionalProperties/enum")));
+        assertEquals(kinds, words(schema.at("/properties/workload/properties/kind/examples")));
+        assertEquals(expectations, words(schema.at("/properties/expect/additionalProperties/examples")));
         String mix = schema.at("/properties/workload/properties/clients/items/properties/mix/patternProperties")
                 .fieldNames()
                 .next();
@@ -332,7 +338,7 @@ final class ScenarioFileTest {
             assertTrue(word.matches(mix), word);
         }
         assertEquals(
-                Set.copyOf(ScenarioFile.GROUP_KEYS),
+                Set.copyOf(WorkloadReader.GROUP_KEYS),
                 names(schema.at("/properties/workload/properties/clients/items/properties")));
     }
 
@@ -347,9 +353,10 @@ final class ScenarioFileTest {
             delimiter = '|',
             value = {
                 "kind: conter        | write: 1 | default: any | f.yaml:5: There is no workload 'conter'. Did you mean"
-                        + " 'counter'?",
+                        + " 'counter'? A workload from another jar needs that jar on the class path (MINOS_CLASSPATH).",
                 "kind: counter       | write: 1 | default: any | f.yaml:10: There is no operation 'write' in the workload"
-                        + " 'counter'. Known: add, default-read, consistent-read, stale-read.",
+                        + " 'counter'. Known: add, consistent-read, default-read, stale-read, strongest-read,"
+                        + " leader-local-read, node-local-read.",
                 "kind: set           | ad: 1    | default: any | f.yaml:10: There is no operation 'ad' in the workload"
                         + " 'set'. Did you mean 'add'?",
                 "'kind: set\n  ttl: 1s' | add: 1 | default: any | f.yaml:6: There is no 'ttl' here. Known: kind, keys, timeout,"

@@ -1,7 +1,7 @@
 package dev.minos.scenario.promise;
 
 import dev.minos.checker.CheckOptions;
-import dev.minos.checker.Counterexample;
+import dev.minos.checker.CheckResult;
 import dev.minos.checker.Verdict;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
@@ -53,13 +54,18 @@ public final class FencingPromise {
 
     /** Judges tokens, times and writes of every lock. */
     public static Verdict judge(History history) {
+        return Objects.requireNonNull(check(history).verdict());
+    }
+
+    /** {@link #judge} with its anomalies named. */
+    public static CheckResult check(History history) {
         Map<String, Lock> locks = locks(history);
         if (locks.values().stream().allMatch(lock -> lock.owners.size() < LEAST_OWNERS)) {
-            return Findings.nothing("no lock went from one owner to another");
+            return CheckResult.of(Findings.nothing("no lock went from one owner to another"));
         }
         Findings findings = new Findings(FENCING);
         locks.forEach((number, lock) -> lock.judge(LOCK + number, findings));
-        return findings.verdict();
+        return findings.result();
     }
 
     /** How often two clients believed to have a lock at once, and how often a token saved what it protects: a sentence. */
@@ -140,7 +146,7 @@ public final class FencingPromise {
                 findings.bad(
                         name,
                         size,
-                        Counterexample.Kind.OTHER,
+                        "token-regression",
                         "Process " + tokens.later().process() + " got the lock " + name + " with token "
                                 + token(tokens.later()) + " although process "
                                 + tokens.earlier().process() + " had got it with token " + token(tokens.earlier())
@@ -153,7 +159,7 @@ public final class FencingPromise {
                 findings.bad(
                         name,
                         size,
-                        Counterexample.Kind.OTHER,
+                        "stale-token-write",
                         "A write with token " + written(writing.later()) + " by process "
                                 + writing.later().process() + " was accepted after one with token "
                                 + written(writing.earlier()) + " by process "
@@ -196,7 +202,7 @@ public final class FencingPromise {
                     findings.bad(
                             name,
                             size,
-                            Counterexample.Kind.OTHER,
+                            "overlapping-leases",
                             String.format(
                                     Locale.ROOT,
                                     "Process %d had the lock %s for %d ms (token %d) and did not release it; %d ms after"

@@ -1,7 +1,7 @@
 package dev.minos.scenario.promise;
 
 import dev.minos.checker.CheckOptions;
-import dev.minos.checker.Counterexample;
+import dev.minos.checker.CheckResult;
 import dev.minos.checker.Verdict;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -79,6 +79,11 @@ public final class PagePromise {
      * twice, of the keys that were asked for, no longer than asked for, and of one moment of the log.
      */
     public static Verdict shape(History history) {
+        return Objects.requireNonNull(checkShape(history).verdict());
+    }
+
+    /** {@link #shape} with its anomalies named. */
+    public static CheckResult checkShape(History history) {
         PagePromise pages = new PagePromise(history);
         List<Shown> all = new ArrayList<>();
         for (int i = 0; i < history.size(); i++) {
@@ -88,7 +93,7 @@ public final class PagePromise {
             }
         }
         if (all.isEmpty()) {
-            return Findings.nothing("no page was answered");
+            return CheckResult.of(Findings.nothing("no page was answered"));
         }
         Changes changes = pages.changes();
         Map<String, Integer> counts = new LinkedHashMap<>();
@@ -101,7 +106,7 @@ public final class PagePromise {
                 convicted.put(page.prefix(), true);
             }
         }
-        return findings.verdict();
+        return findings.result();
     }
 
     private static boolean isWrong(Shown page, Map<String, Integer> counts, Changes changes, Findings findings) {
@@ -111,7 +116,7 @@ public final class PagePromise {
             findings.bad(
                     page.prefix(),
                     operations,
-                    Counterexample.Kind.OTHER,
+                    "malformed-page",
                     sentence(page, misshapen),
                     Map.of(page.operation(), misshapen));
             return true;
@@ -123,7 +128,7 @@ public final class PagePromise {
             findings.bad(
                     page.prefix(),
                     operations,
-                    Counterexample.Kind.OTHER,
+                    "torn-page",
                     sentence(page, what),
                     Findings.roles(
                             torn.change(), "became version " + torn.version(), page.operation(), "does not show it"));

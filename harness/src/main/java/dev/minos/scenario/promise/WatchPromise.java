@@ -1,6 +1,6 @@
 package dev.minos.scenario.promise;
 
-import dev.minos.checker.Counterexample;
+import dev.minos.checker.CheckResult;
 import dev.minos.checker.Verdict;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -104,6 +104,11 @@ public final class WatchPromise {
 
     /** Judges all watches of a history. */
     public static Verdict judge(History history) {
+        return Objects.requireNonNull(check(history).verdict());
+    }
+
+    /** {@link #judge} with its anomalies named. */
+    public static CheckResult check(History history) {
         WatchPromise promise = new WatchPromise();
         for (int i = 0; i < history.size(); i++) {
             promise.add(history.operation(i));
@@ -112,13 +117,13 @@ public final class WatchPromise {
                 .mapToInt(watcher -> watcher.told.size())
                 .sum();
         if (told < LEAST_TOLD) {
-            return Findings.nothing("watchers were told of " + told + " changes");
+            return CheckResult.of(Findings.nothing("watchers were told of " + told + " changes"));
         }
         promise.operations += told;
         if (!promise.isConvicted()) {
             promise.findings.good(WATCH, promise.operations);
         }
-        return promise.findings.verdict();
+        return promise.findings.result();
     }
 
     /** Whether an operation of a history is a watch that was told something. */
@@ -188,6 +193,7 @@ public final class WatchPromise {
             if (twice || told.version() < floor || told.version() == watcher.behind) {
                 Operation before = last == null ? told.by() : last.by();
                 convict(
+twice ? "duplicate-event" : "out-of-order-event",
                         who(told) + " was told of the " + told.text() + " (version " + told.version() + ")"
                                 + (twice ? " twice" : " after it had been told of everything up to version " + floor),
                         Findings.roles(
@@ -205,6 +211,7 @@ public final class WatchPromise {
             Told before = last.put(told.key(), told);
             if (before != null && before.kind().equals(DELETED) && told.kind().equals(DELETED)) {
                 convict(
+"duplicate-event",
                         who(told) + " was told of the " + told.text() + " at version " + told.version()
                                 + ", which had been gone since version " + before.version(),
                         Findings.roles(before.by(), "was told that it is gone", told.by(), "was told so again"));
@@ -214,6 +221,7 @@ public final class WatchPromise {
                 Operation writer = writersByValue.get(String.valueOf(told.value()));
                 if (writer == null || !told.key().equals(writer.key())) {
                     convict(
+"phantom-event",
                             who(told) + " was told of the " + told.text() + ", which nobody wrote",
                             Map.of(told.by(), "told"));
                     return true;
@@ -221,12 +229,14 @@ public final class WatchPromise {
                 if (writer.outcome() == Outcome.FAIL || told.by().completed() < writer.invoked()) {
                     String why = writer.outcome() == Outcome.FAIL ? "definitely failed" : "had not begun then";
                     convict(
+"phantom-event",
                             who(told) + " was told of the " + told.text() + ", whose write " + why,
                             Findings.roles(writer, why, told.by(), "was told of it"));
                     return true;
                 }
             } else if (!told.kind().equals(DELETED) || deleter(told) == null) {
                 convict(
+"phantom-event",
                         who(told) + " was told of the " + told.text() + ", which nobody asked for",
                         Map.of(told.by(), "told"));
                 return true;
@@ -254,6 +264,7 @@ public final class WatchPromise {
             Known other = known.putIfAbsent(told.place(), new Known(told, told.by()));
             if (other != null && !other.change().isSame(told)) {
                 convict(
+"conflicting-events",
                         who(told) + " was told that version " + told.version() + " is the " + told.text()
                                 + ", another that it is the " + other.change().text(),
                         Findings.roles(other.source(), "was told otherwise", told.by(), "was told this"));
@@ -268,6 +279,7 @@ public final class WatchPromise {
                 roles.put(first.source(), "was told of it at version " + version);
                 roles.put(told.by(), "was told of it at version " + told.version());
                 convict(
+"duplicate-event",
                         who(told) + " was told of the " + told.text() + " at version " + told.version()
                                 + ", and it was told" + " at version " + version + ", too: one write happened twice",
                         roles);
@@ -289,6 +301,7 @@ public final class WatchPromise {
             Long elsewhere = versions.get(value);
             if (there != null && !there.change().isSame(change)) {
                 convict(
+"conflicting-events",
                         "The write of " + value + " to " + write.key() + " was acknowledged as version "
                                 + write.version()
                                 + ", which a watcher was told to be the "
@@ -299,6 +312,7 @@ public final class WatchPromise {
             if (elsewhere != null && elsewhere != write.version()) {
                 Known told = Objects.requireNonNull(known.get(new Place(elsewhere, change.key())));
                 convict(
+"conflicting-events",
                         "The write of " + value + " to " + write.key() + " was acknowledged as version "
                                 + write.version() + ", but a watcher was told of it at version " + elsewhere,
                         Findings.roles(write, "was acknowledged", told.source(), "was told otherwise"));
@@ -356,6 +370,7 @@ public final class WatchPromise {
                 .findFirst()
                 .orElseThrow();
         convict(
+"lost-event",
                 who(later) + " was never told of the " + what + " (version " + version + "), but of version "
                         + later.version() + " behind it",
                 Findings.roles(source, "shows that it happened", later.by(), "was told of what came later"));
@@ -365,7 +380,7 @@ public final class WatchPromise {
         return "Process " + told.by().process() + ", which watched " + told.by().node() + ",";
     }
 
-    private void convict(String sentence, Map<Operation, String> roles) {
-        findings.bad(WATCH, operations, Counterexample.Kind.OTHER, sentence, roles);
+    private void convict(String anomaly, String sentence, Map<Operation, String> roles) {
+        findings.bad(WATCH, operations, anomaly, sentence, roles);
     }
 }

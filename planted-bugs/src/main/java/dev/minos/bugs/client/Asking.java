@@ -30,7 +30,10 @@ class Asking implements SystemClient {
             if (request instanceof Request.Cas cas) {
                 return cas(cas);
             }
-            return request instanceof Request.Write write ? write(write) : delete((Request.Delete) request);
+            if (request instanceof Request.Write write) {
+                return write(write);
+            }
+            return request instanceof Request.Delete delete ? delete(delete) : Reply.unsupported(request);
         } catch (IOException e) {
             String reason = e.getClass().getSimpleName();
             return request.changes() ? Reply.info(reason, null) : Reply.fail(reason, null);

@@ -3,28 +3,48 @@ package dev.minos.scenario.internal.client;
 import dev.minos.fault.Need;
 import dev.minos.history.Recorder;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
+import dev.minos.system.Capability;
+import dev.minos.system.Reply;
 import dev.minos.system.SystemUnderTest;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * What the clients of one run share. Safe for use by many threads, as its parts are.
- *
- * @param needs what the faults of the run break beside processes and links
- * @param settleWithin how long the cluster has for each of the last questions ({@code Timing.settleWithin})
- * @param writeOnceInterval which of a client's writes go to {@link WriteOnceKeys}
- */
-public record ClientContext(
-        Workload workload,
-        SystemUnderTest system,
-        Recorder recorder,
-        RunState state,
-        Set<Need> needs,
-        Duration settleWithin,
-        int writeOnceInterval) {
-    public ClientContext {
-        needs = Set.copyOf(needs);
+/** What the clients of one run share, with the parts that only the harness uses. */
+public final class ClientContext implements WorkloadRun {
+    private final Workload workload;
+    private final SystemUnderTest system;
+    private final Recorder recorder;
+    private final RunState state;
+    private final Set<Need> needs;
+    private final Duration settleWithin;
+    private final int writeOnceInterval;
+    private final ClientLog closingLog;
+
+    /** @param writeOnceInterval {@link WriteOnceKeys#NEVER} unless the run searches for lost writes */
+    public ClientContext(
+            Workload workload,
+            SystemUnderTest system,
+            Recorder recorder,
+            RunState state,
+            Set<Need> needs,
+            Duration settleWithin,
+            int writeOnceInterval) {
+        this.workload = workload.on(system.readModes());
+        this.system = system;
+        this.recorder = recorder;
+        this.state = state;
+        this.needs = Set.copyOf(needs);
+        this.settleWithin = settleWithin;
+        this.writeOnceInterval = writeOnceInterval;
+        // One number more than there are clients: set-up and final reads have a process of their own.
+        this.closingLog = new ClientLog(recorder, state, workload.clients(), workload.clients() + 1);
     }
 
     /** Clients that keep to the workload's keys. */
@@ -38,14 +58,80 @@ public record ClientContext(
         this(workload, system, recorder, state, needs, settleWithin, WriteOnceKeys.NEVER);
     }
 
+    public Recorder recorder() {
+        return recorder;
+    }
+
+    public RunState state() {
+        return state;
+    }
+
     /** A log for client {@code number} of this run. */
     public ClientLog log(int number) {
-        // One number more than there are clients: the final reads have a process of their own.
         return new ClientLog(recorder, state, number, workload.clients() + 1);
     }
 
-    /** A log for what is done when no client works any more. */
+    /** The log of what is done while no client runs. Belongs to the thread of the run. */
     public ClientLog closingLog() {
-        return log(workload.clients());
+        return closingLog;
+    }
+
+    @Override
+    public Workload workload() {
+        return workload;
+    }
+
+    @Override
+    public SystemUnderTest system() {
+        return system;
+    }
+
+    @Override
+    public Set<Need> needs() {
+        return needs;
+    }
+
+    @Override
+    public boolean isStopping() {
+        return state.clientsShallStop();
+    }
+
+    @Override
+    public boolean isInterrupted() {
+        return state.interrupted();
+    }
+
+    @Override
+    public long operations() {
+        return state.operations();
+    }
+
+    @Override
+    public boolean checksForLostWrites() {
+        return writeOnceInterval != WriteOnceKeys.NEVER;
+    }
+
+    @Override
+    public Duration settleWithin() {
+        return settleWithin;
+    }
+
+    @Override
+    public @Nullable String settle(Supplier<@Nullable String> check) throws InterruptedException {
+        return CatchUp.after(this, check);
+    }
+
+    @Override
+    public List<String> readFromEveryNode(List<String> keys, Function<Reply, @Nullable Object> result)
+            throws InterruptedException {
+        return new FinalReads(this, keys, result).read();
+    }
+
+    @Override
+    public List<String> compareReplicas() throws InterruptedException {
+        if (workload.nodeLocalMode() == null || !system.capabilities().contains(Capability.RANGE)) {
+            return List.of();
+        }
+        return Stream.ofNullable(settle(new NodeStates(this)::difference)).toList();
     }
 }

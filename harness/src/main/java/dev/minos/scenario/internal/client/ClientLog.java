@@ -3,10 +3,11 @@ package dev.minos.scenario.internal.client;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.Recorder;
+import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.Workload;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,44 +21,44 @@ public final class ClientLog {
     private final Recorder recorder;
     private final RunState state;
     private final int processes;
+    /** The highest process number that this client has used, in any of its logs. */
+    private final AtomicInteger latest;
+
     private int process;
 
     /** @param processes how many clients there are, by which a retired process number grows */
     public ClientLog(Recorder recorder, RunState state, int client, int processes) {
+        this(recorder, state, new AtomicInteger(client), processes);
+    }
+
+    private ClientLog(Recorder recorder, RunState state, AtomicInteger latest, int processes) {
         this.recorder = recorder;
         this.state = state;
-        this.process = client;
+        this.latest = latest;
+        this.process = latest.get();
         this.processes = processes;
     }
 
-    /**
-     * What is about to be done.
-     *
-     * @param mode of something that changes nothing; null for what may
-     */
+    /** Another log of the same client, under a process number that has not been used. */
+    ClientLog newProcess() {
+        latest.addAndGet(processes);
+        return new ClientLog(recorder, state, latest, processes);
+    }
+
+    /** What is about to be done, and at which node. */
     public record Entry(
             String f,
-            String key,
+            @Nullable String key,
             @Nullable Object argument,
             @Nullable String mode,
             String node) {
+        Entry(ClientSession.Invocation invocation, String node) {
+            this(invocation.f(), invocation.key(), invocation.argument(), invocation.mode(), node);
+        }
+
         /** A request that is an operation by itself. */
         public static Entry of(Request request, String node) {
-            return new Entry(request.f(), request.key(), argument(request), mode(request), node);
-        }
-
-        private static @Nullable String mode(Request request) {
-            return request instanceof Request.Read read ? read.mode() : null;
-        }
-
-        private static @Nullable Object argument(Request request) {
-            if (request instanceof Request.Once once) {
-                return argument(once.write());
-            }
-            if (request instanceof Request.Write write) {
-                return write.value();
-            }
-            return request instanceof Request.Cas cas ? Arrays.asList(cas.expected(), cas.value()) : null;
+            return new Entry(ClientSession.Invocation.of(request), node);
         }
 
         /** What it is counted as: its mode, or one of those that may change keys. */
@@ -73,23 +74,34 @@ public final class ClientLog {
 
     /** One operation, from before its request is sent until after its reply has come. */
     public Reply record(Entry entry, Supplier<Reply> doing, Function<Reply, @Nullable Object> result) {
+        RecordableValues.require(entry.argument());
         int handle = recorder.invoke(process, entry.f(), entry.key(), entry.argument(), entry.mode(), entry.node());
         long asked = System.nanoTime();
-        Reply reply = doing.get();
-        long nanos = System.nanoTime() - asked;
-        complete(handle, entry, reply, result);
-        state.completed(entry.kind(), reply, nanos);
-        if (reply.outcome() == Outcome.INFO) {
-            process += processes;
+        Reply reply;
+        Object returned;
+        try {
+            reply = doing.get();
+            returned = reply.outcome() == Outcome.OK ? result.apply(reply) : null;
+            RecordableValues.require(returned);
+        } catch (RuntimeException | Error e) {
+            // The request may have been sent.
+            complete(handle, entry, Reply.info("the client threw " + e.getClass().getSimpleName(), null), null);
+            throw e;
         }
+        long nanos = System.nanoTime() - asked;
+        complete(handle, entry, reply, returned);
+        state.completed(entry.kind(), reply, nanos);
         return reply;
     }
 
-    private void complete(int handle, Entry entry, Reply reply, Function<Reply, @Nullable Object> result) {
+    private void complete(int handle, Entry entry, Reply reply, @Nullable Object returned) {
         Reply.Actual actual = reply.refusal();
         switch (reply.outcome()) {
-            case OK -> recorder.ok(handle, result.apply(reply), reply.version(), reply.node());
-            case INFO -> recorder.info(handle, reply.error(), reply.node());
+            case OK -> recorder.ok(handle, returned, reply.version(), reply.node());
+            case INFO -> {
+                recorder.info(handle, reply.error(), reply.node());
+                process = latest.addAndGet(processes);
+            }
             case FAIL -> {
                 if (actual != null && entry.f().equals(Operation.CAS)) {
                     recorder.refuse(handle, actual.value(), reply.version(), reply.node());

@@ -1,59 +1,92 @@
 package dev.minos.scenario.internal.client;
 
 import dev.minos.scenario.ClientGroup;
+import dev.minos.scenario.WorkloadClients;
+import dev.minos.scenario.internal.verdict.Thrown;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
 
-/** All clients of a run, a thread each, spread over the nodes in turn. */
+/**
+ * Runs the clients of a workload, a thread each, spread over the nodes in turn. What the workload's code throws becomes
+ * one of the {@link #failures}. Belongs to the thread of the run, except for {@link #failures}.
+ */
 public final class Clients implements AutoCloseable {
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
 
-    private final RunState state;
-    private final List<Thread> threads = new ArrayList<>();
+    private final ClientContext context;
+    private final Session closing;
+    private final Map<Thread, Session> threads = new LinkedHashMap<>();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
+    /** Null if they could not be created or set up. */
+    private @Nullable WorkloadClients workload;
 
-    private Clients(RunState state) {
-        this.state = state;
+    private Clients(ClientContext context, Session closing) {
+        this.context = context;
+        this.closing = closing;
     }
 
-    public static Clients start(WorkloadClients crew, ClientContext shift, SplittableRandom random) {
-        return start(crew, shift, shift.system().nodes(), random);
+    public static Clients start(ClientContext context, SplittableRandom random) throws InterruptedException {
+        return start(context, context.system().nodes(), random);
     }
 
     /** @param homes the nodes that are talked to, in turn */
-    public static Clients start(
-            WorkloadClients crew, ClientContext shift, List<String> homes, SplittableRandom random) {
-        Clients clients = new Clients(shift.state());
-        int client = 0;
-        for (ClientGroup group : shift.workload().groups()) {
+    public static Clients start(ClientContext context, List<String> homes, SplittableRandom random)
+            throws InterruptedException {
+        List<Session> sessions = new ArrayList<>();
+        for (ClientGroup group : context.workload().groups()) {
             for (int i = 0; i < group.clients(); i++) {
-                clients.add(crew, new ClientSlot(client++, group, homes.get(i % homes.size()), random.split()));
+                String home = homes.get(i % homes.size());
+                sessions.add(Session.ofClient(context, sessions.size(), group, home, random.split()));
             }
         }
-        clients.threads.forEach(Thread::start);
+        Clients clients = new Clients(context, Session.closing(context, homes.get(0), random.split()));
+        clients.start(sessions);
         return clients;
     }
 
-    private void add(WorkloadClients crew, ClientSlot seat) {
-        Runnable client = crew.client(seat);
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        client.run();
-                    } catch (RuntimeException | Error e) {
-                        failures.add("client " + seat.number() + " broke down: " + e);
-                    }
-                },
-                "client-" + seat.number());
-        thread.setDaemon(true);
-        threads.add(thread);
+    private void start(List<Session> sessions) throws InterruptedException {
+        try (closing) {
+            WorkloadClients created = context.workload().kind().clients(context);
+            created.setUp(closing);
+            for (Session session : sessions) {
+                WorkloadClients.Client client = created.client(session);
+                Thread thread = new Thread(() -> run(client, session), "client-" + session.number());
+                thread.setDaemon(true);
+                threads.put(thread, session);
+            }
+            workload = created;
+        } catch (RuntimeException | Error e) {
+            fail("the set-up", e);
+            return;
+        }
+        threads.keySet().forEach(Thread::start);
     }
 
-    /** What became of clients that ended before their time: a run with fewer clients than it should have is no run. */
+    private void run(WorkloadClients.Client client, Session session) {
+        try (session;
+                AutoCloseable ignored = client::close) {
+            ClientGroup group = session.group();
+            new RateLimiter(context.state(), group.rate())
+                    .keep(() -> Objects.requireNonNull(
+                            client.perform(group.draw(session.random())), "perform() returned null"));
+        } catch (Exception | Error e) {
+            fail("client " + session.number(), e);
+        }
+    }
+
+    private void fail(String part, Throwable thrown) {
+        failures.add(part + " of the workload '" + context.workload().kind().word() + "' threw " + Thrown.text(thrown));
+    }
+
+    /** What the workload's code has thrown. A run with fewer clients than its scenario names is not that scenario. */
     public List<String> failures() {
         List<String> all = List.copyOf(failures);
         return all.size() < 2 ? all : List.of(all.get(0) + ", and " + (all.size() - 1) + " more");
@@ -61,13 +94,30 @@ public final class Clients implements AutoCloseable {
 
     /** Whether all of them ended in time. */
     public boolean stop(Duration patience) throws InterruptedException {
-        state.stopClients();
+        context.state().stopClients();
         long deadline = System.nanoTime() + patience.toNanos();
-        for (Thread thread : threads) {
+        for (Thread thread : threads.keySet()) {
             long left = Duration.ofNanos(deadline - System.nanoTime()).toMillis();
             thread.join(Math.max(1, left));
         }
-        return threads.stream().noneMatch(Thread::isAlive);
+        return threads.keySet().stream().noneMatch(Thread::isAlive);
+    }
+
+    /** Runs the workload's final reads and returns the liveness failures that they found. May add to {@link #failures}. */
+    public List<String> finish() throws InterruptedException {
+        try (closing) {
+            return workload == null ? List.of() : List.copyOf(workload.finish(closing));
+        } catch (RuntimeException | Error e) {
+            fail("the final reads", e);
+            return List.of();
+        } finally {
+            // The final reads may have used the sessions of clients again.
+            threads.forEach((thread, session) -> {
+                if (!thread.isAlive()) {
+                    session.close();
+                }
+            });
+        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.client;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.verdict.LeaderOnlyReads;
+import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * other read, so that a write that was acknowledged and lost shows in the verdict. And all replicas must come to hold the
  * same. Belongs to one thread.
  */
-public final class FinalReads {
+final class FinalReads {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private final ClientContext shift;
@@ -32,7 +34,7 @@ public final class FinalReads {
     private final Function<Reply, @Nullable Object> result;
 
     /** @param result what a reply is recorded as */
-    public FinalReads(ClientContext shift, List<String> keys, Function<Reply, @Nullable Object> result) {
+    FinalReads(ClientContext shift, List<String> keys, Function<Reply, @Nullable Object> result) {
         this.shift = shift;
         this.log = shift.closingLog();
         this.keys = List.copyOf(keys);
@@ -40,21 +42,20 @@ public final class FinalReads {
     }
 
     /** What is wrong with them, a sentence each. */
-    public List<String> read() throws InterruptedException {
+    List<String> read() throws InterruptedException {
         List<String> wrong = new ArrayList<>();
-        for (String mode : shift.workload().readModes()) {
-            String refused = mode.equals(Workload.OWN_STATE) ? null : refusedForGood(mode);
-            if (refused != null) {
-                wrong.add(refused);
+        Workload workload = shift.workload();
+        String local = workload.nodeLocalMode();
+        for (String mode : workload.readModes()) {
+            if (workload.role(mode) != ReadMode.Role.NODE_LOCAL) {
+                Stream.ofNullable(refusedForGood(mode)).forEach(wrong::add);
+            } else if (!mode.equals(local)) {
+                shift.system().members().forEach(node -> all(node, mode));
             }
         }
-        // Who reads them knows what the store has.
-        if (!shift.system().showsReplicas() && !shift.workload().readModes().contains(Workload.OWN_STATE)) {
-            return wrong;
-        }
-        String difference = CatchUp.after(shift, this::difference);
-        if (difference != null) {
-            wrong.add(difference);
+        // A mode that the clients have used is known to work.
+        if (local != null && (shift.system().showsReplicas() || workload.readModes().contains(local))) {
+            Stream.ofNullable(CatchUp.after(shift, () -> difference(local))).forEach(wrong::add);
         }
         return wrong;
     }
@@ -85,11 +86,11 @@ public final class FinalReads {
         return null;
     }
 
-    private @Nullable String difference() {
+    private @Nullable String difference(String local) {
         String first = shift.system().members().get(0);
         Map<String, Reply> expected = new HashMap<>();
         for (String node : shift.system().members()) {
-            for (Map.Entry<String, Reply> entry : all(node, Workload.OWN_STATE).entrySet()) {
+            for (Map.Entry<String, Reply> entry : all(node, local).entrySet()) {
                 String key = entry.getKey();
                 Reply own = entry.getValue();
                 if (own.outcome() != Outcome.OK) {

@@ -1,17 +1,14 @@
 package dev.minos.scenario.internal.client;
 
 import dev.minos.history.Outcome;
-import dev.minos.scenario.Workload;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What each node has itself, page by page; once nobody writes any more all must come to hold the same. One thread. */
@@ -23,15 +20,6 @@ public final class NodeStates {
 
     public NodeStates(ClientContext shift) {
         this.shift = shift;
-    }
-
-    /** What is wrong already, and that the nodes come not to hold the same, if so. */
-    public static List<String> comparedAfter(List<String> wrong, ClientContext shift) throws InterruptedException {
-        NodeStates states = new NodeStates(shift);
-        String difference = CatchUp.after(shift, states::difference);
-        return difference == null
-                ? wrong
-                : Stream.concat(wrong.stream(), Stream.of(difference)).toList();
     }
 
     /** Where two nodes differ, in a sentence; null when none do. */
@@ -73,10 +61,11 @@ public final class NodeStates {
 
     private @Nullable Map<String, String> own(String node) {
         Map<String, String> all = new TreeMap<>();
+        String mode = Objects.requireNonNull(shift.workload().nodeLocalMode());
         try (SystemClient client = shift.system().client(node, PATIENCE)) {
             String after = null;
             while (true) {
-                Reply reply = client.execute(new Request.Page("", after, PAGE, Workload.OWN_STATE));
+                Reply reply = client.execute(new Request.Page("", after, PAGE, mode));
                 Reply.Page page = reply.page();
                 if (reply.outcome() != Outcome.OK || page == null) {
                     return null;

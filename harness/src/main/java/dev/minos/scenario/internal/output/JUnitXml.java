@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.output;
 
+import dev.minos.checker.Anomaly;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
@@ -41,8 +42,8 @@ public final class JUnitXml {
         String time = String.format(Locale.ROOT, "%.3f", result.took().toMillis() / 1000.0);
         String problem = switch (result.conclusion()) {
             case EXPECTED -> "";
-            case VIOLATED -> element("failure", result.sentence());
-            case UNKNOWN, FAILED -> element("error", result.sentence());
+            case VIOLATED -> element("failure", result.sentence(), List.of());
+            case UNKNOWN, FAILED -> element("error", result.sentence(), List.of());
         };
         String inside = problem + output(result);
         cases.append("  <testcase classname=\"")
@@ -75,25 +76,29 @@ public final class JUnitXml {
         cases.append(escape(scenario.workload().title(mode.mode()))).append("\" time=\"");
         cases.append(String.format(Locale.ROOT, "%.3f", mode.size().millis() / 1000));
         if (mode.met()) {
-            cases.append("\"/>\n");
+            String found = text(String.join("\n", AnomalyText.lines(mode.anomalies())));
+            cases.append(found.isEmpty() ? "\"/>\n" : "\"><system-out>" + found + "</system-out></testcase>\n");
             return;
         }
-        String text = mode.violations().isEmpty()
+        String text = mode.anomalies().isEmpty()
                 ? mode.verdict().text() + ", expected " + mode.expectation().text()
                         + (mode.reason() == null ? "" : ": " + mode.reason())
                 : (result.lostWrites().isEmpty() ? "" : result.lostWrites().headline() + ". ")
-                        + mode.violations().get(0).sentence();
+                        + mode.anomalies().get(0).description();
         // What a run that shows nothing did not show is no failure either.
         boolean undecided = mode.verdict() == ModeResult.Word.UNKNOWN || result.conclusion() != Conclusion.VIOLATED;
         counts[undecided ? 2 : 1]++;
         cases.append("\">")
-                .append(element(undecided ? "error" : "failure", text))
+                .append(element(undecided ? "error" : "failure", text, mode.anomalies()))
                 .append("</testcase>\n");
     }
 
     /** Some CI servers show only the attribute, and GitLab only the text. */
-    private static String element(String name, String message) {
-        return "<" + name + " message=\"" + escape(message) + "\">" + text(message) + "</" + name + ">";
+    private static String element(String name, String message, List<Anomaly> anomalies) {
+        String type = anomalies.isEmpty() ? "" : " type=\"" + escape(anomalies.get(0).name()) + "\"";
+        List<String> lines = new ArrayList<>(List.of(message));
+        lines.addAll(AnomalyText.lines(anomalies));
+        return "<" + name + " message=\"" + escape(message) + "\"" + type + ">" + text(String.join("\n", lines)) + "</" + name + ">";
     }
 
     private static String text(String lines) {

@@ -3,6 +3,8 @@ package dev.minos.scenario.internal.output;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.system.SystemUnderTest;
 import java.time.Instant;
 import java.util.function.LongSupplier;
 
@@ -12,4 +14,10 @@ import java.util.function.LongSupplier;
  * @param clock ns since the run was made; everything recorded of it is dated by this clock
  */
 public record RunFacts(
-        Scenario scenario, ScenarioRun.Setup setup, RunDirectory directory, Instant started, LongSupplier clock) {}
+        Scenario scenario, ScenarioRun.Setup setup, RunDirectory directory, Instant started, LongSupplier clock) {
+    /** The same facts with the read modes that the system declares, whose roles the verdict depends on. */
+    public RunFacts on(SystemUnderTest system) {
+        Scenario bound = ScenarioBuilder.of(scenario, draft -> draft.workload = draft.workload.on(system.readModes()));
+        return new RunFacts(bound, setup, directory, started, clock);
+    }
+}

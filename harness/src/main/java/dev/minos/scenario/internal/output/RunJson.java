@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.minos.checker.Counterexample;
 import dev.minos.checker.online.OnlineVerdict;
 import dev.minos.scenario.AnomaliesJson;
 import dev.minos.scenario.Conclusion;
@@ -19,12 +20,14 @@ import dev.minos.scenario.Saturation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Suite;
 import dev.minos.scenario.Window;
-import dev.minos.scenario.WorkloadKind;
+import dev.minos.scenario.Workload;
+import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.TreeMap;
 
 /** The JSON files of a run and of a suite, as they are documented and read by the report. */
 public final class RunJson {
@@ -61,10 +64,25 @@ public final class RunJson {
         texts(root.putArray("modes"), scenario.workload().modes());
         ObjectNode expectations = root.putObject("expectations");
         scenario.expectations().forEach((mode, expectation) -> expectations.put(mode, expectation.text()));
+        workload(root, scenario.workload());
         root.put("java", Runtime.version().toString())
                 .put("version", VERSION)
                 .put("command", run.setup().command());
         RunDirectory.write(run.directory().run(), pretty(root));
+    }
+
+    /** What a later check needs to ask the workload's checker the same questions. */
+    private static void workload(ObjectNode root, Workload workload) {
+        root.put("keys", workload.keys());
+        new TreeMap<>(workload.kind().settings()).forEach(root.putObject("settings")::put);
+        workload.levels().forEach(root.putObject("levels")::put);
+        ArrayNode modes = root.putArray("readModes");
+        for (ReadMode mode : workload.systemModes()) {
+            modes.addObject()
+                    .put("name", mode.name())
+                    .put("guarantee", mode.guarantee().text())
+                    .put("role", mode.role().text());
+        }
     }
 
     /** {@code verdict.json}. */
@@ -77,6 +95,7 @@ public final class RunJson {
         root.put("scenario", result.scenario().name())
                 .put("outcome", result.conclusion().text())
                 .put("exit", result.conclusion().exitCode())
+                .put("cause", result.cause().text())
                 .put("sentence", result.sentence());
         lostWrites(root.putObject("lostWrites"), result.lostWrites());
         ArrayNode unexplained = root.putArray("unexplainedResponses");
@@ -88,8 +107,14 @@ public final class RunJson {
                         .put("count", one.count())
                         .put("example", one.example()));
         ObjectNode modes = root.putObject("modes");
-        WorkloadKind kind = result.scenario().workload().kind();
-        result.modes().forEach(mode -> modes.set(mode.mode(), mode(mode).put("promise", kind.claim(mode.mode()))));
+        Workload workload = result.scenario().workload();
+        for (ModeResult mode : result.modes()) {
+            ObjectNode json = mode(mode).put("promise", workload.kind().claim(mode.mode()));
+            if (workload.levels().containsKey(mode.mode())) {
+                json.put("level", workload.levels().get(mode.mode()));
+            }
+            modes.set(mode.mode(), json);
+        }
         ArrayNode windows = root.putArray("windows");
         result.windows().forEach(window -> windows.add(window(window)));
         if (!result.online().modes().isEmpty()) {
@@ -181,6 +206,11 @@ public final class RunJson {
         violation.operations().stream()
                 .filter(violation.roles()::containsKey)
                 .forEach(index -> roles.put(index.toString(), violation.roles().get(index)));
+        Counterexample example = violation.example();
+        if (example != null) {
+            ObjectNode types = json.putObject("roleTypes");
+            violation.operations().forEach(index -> types.put(index.toString(), example.roleOf(index).label()));
+        }
         return json;
     }
 

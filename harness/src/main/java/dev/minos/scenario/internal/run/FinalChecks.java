@@ -3,7 +3,7 @@ package dev.minos.scenario.internal.run;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.internal.client.CatchUp;
 import dev.minos.scenario.internal.client.ClientContext;
-import dev.minos.scenario.internal.client.WorkloadClients;
+import dev.minos.scenario.internal.client.Clients;
 import dev.minos.scenario.internal.verdict.LivenessViolation;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
@@ -27,9 +27,9 @@ record FinalChecks(ClientContext shift, Supervisor supervisor, LongSupplier cloc
             IntStream.range(0, 16).mapToObj(i -> "final-" + i).toList();
 
     /** What is wrong; not to be believed when somebody has stopped the run meanwhile. Nothing where a node is lost for good. */
-    List<LivenessViolation> ask(WorkloadClients crew) throws IOException, InterruptedException {
+    List<LivenessViolation> ask(Clients clients) throws IOException, InterruptedException {
         long fromNanos = clock.getAsLong();
-        List<String> wrong = recovered() ? reads(crew) : notRecovered();
+        List<String> wrong = recovered() ? reads(clients) : notRecovered();
         // Who reads everything may meet damage that nobody has met before, and that is told.
         // After a violation the checks were cut short, and prove nothing.
         if (!supervisor.lost().isEmpty() || shift.state().hasFailed()) {
@@ -64,7 +64,7 @@ record FinalChecks(ClientContext shift, Supervisor supervisor, LongSupplier cloc
                         + " s after everything was healed: " + shift.system().states());
     }
 
-    private List<String> reads(WorkloadClients crew) throws InterruptedException {
+    private List<String> reads(Clients clients) throws InterruptedException {
         if (shift.state().interrupted()) {
             return List.of();
         }
@@ -74,7 +74,7 @@ record FinalChecks(ClientContext shift, Supervisor supervisor, LongSupplier cloc
         if (refused != null) {
             wrong.add(refused);
         }
-        wrong.addAll(crew.finish());
+        wrong.addAll(clients.finish());
         return wrong;
     }
 
@@ -92,7 +92,7 @@ record FinalChecks(ClientContext shift, Supervisor supervisor, LongSupplier cloc
         for (String node : shift.system().members()) {
             try (SystemClient client = shift.system().client(node, WRITE_PATIENCE)) {
                 Reply reply = client.execute(new Request.Write(key, "written"));
-                if (reply.outcome() == Outcome.OK) {
+                if (reply.outcome() == Outcome.OK || reply.isUnsupported()) {
                     return null;
                 }
                 error = String.valueOf(reply.error());

@@ -4,7 +4,6 @@ import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.LostWrites;
-import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.ClientLog;
 import dev.minos.scenario.internal.verdict.LossProof;
@@ -158,8 +157,9 @@ final class LossCheck {
     /** A replica may hold a write that the modes of the workload do not show. */
     private SortedSet<String> modes() {
         SortedSet<String> modes = new TreeSet<>(shift.workload().readModes());
-        if (shift.system().showsReplicas()) {
-            modes.add(Workload.OWN_STATE);
+        String local = shift.workload().nodeLocalMode();
+        if (local != null && shift.system().showsReplicas()) {
+            modes.add(local);
         }
         return modes;
     }

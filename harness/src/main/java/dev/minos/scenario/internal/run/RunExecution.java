@@ -16,7 +16,6 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.Clients;
 import dev.minos.scenario.internal.client.RunState;
-import dev.minos.scenario.internal.client.WorkloadClients;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
@@ -78,11 +77,7 @@ public final class RunExecution {
         this.complaints = new NodeFailures(run, system, state);
         this.timeline = new FaultTimeline(scenario.timing().endless());
         this.tally = scenario.timing().endless()
-                ? new RunningTally(
-                        system.voters(),
-                        scenario.workload().kinds(),
-                        scenario.owed(),
-                        scenario.timing().recoverWithin())
+                ? new RunningTally(system.voters(), scenario)
                 : null;
     }
 
@@ -223,14 +218,14 @@ public final class RunExecution {
                 scenario.needs(),
                 scenario.timing().settleWithin(),
                 writeOnceInterval());
-        WorkloadClients crew = scenario.workload().kind().crew(shift);
+        Clients stopped;
         List<String> troubles = new ArrayList<>();
         long endNanos;
         boolean allStopped;
         boolean isBroken;
         try (Injector injector =
                         new Injector(system.cluster(), faults, random.split().nextLong());
-                Clients clients = Clients.start(crew, shift, random);
+                Clients clients = Clients.start(shift, random);
                 SaturationMeter load = SaturationMeter.start()) {
             activeInjector = injector;
             if (tally != null) {
@@ -244,7 +239,7 @@ public final class RunExecution {
             if (!allStopped) {
                 troubles.add("a client did not stop within " + CLIENT_PATIENCE.toSeconds() + " s");
             }
-            troubles.addAll(clients.failures());
+            stopped = clients;
             Stream.ofNullable(complaints.shortage()).forEach(troubles::add);
             // What could not be undone while the clients ran may be undone now.
             injector.healAll();
@@ -262,7 +257,8 @@ public final class RunExecution {
         // Where a fault could not be undone, nobody can be expected to serve again: the testbed has failed.
         boolean isAsked = !state.interrupted() && !isBroken;
         long finalFromNanos = run.clock().getAsLong();
-        List<LivenessViolation> late = isAsked ? last.ask(crew) : List.of();
+        List<LivenessViolation> late = isAsked ? last.ask(stopped) : List.of();
+        troubles.addAll(0, stopped.failures());
         boolean canProveLoss = isAsked
                 && allStopped
                 && tally == null

@@ -38,6 +38,12 @@ public final class FaultTimeline {
                     installed.id(), installed.fault(), from, Long.MAX_VALUE, installed.links(), installed.nodes());
         }
 
+        /** Of a fault that was begun and given up. */
+        static Span attempt(FaultLog.Entry entry) {
+            String fault = MajorityHealth.ATTEMPT + " " + entry.fault();
+            return new Span(entry.id(), fault, entry.begunNanos(), entry.nanos(), entry.links(), entry.nodes());
+        }
+
         Span until(long nanos) {
             return new Span(id, fault, fromNanos, nanos, links, nodes);
         }
@@ -94,15 +100,7 @@ public final class FaultTimeline {
         // What was given up may have done its damage all the same.
         verbs.add(entry.fault(), entry.nodes());
         if (!forgetful) {
-            attempts.putIfAbsent(
-                    entry.id(),
-                    new Span(
-                            entry.id(),
-                            MajorityHealth.ATTEMPT + " " + entry.fault(),
-                            entry.begunNanos(),
-                            entry.nanos(),
-                            entry.links(),
-                            entry.nodes()));
+            attempts.putIfAbsent(entry.id(), Span.attempt(entry));
         }
     }
 

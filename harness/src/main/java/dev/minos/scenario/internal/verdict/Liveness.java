@@ -1,186 +1,119 @@
 package dev.minos.scenario.internal.verdict;
 
 import dev.minos.history.History;
-import dev.minos.history.Outcome;
-import dev.minos.scenario.Recovery;
+import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
-import dev.minos.system.Reply;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
-/** When clients were served, from the history: how long each fault held them up, and whether they were held up too long. */
+/**
+ * Finds stalls: times longer than a bound in which a kind of request did not succeed although a majority was healthy. It
+ * takes completions in the order of time, from a history ({@link #stalls(Observed, Scenario)}) or from a running cluster
+ * ({@link RunningTally}), and keeps only the long gaps between them. Belongs to one thread.
+ */
 public final class Liveness {
-    private final History history;
-    private final Set<String> kinds;
-    private final long endNanos;
-    /** By kind of request, of writes and of what is owed: when one was done, in order. */
-    private final Map<String, long[]> served = new TreeMap<>();
+    private final List<String> nodes;
+    private final Duration bound;
+    /** By kind of request that is owed: when one last succeeded. */
+    private final Map<String, Long> servedNanos = new TreeMap<>();
 
-    private final Map<String, List<Integer>> completions = new TreeMap<>();
-    private final Set<String> owed;
+    private final List<Gap> gaps = new ArrayList<>();
 
-    /**
-     * @param owed the kinds of request that are to be served while a majority is there
-     * @param endNanos when clients stopped; what came later are the final reads
-     */
-    public Liveness(History history, Set<String> kinds, Set<String> owed, long endNanos) {
-        this.owed = new TreeSet<>(owed);
-        this.history = history;
-        this.kinds = kinds;
-        this.endNanos = endNanos;
-        served.put(Workload.WRITE, timesOf(Workload.WRITE));
-        owed.forEach(kind -> served.computeIfAbsent(kind, this::timesOf));
+    private record Gap(String kind, long fromNanos, long toNanos) {}
+
+    /** @param owed the kinds of request that must be served while a majority is healthy */
+    Liveness(List<String> nodes, Set<String> owed, Duration bound) {
+        this.nodes = List.copyOf(nodes);
+        this.bound = bound;
+        owed.forEach(kind -> servedNanos.put(kind, 0L));
     }
 
-    /** As a client that waits would put it. */
-    static String without(String kind) {
-        return kind.equals(Workload.WRITE) ? "no write was acknowledged" : "no " + kind + " read was answered";
+    /** The stalls of a run that kept its history. */
+    public static List<LivenessViolation> stalls(Observed observed, Scenario scenario) {
+        List<FaultTimeline.Span> faults = new ArrayList<>(observed.faults());
+        faults.addAll(observed.attempts());
+        return new Liveness(
+                        observed.voters(),
+                        TrafficKinds.owed(scenario),
+                        scenario.timing().recoverWithin())
+                .stalls(observed.history(), faults, observed.begunNanos(), observed.endNanos());
     }
 
-    private long[] timesOf(String kind) {
-        return IntStream.range(0, history.size())
-                .filter(i -> kind.equals(Workload.kind(history, i)) && history.outcome(i) == Outcome.OK)
-                .mapToLong(history::completedNanos)
-                .sorted()
-                .toArray();
-    }
-
-    /** How it was with a fault that was the only one. */
-    Recovery of(FaultTimeline.Span fault) {
-        return of(fault, List.of(fault));
-    }
-
-    /** How it was with one of these faults. */
-    Recovery of(FaultTimeline.Span fault, List<FaultTimeline.Span> faults) {
-        long healed = Math.min(fault.toNanos(), endNanos);
-        long[] onsets = faults.stream()
-                .mapToLong(FaultTimeline.Span::fromNanos)
-                .sorted()
-                .toArray();
-        Map<String, Long> after = new TreeMap<>();
-        long written = endNanos;
-        if (fault.toNanos() < endNanos) {
-            completions().forEach((kind, operations) -> {
-                long nanos = recoveryNanos(operations, healed, onsets);
-                if (nanos != SustainedService.NOT_YET) {
-                    after.put(kind, nanos);
-                }
-            });
-            written = completions().getOrDefault(Workload.WRITE, List.of()).stream()
-                    .filter(i -> history.invokedNanos(i) >= healed && history.outcome(i) == Outcome.OK)
-                    .findFirst()
-                    .map(i -> Math.min(endNanos, history.completedNanos(i)))
-                    .orElse(endNanos);
-        }
-        return new Recovery(
-                longestWithout(Workload.WRITE, fault.fromNanos(), written).nanos(), after);
-    }
-
-    /** @param onsets when the faults of the run began, in order */
-    private long recoveryNanos(List<Integer> operations, long healed, long[] onsets) {
-        List<Integer> before = operations.stream()
-                .takeWhile(i -> history.completedNanos(i) < onsets[0])
-                .toList();
-        SustainedService service = new SustainedService(
-                healed, before.stream().filter(this::isServed).count(), before.size());
-        int next = 0;
-        for (int i : operations) {
-            for (; next < onsets.length && onsets[next] <= history.completedNanos(i); next++) {
-                service.interrupted(onsets[next]);
-            }
-            service.completed(history.invokedNanos(i), history.completedNanos(i), isServed(i));
-            if (service.isSettled()) {
-                break;
-            }
-        }
-        return service.recoveryNanos(endNanos);
-    }
-
-    private boolean isServed(int operation) {
-        return history.outcome(operation) == Outcome.OK
-                || history.refused(operation)
-                || Reply.MISMATCH.equals(history.error(operation));
-    }
-
-    /** By kind of request, the operations that ended, in that order. */
-    private Map<String, List<Integer>> completions() {
-        if (completions.isEmpty()) {
-            for (int i = 0; i < history.size(); i++) {
-                String kind = kind(i);
-                if (kind != null && history.ended(i) != History.NEVER) {
-                    completions
-                            .computeIfAbsent(kind, unused -> new ArrayList<>())
-                            .add(i);
-                }
-            }
-            completions.values().forEach(list -> list.sort(Comparator.comparingLong(history::completedNanos)));
-        }
-        return completions;
-    }
-
-    private @Nullable String kind(int operation) {
-        String kind = Workload.kind(history, operation);
-        boolean counts = kind != null && kinds.contains(kind) && !kind.equals(Workload.OWN_STATE);
-        return counts && history.invokedNanos(operation) < endNanos ? kind : null;
-    }
-
-    private record Gap(long fromNanos, long toNanos) {
-        long nanos() {
-            return toNanos - fromNanos;
-        }
-
-        Gap orLonger(Gap other) {
-            return other.nanos() > nanos() ? other : this;
-        }
-    }
-
-    /** The longest time within these moments in which no request of this kind was done. */
-    private Gap longestWithout(String kind, long from, long to) {
-        long[] times = served.getOrDefault(kind, new long[0]);
-        int at = Arrays.binarySearch(times, from);
-        long last = from;
-        Gap longest = new Gap(from, from);
-        for (int i = at < 0 ? -at - 1 : at; i < times.length && times[i] < to; i++) {
-            longest = longest.orLonger(new Gap(last, times[i]));
-            last = times[i];
-        }
-        return longest.orLonger(new Gap(last, to));
-    }
-
-    /**
-     * Where no write was acknowledged, or no consistent read answered, for longer than the bound although a majority was up
-     * and connected all the time.
-     */
-    public List<LivenessViolation> stalls(
-            List<String> nodes, List<FaultTimeline.Span> faults, long begunNanos, Duration bound) {
-        List<LivenessViolation> stalls = new ArrayList<>();
-        for (MajorityHealth.Stretch stretch : MajorityHealth.stretches(nodes, faults, begunNanos, endNanos)) {
-            for (String kind : owed) {
-                Gap longest = longestWithout(kind, stretch.fromNanos(), stretch.toNanos());
-                if (longest.nanos() > bound.toNanos()) {
-                    String sentence = String.format(
-                            Locale.ROOT,
-                            "%s for %.1f s between %.1f s and %.1f s, although a majority was up and connected all the"
-                                    + " time (allowed: %s s)",
-                            without(kind),
-                            longest.nanos() / 1e9,
-                            stretch.fromNanos() / 1e9,
-                            stretch.toNanos() / 1e9,
-                            bound.toMillis() / 1e3);
-                    stalls.add(new LivenessViolation(sentence, longest.fromNanos(), longest.toNanos()));
-                }
-            }
-        }
+    List<LivenessViolation> stalls(History history, List<FaultTimeline.Span> faults, long begunNanos, long endNanos) {
+        begin(begunNanos);
+        Completion.of(history, endNanos).stream()
+                .filter(operation -> operation.position() < endNanos)
+                .forEach(this::completed);
+        List<LivenessViolation> stalls = new ArrayList<>(takeEnded(faults, begunNanos));
+        stalls.addAll(ongoing(faults, begunNanos, endNanos));
         return stalls;
+    }
+
+    void begin(long nanos) {
+        servedNanos.replaceAll((kind, never) -> nanos);
+    }
+
+    void completed(Completion operation) {
+        Long last = servedNanos.get(operation.kind());
+        long now = operation.completedNanos();
+        if (last != null && operation.isOk() && now > last) {
+            if (now - last > bound.toNanos()) {
+                gaps.add(new Gap(operation.kind(), last, now));
+            }
+            servedNanos.put(operation.kind(), now);
+        }
+    }
+
+    /** Whether {@link #takeEnded} has gaps to look at. */
+    boolean hasEndedGaps() {
+        return !gaps.isEmpty();
+    }
+
+    /**
+     * The stalls in the gaps that have ended since the last call.
+     *
+     * @param knownFromNanos from when on {@code faults} is complete; earlier time is not judged
+     */
+    List<LivenessViolation> takeEnded(List<FaultTimeline.Span> faults, long knownFromNanos) {
+        List<LivenessViolation> stalls =
+                gaps.stream().flatMap(gap -> stallsIn(gap, faults, knownFromNanos)).toList();
+        gaps.clear();
+        return stalls;
+    }
+
+    /** The stalls since the last success of each kind. */
+    List<LivenessViolation> ongoing(List<FaultTimeline.Span> faults, long knownFromNanos, long nowNanos) {
+        return servedNanos.entrySet().stream()
+                .flatMap(last -> stallsIn(new Gap(last.getKey(), last.getValue(), nowNanos), faults, knownFromNanos))
+                .toList();
+    }
+
+    private Stream<LivenessViolation> stallsIn(Gap gap, List<FaultTimeline.Span> faults, long knownFromNanos) {
+        long from = Math.max(gap.fromNanos(), knownFromNanos);
+        if (gap.toNanos() - from <= bound.toNanos()) {
+            return Stream.empty();
+        }
+        return MajorityHealth.stretches(nodes, faults, from, gap.toNanos()).stream()
+                .filter(healthy -> healthy.toNanos() - healthy.fromNanos() > bound.toNanos())
+                .map(healthy -> violation(gap.kind(), healthy.fromNanos(), healthy.toNanos()));
+    }
+
+    private LivenessViolation violation(String kind, long fromNanos, long toNanos) {
+        String sentence = String.format(
+                Locale.ROOT,
+                "%s for %.1f s between %.1f s and %.1f s, although a majority was up and connected all the time"
+                        + " (allowed: %s s)",
+                kind.equals(Workload.WRITE) ? "no write was acknowledged" : "no " + kind + " read was answered",
+                (toNanos - fromNanos) / 1e9,
+                fromNanos / 1e9,
+                toNanos / 1e9,
+                bound.toMillis() / 1e3);
+        return new LivenessViolation(sentence, fromNanos, toNanos);
     }
 }

@@ -5,6 +5,7 @@ import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
+import dev.minos.system.ReadMode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -31,13 +32,19 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
 
     /** The same of a run that a violation ended, if one did: that may be seen before a new leader has answered anybody. */
     public Traffic until(OnlineResult.@Nullable Stop stop) {
-        return stop == null
-                ? this
-                : new Traffic(
-                        whole,
-                        windows.stream()
-                                .map(window -> window.stoppedAt(stop.nanos()))
-                                .toList());
+        return stop == null ? this : stoppedAt(stop.nanos());
+    }
+
+    /** The same of a run that was ended at this moment: a fault that was cut short left no time that a store must use. */
+    Traffic stoppedAt(long nanos) {
+        return new Traffic(whole, windows.stream().map(window -> stoppedAt(window, nanos)).toList());
+    }
+
+    private static Window stoppedAt(Window window, long nanos) {
+        if (window.left() != Window.Left.A_SERVING_MAJORITY || window.toNanos() < nanos) {
+            return window;
+        }
+        return new Window(window.id(), window.fault(), window.fromNanos(), window.toNanos(), window.traffic(), Window.Left.A_MAJORITY, window.recovery(), window.nodeLocalModes());
     }
 
     /** What keeps the run from showing anything, a sentence each. */
@@ -45,7 +52,7 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
         List<String> gaps = new ArrayList<>();
         whole.forEach((kind, counts) -> {
             if (matters(kind, scenario) && counts.oks() < LEAST_OKS) {
-                gaps.add("only " + counts.oks() + " " + name(kind) + "s succeeded in the whole run");
+                gaps.add("only " + counts.oks() + " " + name(kind, scenario) + "s succeeded in the whole run");
             }
         });
         if (scenario.breaks() && windows.isEmpty()) {
@@ -55,7 +62,7 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
             for (Window window : windows) {
                 untried(List.of(window))
                         .forEach(kind -> gaps.add(
-                                "while '" + window.fault() + "' was in force, no client tried a " + name(kind)));
+                                "while '" + window.fault() + "' was in force, no client tried a " + name(kind, scenario)));
             }
         } else if (!windows.isEmpty()) {
             // Faults overlap: whoever waited for an answer all the time, because of others, had no turn for each kind.
@@ -63,7 +70,7 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
                     .filter(window -> window.traffic().values().stream().allMatch(counts -> counts.invocations() == 0))
                     .forEach(window ->
                             gaps.add("while '" + window.fault() + "' was in force, no client tried anything"));
-            untried(windows).forEach(kind -> gaps.add("while any fault was in force, no client tried a " + name(kind)));
+            untried(windows).forEach(kind -> gaps.add("while any fault was in force, no client tried a " + name(kind, scenario)));
         }
         List<Window> answerable = windows.stream()
                 .filter(window -> window.left() != Window.Left.NO_MAJORITY)
@@ -74,16 +81,17 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
         boolean wasTime = answerable.stream()
                 .anyMatch(window -> window.toNanos() - window.fromNanos() >= MajorityHealth.SERVING_NANOS);
         // What a node answers from its own state says nothing of a cluster that serves.
-        List<String> telling = whole.keySet().stream()
-                .filter(kind -> !kind.equals(Workload.OWN_STATE))
+        List<String> local = whole.keySet().stream()
+                .filter(kind -> scenario.workload().role(kind) == ReadMode.Role.NODE_LOCAL)
                 .toList();
+        List<String> telling = whole.keySet().stream().filter(kind -> !local.contains(kind)).toList();
         if (wasTime && !telling.isEmpty() && telling.stream().noneMatch(kind -> succeeded(kind, answerable))) {
-            String what = telling.size() < whole.size() ? "nothing but " + Workload.OWN_STATE + " reads" : "no request";
+            String what = local.isEmpty() ? "no request" : "nothing but " + String.join(" and ", local) + " reads";
             gaps.add(what + " succeeded while any fault was in force");
         } else if (!serving.isEmpty()) {
             telling.stream()
                     .filter(kind -> matters(kind, scenario) && !succeeded(kind, answerable))
-                    .forEach(kind -> gaps.add("no " + name(kind) + " succeeded while any fault was in force"));
+                    .forEach(kind -> gaps.add("no " + name(kind, scenario) + " succeeded while any fault was in force"));
         }
         return gaps;
     }
@@ -93,7 +101,8 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
      * bytes.
      */
     public @Nullable String detour(List<FaultTimeline.Span> faults, long linkBytes) {
-        long writes = whole.getOrDefault(Workload.WRITE, Window.Counts.NONE).oks();
+        Window.Counts counts = whole.get(Workload.WRITE);
+        long writes = counts == null ? 0 : counts.oks();
         boolean isCut = faults.stream().anyMatch(fault -> !fault.links().isEmpty());
         boolean isCounted = linkBytes != Observed.NOT_COUNTED;
         return !isCut || !isCounted || linkBytes >= writes * LEAST_BYTES_OF_A_WRITE
@@ -121,7 +130,8 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
         return kind.equals(Workload.WRITE) || scenario.expected(kind) != Expectation.ANY;
     }
 
-    private static String name(String kind) {
-        return kind.equals(Workload.WRITE) ? kind : kind + " read";
+    /** One operation of this kind, such as {@code write} or {@code strong read}. */
+    private static String name(String kind, Scenario scenario) {
+        return kind.equals(Workload.WRITE) ? kind : scenario.workload().title(kind).replaceFirst("s$", "");
     }
 }

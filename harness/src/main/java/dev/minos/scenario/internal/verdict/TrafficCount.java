@@ -1,18 +1,42 @@
 package dev.minos.scenario.internal.verdict;
 
 import dev.minos.history.History;
-import dev.minos.history.Outcome;
+import dev.minos.scenario.Recovery;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 
-/** Counts, from the history, what clients did while each fault was in force. */
+/**
+ * Counts what clients did in a run and during each fault, and how they recovered. It takes faults and completions in the
+ * order of time, from a history ({@link #of}) or from a running cluster ({@link RunningTally}). Belongs to one thread.
+ */
 public final class TrafficCount {
-    private TrafficCount() {}
+    private final List<String> nodes;
+    private final TrafficKinds kinds;
+    private final long endNanos;
+    private final Counters whole;
+    private final Map<Integer, FaultWindow> windows = new LinkedHashMap<>();
+    /** By kind, before the first fault: how many operations were served, and how many completed. */
+    private final Map<String, long[]> baseline = new HashMap<>();
+
+    private boolean hasSeenFault;
+    private long acknowledgedNanos;
+
+    /** @param endNanos when clients stopped; {@link Long#MAX_VALUE} if they still run */
+    TrafficCount(List<String> nodes, TrafficKinds kinds, long endNanos) {
+        this.nodes = List.copyOf(nodes);
+        this.kinds = kinds;
+        this.endNanos = endNanos;
+        this.whole = new Counters(kinds.all());
+    }
 
     /**
      * @param nodes of the cluster
@@ -20,45 +44,158 @@ public final class TrafficCount {
      */
     public static Traffic of(
             History history, List<String> nodes, List<FaultTimeline.Span> faults, Workload workload, long endNanos) {
-        Liveness liveness = new Liveness(history, workload.kinds(), Set.of(), endNanos);
-        List<Window> windows = new ArrayList<>();
+        record Event(long nanos, Runnable count) {}
+        TrafficCount count = new TrafficCount(nodes, TrafficKinds.of(workload), endNanos);
+        List<Event> events = new ArrayList<>();
         for (FaultTimeline.Span fault : faults) {
-            long from = fault.fromNanos();
-            long to = Math.min(fault.toNanos(), endNanos);
-            windows.add(new Window(
-                    fault.id(),
-                    fault.fault(),
-                    from,
-                    to,
-                    count(history, from, to, to, workload.kinds()),
-                    MajorityHealth.left(nodes, faults, from, to),
-                    liveness.of(fault, faults)));
+            events.add(new Event(fault.fromNanos(), () -> count.began(fault, fault.fromNanos())));
+            events.add(new Event(fault.toNanos(), () -> count.healed(fault.id(), fault.toNanos())));
         }
-        return new Traffic(count(history, 0, endNanos, Long.MAX_VALUE, workload.kinds()), windows);
+        Completion.of(history, endNanos).forEach(one -> events.add(new Event(one.position(), () -> count.completed(one))));
+        // The sort is stable: a fault precedes the completions of the same instant.
+        events.sort(Comparator.comparingLong(Event::nanos));
+        events.forEach(event -> event.count().run());
+        return new Traffic(
+                count.whole(),
+                faults.stream()
+                        .map(fault -> count.window(fault.id(), faults, endNanos))
+                        .toList());
     }
 
-    /** @param served when what succeeded must have done so: a store that answers once all is healed has not borne the fault */
-    private static Map<String, Window.Counts> count(
-            History history, long from, long to, long served, Iterable<String> kinds) {
-        Map<String, long[]> counts = new LinkedHashMap<>();
-        kinds.forEach(kind -> counts.put(kind, new long[4]));
-        for (int i = 0; i < history.size(); i++) {
-            long invoked = history.invokedNanos(i);
-            boolean within = from <= invoked;
-            if (invoked < to && (within || history.completedNanos(i) > from)) {
-                String mode = Workload.kind(history, i);
-                long[] count = mode == null ? null : counts.get(mode);
-                if (count == null) {
-                    continue;
-                }
-                count[0]++;
-                if (within && (history.outcome(i) != Outcome.OK || history.completedNanos(i) <= served)) {
-                    count[1 + history.outcome(i).ordinal()]++;
-                }
+    void began(FaultTimeline.Span fault, long nowNanos) {
+        hasSeenFault = true;
+        windows.values()
+                .forEach(window -> window.services.values().forEach(service -> service.interrupted(nowNanos)));
+        windows.put(fault.id(), new FaultWindow(fault));
+    }
+
+    void healed(int id, long nanos) {
+        FaultWindow window = windows.get(id);
+        if (window == null || nanos >= endNanos) {
+            return;
+        }
+        window.toNanos = nanos;
+        for (String kind : kinds.all()) {
+            long[] before = baseline.getOrDefault(kind, new long[2]);
+            if (!kinds.nodeLocal().contains(kind)) {
+                window.services.put(kind, new SustainedService(nanos, before[0], before[1]));
             }
         }
-        Map<String, Window.Counts> result = new LinkedHashMap<>();
-        counts.forEach((mode, count) -> result.put(mode, new Window.Counts(count[0], count[1], count[2], count[3])));
-        return result;
+    }
+
+    void completed(Completion operation) {
+        if (!kinds.all().contains(operation.kind())) {
+            return;
+        }
+        whole.count(operation, true);
+        if (!hasSeenFault) {
+            long[] before = baseline.computeIfAbsent(operation.kind(), kind -> new long[2]);
+            before[0] += operation.isServed() ? 1 : 0;
+            before[1]++;
+        }
+        boolean acknowledges = operation.isOk() && kinds.writing().contains(operation.kind());
+        for (FaultWindow window : windows.values()) {
+            window.completed(operation, acknowledges);
+        }
+        if (acknowledges) {
+            acknowledgedNanos = Math.min(operation.completedNanos(), endNanos);
+        }
+    }
+
+    Map<String, Window.Counts> whole() {
+        return whole.counts();
+    }
+
+    /**
+     * The window of a fault as it stands now.
+     *
+     * @param faults all faults that may overlap it
+     */
+    Window window(int id, List<FaultTimeline.Span> faults, long nowNanos) {
+        FaultWindow window = Objects.requireNonNull(windows.get(id));
+        Map<String, Long> recovered = new TreeMap<>();
+        window.services.forEach((kind, service) -> recovered.put(kind, service.recoveryNanos(nowNanos)));
+        recovered.values().removeIf(nanos -> nanos == SustainedService.NOT_YET);
+        long from = window.fault.fromNanos();
+        return new Window(
+                id,
+                window.fault.fault(),
+                from,
+                window.toNanos,
+                window.counters.counts(),
+                MajorityHealth.left(nodes, faults, from, window.toNanos),
+                new Recovery(window.stallUntil(nowNanos), recovered),
+                kinds.nodeLocal());
+    }
+
+    /** Stops counting for a fault. */
+    void forget(int id) {
+        windows.remove(id);
+    }
+
+    /** What has been counted for one fault. */
+    private final class FaultWindow {
+        private final FaultTimeline.Span fault;
+        private final Counters counters = new Counters(kinds.all());
+        private final Map<String, SustainedService> services = new HashMap<>();
+        private long toNanos = endNanos;
+        private long stallNanos;
+        /** Whether a write that was invoked after the fault has been acknowledged. */
+        private boolean isWritten;
+
+        FaultWindow(FaultTimeline.Span fault) {
+            this.fault = fault;
+        }
+
+        void completed(Completion operation, boolean acknowledges) {
+            long invoked = operation.invokedNanos();
+            long completed = operation.completedNanos();
+            boolean beganWithin = invoked >= fault.fromNanos();
+            if (invoked < toNanos && (beganWithin || completed > fault.fromNanos())) {
+                // A store that responds only after the fault is healed has not served during it.
+                counters.count(operation, beganWithin && (!operation.isOk() || completed <= toNanos));
+            }
+            SustainedService service = services.get(operation.kind());
+            if (service != null && completed != Completion.NEVER) {
+                service.completed(invoked, completed, operation.isServed());
+            }
+            if (acknowledges) {
+                stallNanos = stallUntil(Math.min(completed, endNanos));
+                isWritten |= invoked >= toNanos;
+            }
+        }
+
+        long stallUntil(long nowNanos) {
+            return isWritten
+                    ? stallNanos
+                    : Math.max(stallNanos, nowNanos - Math.max(acknowledgedNanos, fault.fromNanos()));
+        }
+    }
+
+    /** By kind: the invocations, then the number of each {@link Outcome}. */
+    private static final class Counters {
+        private final Map<String, long[]> byKind = new LinkedHashMap<>();
+
+        Counters(Set<String> kinds) {
+            kinds.forEach(kind -> byKind.put(kind, new long[4]));
+        }
+
+        void count(Completion operation, boolean withOutcome) {
+            long[] count = Objects.requireNonNull(byKind.get(operation.kind()));
+            count[0]++;
+            if (withOutcome) {
+                count[switch (operation.outcome()) {
+                    case OK -> 1;
+                    case FAIL -> 2;
+                    case INFO -> 3;
+                }]++;
+            }
+        }
+
+        Map<String, Window.Counts> counts() {
+            Map<String, Window.Counts> counts = new LinkedHashMap<>();
+            byKind.forEach((kind, count) -> counts.put(kind, new Window.Counts(count[0], count[1], count[2], count[3])));
+            return counts;
+        }
     }
 }

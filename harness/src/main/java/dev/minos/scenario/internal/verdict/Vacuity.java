@@ -5,7 +5,9 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +24,7 @@ public final class Vacuity {
     public static @Nullable String ofRegisters(History history, String mode) {
         BitSet acknowledged = new BitSet();
         for (int i = 0; i < history.size(); i++) {
-            if (isAcknowledgedWrite(history, i)) {
+            if (isAcknowledgedWrite(history, i, f -> false)) {
                 acknowledged.set(history.argument(i));
             }
         }
@@ -34,19 +36,19 @@ public final class Vacuity {
     }
 
     /** The same for counters, sets and other workloads, whose reads see a write when they are not empty or zero. */
-    public static @Nullable String ofReads(History history, String mode) {
+    public static @Nullable String ofReads(History history, String mode, Predicate<String> writes) {
         boolean seen = false;
         for (int i = 0; i < history.size() && !seen; i++) {
             seen = isRead(history, i, mode) && !isEmpty(history.values().get(history.result(i)));
         }
-        return reason(mode, ofWrites(history) == null, seen);
+        return reason(mode, ofWrites(history, writes) == null, seen);
     }
 
     /** The same for a guarantee that has no reads of its own. */
-    public static @Nullable String ofWrites(History history) {
+    public static @Nullable String ofWrites(History history, Predicate<String> writes) {
         boolean acknowledged = false;
         for (int i = 0; i < history.size() && !acknowledged; i++) {
-            acknowledged = isAcknowledgedWrite(history, i);
+            acknowledged = isAcknowledgedWrite(history, i, writes);
         }
         return reason("", acknowledged, true);
     }
@@ -58,17 +60,26 @@ public final class Vacuity {
                 : seen ? null : "no " + mode + " read returned an acknowledged write";
     }
 
-    private static boolean isAcknowledgedWrite(History history, int i) {
-        return history.outcome(i) == Outcome.OK && history.mode(i) == null && !NO_VALUE.contains(history.f(i));
+    /** @param writes which operations with a mode store values */
+    private static boolean isAcknowledgedWrite(History history, int i, Predicate<String> writes) {
+        return history.outcome(i) == Outcome.OK
+                && (history.mode(i) == null ? !NO_VALUE.contains(history.f(i)) : writes.test(history.f(i)));
     }
 
     private static boolean isRead(History history, int i, String mode) {
         return history.outcome(i) == Outcome.OK && mode.equals(history.mode(i));
     }
 
+    /** Whether an empty store would have returned the same, as far as that shows without knowing the workload. */
     private static boolean isEmpty(@Nullable Object result) {
+        if (result instanceof Collection<?> elements) {
+            return elements.stream().allMatch(Vacuity::isEmpty);
+        }
+        if (result instanceof Map<?, ?> map) {
+            return isEmpty(map.values());
+        }
         return result == null
-                || (result instanceof Number number && number.longValue() == 0)
-                || (result instanceof Collection<?> elements && elements.isEmpty());
+                || Boolean.FALSE.equals(result)
+                || (result instanceof Number number && number.doubleValue() == 0);
     }
 }

@@ -1,5 +1,9 @@
 package dev.minos.scenario.internal.verdict;
 
+import dev.minos.checker.Anomaly;
+import dev.minos.checker.KeyResult.Decision;
+import dev.minos.checker.online.OnlineVerdict;
+import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.LostWrites;
@@ -8,45 +12,43 @@ import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
+import dev.minos.system.ReadMode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What follows from everything that was seen: one word and one sentence. */
 public final class Verdicts {
-    private static final String NOT_SHOWN = "This scenario is to show a violation by ";
-
     private Verdicts() {}
 
-    /** Whether the store did nothing wrong, and was to. */
-    public static boolean isOfViolationNotShown(String sentence) {
-        return sentence.startsWith(NOT_SHOWN);
-    }
-
-    public record Said(Conclusion conclusion, String sentence) {
-        /** Lost writes come first, and fail the run unless it is there to show a violation by reads that are not stale. */
+    public record Said(Conclusion conclusion, Cause cause, String sentence) {
+        /** Lost writes come first, and fail the run unless it is there to show a violation by reads that are not node-local. */
         public Said with(LostWrites lost, Scenario scenario) {
             if (lost.isEmpty()) {
                 return this;
             }
             boolean isIntended = scenario.expectations().entrySet().stream()
                     .anyMatch(mode -> mode.getValue() == Expectation.VIOLATION
-                            && !mode.getKey().equals(Workload.OWN_STATE));
+                            && scenario.workload().role(mode.getKey()) != ReadMode.Role.NODE_LOCAL);
             if (isIntended || conclusion == Conclusion.VIOLATED) {
-                return new Said(conclusion, lost.sentence() + " " + sentence);
+                Cause first = cause == Cause.VIOLATION_NOT_SHOWN ? Cause.LOST_WRITES : cause;
+                return new Said(conclusion, first, lost.sentence() + " " + sentence);
             }
             return new Said(
-                    Conclusion.VIOLATED, lost.sentence() + (conclusion == Conclusion.EXPECTED ? "" : " " + sentence));
+                    Conclusion.VIOLATED, Cause.LOST_WRITES, lost.sentence() + (conclusion == Conclusion.EXPECTED ? "" : " " + sentence));
         }
 
         /** The same of a run that was judged while it went on: then two judgements must agree. */
         public Said after(OnlineResult online, List<ModeResult> modes, long begunNanos) {
-            String disagreement = online.disagreement(modes);
+            String disagreement = disagreement(online, modes);
             if (disagreement != null) {
-                return new Said(Conclusion.FAILED, disagreement);
+                return new Said(Conclusion.FAILED, Cause.TESTBED_FAILURE, disagreement);
             }
             OnlineResult.Stop stop = online.stop();
-            return stop == null ? this : new Said(conclusion, sentence + " " + stop.sentence(begunNanos));
+            return stop == null ? this : new Said(conclusion, cause, sentence + " " + stopped(stop, begunNanos));
         }
     }
 
@@ -96,39 +98,67 @@ public final class Verdicts {
             Scenario scenario, List<ModeResult> modes, Traffic traffic, Found found, boolean interrupted) {
         for (ModeResult mode : modes) {
             if (!mode.met() && mode.verdict() == ModeResult.Word.VIOLATED) {
-                return new Said(Conclusion.VIOLATED, violated(scenario.workload(), mode));
+                return new Said(Conclusion.VIOLATED, Cause.ANOMALY, violated(scenario.workload(), mode));
             }
         }
         if (!found.faulty().isEmpty()) {
-            return new Said(Conclusion.VIOLATED, sentence(String.join("; ", found.faulty())));
+            return new Said(Conclusion.VIOLATED, Cause.SYSTEM_FAILURE, sentence(String.join("; ", found.faulty())));
         }
         if (interrupted) {
             return new Said(
-                    Conclusion.UNKNOWN, "The run was stopped before its end; nothing wrong was seen until then.");
+                    Conclusion.UNKNOWN, Cause.INTERRUPTED, "The run was stopped before its end; nothing wrong was seen until then.");
         }
         if (!found.troubles().isEmpty()) {
-            return new Said(Conclusion.FAILED, sentence(String.join("; ", found.troubles())));
+            return new Said(Conclusion.FAILED, Cause.TESTBED_FAILURE, sentence(String.join("; ", found.troubles())));
         }
         List<String> gaps = new ArrayList<>(found.untested());
         gaps.addAll(gaps(scenario, modes, traffic));
         if (!gaps.isEmpty()) {
-            return new Said(Conclusion.UNKNOWN, sentence(String.join("; ", gaps)));
+            return new Said(Conclusion.UNKNOWN, Cause.INCONCLUSIVE, sentence(String.join("; ", gaps)));
         }
         for (ModeResult mode : modes) {
             if (!mode.met()) {
-                return new Said(Conclusion.VIOLATED, notShown(scenario.workload(), mode, traffic.windows()));
+                return new Said(Conclusion.VIOLATED, Cause.VIOLATION_NOT_SHOWN, notShown(scenario.workload(), mode, traffic.windows()));
             }
         }
-        return new Said(Conclusion.EXPECTED, expected(scenario.workload(), modes));
+        return new Said(Conclusion.EXPECTED, Cause.NONE, expected(scenario.workload(), modes));
     }
 
     private static String violated(Workload workload, ModeResult mode) {
-        String why = mode.violations().get(0).sentence().replaceFirst("^The ", "the ");
-        if (mode.expectation() == Expectation.KEPT) {
-            return sentence("it was to be so that the " + workload.title(mode.mode()) + " "
-                    + workload.kind().claim(mode.mode()) + ", and is not: " + why);
+        Anomaly first = mode.anomalies().get(0);
+        String title = workload.title(mode.mode());
+        if (mode.expectation() == Expectation.LINEARIZABLE) {
+            return sentence("the " + title + " were to be linearizable and are not: "
+                    + first.description().replaceFirst("^The ", "the "));
         }
-        return sentence("the " + mode.mode() + " reads were to be linearizable and are not: " + why);
+        String level = workload.levels().get(mode.mode());
+        String guarantee = level == null ? title + " " + workload.kind().claim(mode.mode()) : title + " are " + level;
+        return sentence("guarantee violated (" + guarantee + "). Anomaly " + first.name() + ": " + first.description());
+    }
+
+    /** What the judgement during the run and that of its history say of each other, null if they agree. */
+    private static @Nullable String disagreement(OnlineResult online, List<ModeResult> judged) {
+        List<String> sentences = new ArrayList<>();
+        for (ModeResult mode : judged) {
+            OnlineVerdict verdict = online.modes().get(mode.mode());
+            if (verdict != null && opposed(verdict.decision(), mode.verdict())) {
+                sentences.add("the " + mode.mode() + " reads were "
+                        + verdict.decision().name().toLowerCase(Locale.ROOT) + " while the run went on and are "
+                        + mode.verdict().text() + " in its history");
+            }
+        }
+        return sentences.isEmpty() ? null : "The checker contradicts itself: " + String.join("; ", sentences) + ".";
+    }
+
+    private static boolean opposed(Decision online, ModeResult.Word offline) {
+        return (online == Decision.VIOLATED && offline == ModeResult.Word.LINEARIZABLE)
+                || (online == Decision.LINEARIZABLE && offline == ModeResult.Word.VIOLATED);
+    }
+
+    private static String stopped(OnlineResult.Stop stop, long begunNanos) {
+        double seconds = Duration.ofNanos(stop.nanos() - begunNanos).toMillis() / 1e3;
+        return String.format(
+                Locale.ROOT, "It was ended %.1f s after its clients began, at a violation by %s reads.", seconds, stop.mode());
     }
 
     /** What keeps a run without violation from meaning anything. */
@@ -147,18 +177,18 @@ public final class Verdicts {
     }
 
     private static String notShown(Workload workload, ModeResult mode, List<Window> windows) {
-        return NOT_SHOWN + workload.title(mode.mode()) + " and could not: none was seen in " + windows.size()
+        return "This scenario is to show a violation by " + workload.title(mode.mode()) + " and could not: none was seen in " + windows.size()
                 + " fault windows.";
     }
 
     private static String expected(Workload workload, List<ModeResult> modes) {
         List<String> parts = new ArrayList<>();
         for (ModeResult mode : modes) {
-            String good = workload.kind().good(mode.mode()).text();
+            String good = workload.levels().getOrDefault(mode.mode(), workload.kind().good(mode.mode()).text());
             parts.add(workload.title(mode.mode()) + ": "
                     + (mode.verdict() == ModeResult.Word.VIOLATED
                             ? "not " + good
-                            : mode.verdict().text()));
+                            : mode.verdict().isGood() ? good : mode.verdict().text()));
         }
         return sentence("as expected; " + String.join(", ", parts));
     }

@@ -1,11 +1,11 @@
 package dev.minos.scenario.internal.workload;
 
 import dev.minos.history.Outcome;
+import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.OperationKind;
-import dev.minos.scenario.internal.client.ClientContext;
-import dev.minos.scenario.internal.client.ClientLog;
-import dev.minos.scenario.internal.client.ClientSlot;
-import dev.minos.scenario.internal.client.Retries;
+import dev.minos.scenario.WorkloadClients;
+import dev.minos.scenario.WorkloadRun;
+import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import java.util.HashMap;
@@ -13,10 +13,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A client of counters; what an add is stands on {@link CounterWorkload}. */
-final class CounterClient implements Runnable {
-    private final ClientContext shift;
-    private final ClientSlot seat;
-    private final ClientLog log;
+final class CounterClient implements WorkloadClients.Client {
+    private final WorkloadRun run;
+    private final ClientSession session;
+    private final Retries store;
+    private final String cheapMode;
     /** What this client believes each counter to hold: what it last saw, or made of it. */
     private final Map<String, Belief> beliefs = new HashMap<>();
 
@@ -27,38 +28,36 @@ final class CounterClient implements Runnable {
         }
     }
 
-    CounterClient(ClientContext shift, ClientSlot seat) {
-        this.shift = shift;
-        this.seat = seat;
-        this.log = shift.log(seat.number());
+    CounterClient(WorkloadRun run, ClientSession session) {
+        this.run = run;
+        this.session = session;
+        this.store = new Retries(run, session);
+        this.cheapMode = ReadMode.withRole(run.workload().systemModes(), ReadMode.Role.LEADER_LOCAL)
+                .map(ReadMode::name)
+                .orElseGet(run.workload()::strongestMode);
     }
 
     @Override
-    public void run() {
-        Retries.keep(shift, seat, this::next);
-    }
-
-    private Reply next(Retries store) {
-        OperationKind kind = seat.group().draw(seat.random());
-        String key = CounterWorkload.key(seat.random().nextInt(shift.workload().keys()));
+    public Reply perform(OperationKind kind) {
+        String key = CounterWorkload.key(session.random().nextInt(run.workload().keys()));
         String mode = kind.mode();
         if (mode != null) {
             Request read = new Request.Read(key, mode);
-            return log.record(
-                    ClientLog.Entry.of(read, seat.home()), () -> store.readAtHome(read), CounterWorkload::number);
+            return session.record(
+                    ClientSession.Invocation.of(read), () -> session.send(read), CounterWorkload::number);
         }
-        long amount = seat.random().nextBoolean() ? 1 : -1;
-        ClientLog.Entry entry = new ClientLog.Entry("add", key, amount, null, seat.home());
-        return log.record(entry, () -> add(store, key, amount), reply -> null);
+        long amount = session.random().nextBoolean() ? 1 : -1;
+        ClientSession.Invocation entry = new ClientSession.Invocation("add", key, amount, null);
+        return session.record(entry, () -> add(key, amount), reply -> null);
     }
 
     /** Until it is counted, or clients shall stop. Refused attempts have not counted; each new one has a new name. */
-    private Reply add(Retries store, String key, long amount) {
+    private Reply add(String key, long amount) {
         while (true) {
             Belief before = beliefs.get(key);
             if (before == null) {
                 // Which level this reads at does not matter: the compare-and-set finds out.
-                Reply read = store.read(new Request.Read(key, "default"));
+                Reply read = store.read(new Request.Read(key, cheapMode));
                 if (read.outcome() != Outcome.OK) {
                     return Reply.fail("nothing was sent: " + read.error(), read.node());
                 }
@@ -74,7 +73,7 @@ final class CounterClient implements Runnable {
             if (reply.refusal() != null) {
                 beliefs.put(key, new Belief(reply.refusal().value()));
             }
-            if (!reply.decided() || shift.state().clientsShallStop()) {
+            if (!reply.decided() || run.isStopping()) {
                 return reply;
             }
         }

@@ -1,19 +1,20 @@
 package dev.minos.scenario.internal.workload;
 
+import dev.minos.checker.Anomaly;
 import dev.minos.checker.CheckOptions;
+import dev.minos.checker.CheckResult;
 import dev.minos.checker.Models;
-import dev.minos.checker.Verdict;
 import dev.minos.history.History;
+import dev.minos.scenario.CheckContext;
+import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.OperationKind;
+import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadKind;
-import dev.minos.scenario.internal.client.ClientContext;
-import dev.minos.scenario.internal.client.ClientSlot;
-import dev.minos.scenario.internal.client.FinalReads;
-import dev.minos.scenario.internal.client.NodeStates;
-import dev.minos.scenario.internal.client.WorkloadClients;
+import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.promise.ReadsPromise;
+import dev.minos.system.Capability;
 import dev.minos.system.Reply;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -46,8 +47,18 @@ public record CounterWorkload() implements WorkloadKind {
     }
 
     @Override
-    public Set<OperationKind.Verb> verbs() {
-        return Set.of(OperationKind.Verb.ADD);
+    public String description() {
+        return "Counters whose retried additions must count exactly once.";
+    }
+
+    @Override
+    public Set<String> operations() {
+        return Set.of("add");
+    }
+
+    @Override
+    public Set<Capability> needs() {
+        return Set.of(Capability.CAS, Capability.IDEMPOTENT_WRITES);
     }
 
     @Override
@@ -66,19 +77,21 @@ public record CounterWorkload() implements WorkloadKind {
     }
 
     @Override
-    public WorkloadClients crew(ClientContext shift) {
-        List<String> counters = IntStream.range(0, shift.workload().keys())
+    public WorkloadClients clients(WorkloadRun run) {
+        List<String> counters = IntStream.range(0, run.workload().keys())
                 .mapToObj(CounterWorkload::key)
                 .toList();
         return new WorkloadClients() {
             @Override
-            public Runnable client(ClientSlot seat) {
-                return new CounterClient(shift, seat);
+            public Client client(ClientSession session) {
+                return new CounterClient(run, session);
             }
 
             @Override
-            public List<String> finish() throws InterruptedException {
-                return NodeStates.comparedAfter(new FinalReads(shift, counters, CounterWorkload::number).read(), shift);
+            public List<String> finish(ClientSession session) throws InterruptedException {
+                List<String> wrong = new ArrayList<>(run.readFromEveryNode(counters, CounterWorkload::number));
+                wrong.addAll(run.compareReplicas());
+                return wrong;
             }
         };
     }
@@ -93,7 +106,8 @@ public record CounterWorkload() implements WorkloadKind {
     }
 
     @Override
-    public Verdict judge(History history, String mode, CheckOptions options) {
-        return ReadsPromise.judge(history, mode, options.withModel(Models.named("counter")));
+    public CheckResult check(History history, CheckContext context) {
+        CheckOptions options = context.options().withModel(Models.named("counter"));
+        return CheckResult.of(ReadsPromise.judge(history, context.mode(), options), example -> Anomaly.of("wrong-count", example));
     }
 }

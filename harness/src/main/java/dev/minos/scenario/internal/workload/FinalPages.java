@@ -1,19 +1,16 @@
 package dev.minos.scenario.internal.workload;
 
 import dev.minos.history.Outcome;
-import dev.minos.scenario.Workload;
-import dev.minos.scenario.internal.client.CatchUp;
-import dev.minos.scenario.internal.client.ClientContext;
-import dev.minos.scenario.internal.client.ClientLog;
-import dev.minos.scenario.internal.client.NodeStates;
+import dev.minos.scenario.ClientSession;
+import dev.minos.scenario.WorkloadRun;
+import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,54 +19,49 @@ import org.jspecify.annotations.Nullable;
  * same, whatever the prefix. Belongs to one thread.
  */
 final class FinalPages {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-
-    private final ClientContext shift;
+    private final WorkloadRun run;
     private final List<String> prefixes;
-    private final Entries entries;
+    private final BiFunction<String, String, ClientSession.Invocation> invocation;
     private final Function<Reply, @Nullable Object> result;
-    private final ClientLog log;
 
-    /** How a page is recorded. */
-    interface Entries {
-        ClientLog.Entry of(String prefix, String mode, String node);
-    }
-
-    FinalPages(ClientContext shift, List<String> prefixes, Entries entries, Function<Reply, @Nullable Object> result) {
-        this.shift = shift;
+    /** @param invocation how the page of a prefix in a mode is recorded */
+    FinalPages(
+            WorkloadRun run,
+            List<String> prefixes,
+            BiFunction<String, String, ClientSession.Invocation> invocation,
+            Function<Reply, @Nullable Object> result) {
+        this.run = run;
         this.prefixes = List.copyOf(prefixes);
-        this.entries = entries;
+        this.invocation = invocation;
         this.result = result;
-        this.log = shift.closingLog();
     }
 
     /** What is wrong, a sentence each. */
-    List<String> read() throws InterruptedException {
+    List<String> read(ClientSession session) throws InterruptedException {
         List<String> wrong = new ArrayList<>();
-        for (String mode : shift.workload().readModes()) {
-            String refused = mode.equals(Workload.OWN_STATE) ? null : CatchUp.after(shift, () -> refused(mode));
-            if (refused != null) {
-                wrong.add(refused);
+        List<String> local = new ArrayList<>();
+        for (String mode : run.workload().readModes()) {
+            if (run.workload().role(mode) == ReadMode.Role.NODE_LOCAL) {
+                local.add(mode);
+            } else {
+                Stream.ofNullable(run.settle(() -> refused(session, mode))).forEach(wrong::add);
             }
         }
-        if (shift.workload().readModes().contains(Workload.OWN_STATE)) {
-            refused(Workload.OWN_STATE);
-        }
-        return NodeStates.comparedAfter(wrong, shift);
+        local.forEach(mode -> refused(session, mode));
+        wrong.addAll(run.compareReplicas());
+        return wrong;
     }
 
     /** Reads everything in this mode; why that is not possible, or null. */
-    private @Nullable String refused(String mode) {
-        for (String node : shift.system().members()) {
-            try (SystemClient client = shift.system().client(node, PATIENCE)) {
-                for (String prefix : prefixes) {
-                    Supplier<Reply> page =
-                            () -> client.execute(new Request.Page(prefix + ".", null, SetWorkload.LARGEST, mode));
-                    Reply reply = log.record(entries.of(prefix, mode, node), page, result);
-                    if (reply.outcome() != Outcome.OK) {
-                        return "with everything healed, the " + mode + " page of " + prefix + " at " + node
-                                + " still fails: " + reply.error();
-                    }
+    private @Nullable String refused(ClientSession session, String mode) {
+        for (String node : run.system().members()) {
+            ClientSession there = session.at(node);
+            for (String prefix : prefixes) {
+                Request page = new Request.Page(prefix + ".", null, SetWorkload.LARGEST, mode);
+                Reply reply = there.record(invocation.apply(prefix, mode), () -> there.send(page), result);
+                if (reply.outcome() != Outcome.OK) {
+                    return "with everything healed, the " + mode + " page of " + prefix + " at " + node
+                            + " still fails: " + reply.error();
                 }
             }
         }

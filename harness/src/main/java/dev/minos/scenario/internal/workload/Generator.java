@@ -1,6 +1,5 @@
 package dev.minos.scenario.internal.workload;
 
-import dev.minos.scenario.ClientGroup;
 import dev.minos.scenario.OperationKind;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
@@ -16,22 +15,19 @@ import org.jspecify.annotations.Nullable;
 public final class Generator {
     private final int client;
     private final int keys;
-    private final ClientGroup group;
     private final SplittableRandom random;
     /** What this client last saw under each key; a compare-and-set expects it. */
     private final Map<String, String> seen = new HashMap<>();
 
     private int written;
 
-    public Generator(int client, int keys, ClientGroup group, SplittableRandom random) {
+    public Generator(int client, int keys, SplittableRandom random) {
         this.client = client;
         this.keys = keys;
-        this.group = group;
         this.random = random;
     }
 
-    public Request next() {
-        OperationKind kind = group.draw(random);
+    public Request next(OperationKind kind) {
         String key = "k" + random.nextInt(keys);
         return switch (kind.verb()) {
             case READ -> new Request.Read(key, String.valueOf(kind.mode()));

@@ -2,12 +2,10 @@ package dev.minos.scenario.internal.workload;
 
 import dev.minos.fault.Need;
 import dev.minos.history.Outcome;
+import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.OperationKind;
-import dev.minos.scenario.internal.client.ClientContext;
-import dev.minos.scenario.internal.client.ClientLog;
-import dev.minos.scenario.internal.client.ClientSlot;
-import dev.minos.scenario.internal.client.RateLimiter;
-import dev.minos.scenario.internal.client.Retries;
+import dev.minos.scenario.WorkloadClients;
+import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.promise.FencingPromise;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
@@ -17,95 +15,88 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A client that takes locks and writes what they protect; see {@link LockWorkload}. */
-final class LockClient implements Runnable {
+final class LockClient implements WorkloadClients.Client {
     private static final int MOST_WRITES = 3;
 
-    private final ClientContext shift;
-    private final ClientSlot seat;
-    private final ClientLog log;
-    private final RateLimiter pace;
+    private final WorkloadRun run;
+    private final ClientSession session;
+    private final Retries store;
     private final Duration ttl;
     private int owned;
     private int written;
 
-    LockClient(ClientContext shift, ClientSlot seat, Duration ttl) {
-        this.shift = shift;
-        this.seat = seat;
+    LockClient(WorkloadRun run, ClientSession session, Duration ttl) {
+        this.run = run;
+        this.session = session;
+        this.store = new Retries(run, session);
         this.ttl = ttl;
-        this.log = shift.log(seat.number());
-        this.pace = new RateLimiter(shift.state(), seat.group().rate());
     }
 
     @Override
-    public void run() {
-        try (Retries store = new Retries(shift, seat)) {
-            pace.keep(() -> next(store));
-        }
-    }
-
-    private Reply next(Retries store) {
-        OperationKind kind = seat.group().draw(seat.random());
-        int number = seat.random().nextInt(shift.workload().keys());
+    public Reply perform(OperationKind kind) {
+        int number = session.random().nextInt(run.workload().keys());
         String mode = kind.mode();
         if (mode != null) {
             Request read = new Request.Read(LockWorkload.register(number), mode);
-            return log.record(ClientLog.Entry.of(read, seat.home()), () -> store.readAtHome(read));
+            return session.execute(read);
         }
-        Reply acquired = acquire(store, LockWorkload.lock(number));
+        Reply acquired = acquire(LockWorkload.lock(number));
         if (acquired.outcome() == Outcome.OK) {
             if (kind.verb() == OperationKind.Verb.OVERSTAY) {
-                pace.rest(ttl.toNanos() + seat.random().nextLong(ttl.toNanos()));
+                session.pause(ttl.plusNanos(session.random().nextLong(ttl.toNanos())));
             }
-            work(store, number, acquired.version());
+            work(number, acquired.version());
         }
         return acquired;
     }
 
-    private Reply acquire(Retries store, String lock) {
-        String owner = seat.number() + "-" + ++owned;
+    private Reply acquire(String lock) {
+        String owner = session.number() + "-" + ++owned;
         // Where clocks are set wrong on purpose, or are those of other machines, nobody here can say how long a lock
         // lasts.
-        boolean timed = !shift.needs().contains(Need.CLOCK)
-                && !shift.system().networkKind().equals("hosts");
+        boolean timed = !run.needs().contains(Need.CLOCK)
+                && !run.system().networkKind().equals("hosts");
         List<Object> argument = timed ? List.of(owner, ttl.toMillis()) : List.of(owner);
-        return log.record(
-                new ClientLog.Entry(FencingPromise.ACQUIRE, lock, argument, null, seat.home()),
+        return session.record(
+                new ClientSession.Invocation(FencingPromise.ACQUIRE, lock, argument, null),
                 () -> store.once(new Request.Acquire(lock, owner, ttl)),
                 Reply::version);
     }
 
-    private void work(Retries store, int number, long token) {
-        int writes = 1 + seat.random().nextInt(MOST_WRITES);
-        for (int i = 0; i < writes && !shift.state().clientsShallStop(); i++) {
-            write(store, LockWorkload.register(number), token);
+    private void work(int number, long token) {
+        int writes = 1 + session.random().nextInt(MOST_WRITES);
+        for (int i = 0; i < writes && !run.isStopping(); i++) {
+            write(LockWorkload.register(number), token);
         }
         String lock = LockWorkload.lock(number);
-        log.record(
-                new ClientLog.Entry(FencingPromise.RELEASE, lock, token, null, seat.home()),
+        session.record(
+                new ClientSession.Invocation(FencingPromise.RELEASE, lock, token, null),
                 () -> store.once(new Request.Release(lock, token)),
                 reply -> null);
     }
 
     /** As a store does that the lock protects: it takes nothing with a smaller token than that of its last writer. */
-    private void write(Retries store, String register, long token) {
-        Reply read = store.read(new Request.Read(register, "consistent"));
+    private void write(String register, long token) {
+        Reply read = store.read(new Request.Read(register, run.workload().strongestMode()));
         if (read.outcome() != Outcome.OK) {
             return;
         }
         String before = read.value();
         long last = token(before);
         if (last > token) {
-            log.record(
-                    new ClientLog.Entry(FencingPromise.FENCED, register, token, null, seat.home()),
-                    () -> Reply.fail("the register has seen token " + last, read.node()));
+            session.record(
+                    new ClientSession.Invocation(FencingPromise.FENCED, register, token, null),
+                    () -> Reply.fail("the register has seen token " + last, read.node()),
+                    Reply::value);
             return;
         }
         // Between looking and writing another owner may have written: then the compare-and-set must refuse.
-        pace.rest(seat.random().nextLong(ttl.toNanos() / 5));
-        String after = token + ":" + seat.number() + "-" + ++written;
-        log.record(
-                new ClientLog.Entry("cas", register, Arrays.asList(before, after), null, seat.home()),
-                () -> store.once(new Request.Cas(register, before, after)));
+        session.pause(Duration.ofNanos(session.random().nextLong(ttl.toNanos() / 5)));
+        String after = token + ":" + session.number() + "-" + ++written;
+        session.record(
+                new ClientSession.Invocation("cas", register, Arrays.asList(before, after), null),
+                () -> store.once(new Request.Cas(register, before, after)),
+                Reply::value);
     }
 
     private static long token(@Nullable String value) {

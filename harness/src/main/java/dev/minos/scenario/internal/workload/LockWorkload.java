@@ -1,20 +1,20 @@
 package dev.minos.scenario.internal.workload;
 
-import dev.minos.checker.CheckOptions;
-import dev.minos.checker.Verdict;
+import dev.minos.checker.CheckResult;
 import dev.minos.fault.Durations;
 import dev.minos.history.History;
+import dev.minos.scenario.CheckContext;
+import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.OperationKind;
+import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadKind;
-import dev.minos.scenario.internal.client.ClientContext;
-import dev.minos.scenario.internal.client.ClientSlot;
-import dev.minos.scenario.internal.client.FinalReads;
-import dev.minos.scenario.internal.client.NodeStates;
-import dev.minos.scenario.internal.client.WorkloadClients;
+import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.promise.FencingPromise;
+import dev.minos.system.Capability;
+import dev.minos.system.Reply;
 import dev.minos.yaml.YamlMap;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,14 +47,28 @@ public record LockWorkload(Duration ttl) implements WorkloadKind {
         }
     }
 
+    public LockWorkload() {
+        this(USUAL_TTL);
+    }
+
     @Override
     public String word() {
         return "lock";
     }
 
     @Override
-    public Set<OperationKind.Verb> verbs() {
-        return Set.of(OperationKind.Verb.HOLD, OperationKind.Verb.OVERSTAY);
+    public String description() {
+        return "Expiring locks whose fencing tokens must increase and reject stale writers.";
+    }
+
+    @Override
+    public Set<String> operations() {
+        return Set.of("hold", "overstay");
+    }
+
+    @Override
+    public Set<Capability> needs() {
+        return Set.of(Capability.TTL, Capability.CAS, Capability.IDEMPOTENT_WRITES);
     }
 
     @Override
@@ -81,11 +95,6 @@ public record LockWorkload(Duration ttl) implements WorkloadKind {
     }
 
     @Override
-    public List<String> settingKeys() {
-        return List.of(TTL);
-    }
-
-    @Override
     public WorkloadKind with(YamlMap workload) {
         Duration given = workload.duration(TTL, USUAL_TTL);
         if (given.toMillis() < 1) {
@@ -100,19 +109,21 @@ public record LockWorkload(Duration ttl) implements WorkloadKind {
     }
 
     @Override
-    public WorkloadClients crew(ClientContext shift) {
-        List<String> registers = IntStream.range(0, shift.workload().keys())
+    public WorkloadClients clients(WorkloadRun run) {
+        List<String> registers = IntStream.range(0, run.workload().keys())
                 .mapToObj(LockWorkload::register)
                 .toList();
         return new WorkloadClients() {
             @Override
-            public Runnable client(ClientSlot seat) {
-                return new LockClient(shift, seat, ttl);
+            public Client client(ClientSession session) {
+                return new LockClient(run, session, ttl);
             }
 
             @Override
-            public List<String> finish() throws InterruptedException {
-                return NodeStates.comparedAfter(new FinalReads(shift, registers, reply -> reply.value()).read(), shift);
+            public List<String> finish(ClientSession session) throws InterruptedException {
+                List<String> wrong = new ArrayList<>(run.readFromEveryNode(registers, Reply::value));
+                wrong.addAll(run.compareReplicas());
+                return wrong;
             }
         };
     }
@@ -132,9 +143,9 @@ public record LockWorkload(Duration ttl) implements WorkloadKind {
     }
 
     @Override
-    public Verdict judge(History history, String mode, CheckOptions options) {
-        return mode.equals(FencingPromise.FENCING)
-                ? FencingPromise.judge(history)
-                : FencingPromise.register(history, mode, options);
+    public CheckResult check(History history, CheckContext context) {
+        return context.mode().equals(FencingPromise.FENCING)
+                ? FencingPromise.check(history)
+                : CheckResult.of(FencingPromise.register(history, context.mode(), context.options()));
     }
 }

@@ -1,16 +1,15 @@
 package dev.minos.scenario.internal.workload;
 
-import dev.minos.checker.CheckOptions;
-import dev.minos.checker.Verdict;
+import dev.minos.checker.CheckResult;
 import dev.minos.history.History;
+import dev.minos.scenario.CheckContext;
+import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.OperationKind;
+import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadKind;
-import dev.minos.scenario.internal.client.ClientContext;
-import dev.minos.scenario.internal.client.ClientLog;
-import dev.minos.scenario.internal.client.ClientSlot;
-import dev.minos.scenario.internal.client.WorkloadClients;
+import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.promise.PagePromise;
+import dev.minos.system.Capability;
 import dev.minos.system.Request;
 import dev.minos.yaml.YamlMap;
 import java.util.List;
@@ -43,14 +42,33 @@ public record PageWorkload(int limit) implements WorkloadKind {
         }
     }
 
+    public PageWorkload() {
+        this(USUAL_LIMIT);
+    }
+
     @Override
     public String word() {
         return "pages";
     }
 
     @Override
-    public Set<OperationKind.Verb> verbs() {
-        return Set.of(OperationKind.Verb.WRITE, OperationKind.Verb.DELETE);
+    public String description() {
+        return "Range scans that must be ordered snapshots of the keys.";
+    }
+
+    @Override
+    public Set<String> operations() {
+        return Set.of("write", "delete");
+    }
+
+    @Override
+    public boolean writes(String operation) {
+        return operation.equals("write");
+    }
+
+    @Override
+    public Set<Capability> needs() {
+        return Set.of(Capability.RANGE);
     }
 
     @Override
@@ -76,11 +94,6 @@ public record PageWorkload(int limit) implements WorkloadKind {
     }
 
     @Override
-    public List<String> settingKeys() {
-        return List.of(LIMIT);
-    }
-
-    @Override
     public WorkloadKind with(YamlMap workload) {
         int given = workload.number(LIMIT, 1, USUAL_LIMIT);
         if (given > SetWorkload.LARGEST) {
@@ -101,24 +114,24 @@ public record PageWorkload(int limit) implements WorkloadKind {
     }
 
     @Override
-    public WorkloadClients crew(ClientContext shift) {
+    public WorkloadClients clients(WorkloadRun run) {
         Set<String> prefixes = new TreeSet<>();
-        IntStream.range(0, shift.workload().keys()).forEach(key -> prefixes.add(prefix(key)));
+        IntStream.range(0, run.workload().keys()).forEach(key -> prefixes.add(prefix(key)));
         return new WorkloadClients() {
             @Override
-            public Runnable client(ClientSlot seat) {
-                return new PageClient(shift, seat, limit);
+            public Client client(ClientSession session) {
+                return new PageClient(run, session, limit);
             }
 
             @Override
-            public List<String> finish() throws InterruptedException {
-                return new FinalPages(shift, List.copyOf(prefixes), PageWorkload::entry, PageClient::shown).read();
+            public List<String> finish(ClientSession session) throws InterruptedException {
+                return new FinalPages(run, List.copyOf(prefixes), PageWorkload::entry, PageClient::shown).read(session);
             }
         };
     }
 
-    private static ClientLog.Entry entry(String prefix, String mode, String node) {
-        return PageClient.entry(new Request.Page(prefix + ".", null, SetWorkload.LARGEST, mode), node);
+    private static ClientSession.Invocation entry(String prefix, String mode) {
+        return ClientSession.Invocation.of(new Request.Page(prefix + ".", null, SetWorkload.LARGEST, mode));
     }
 
     static String prefix(int key) {
@@ -130,9 +143,9 @@ public record PageWorkload(int limit) implements WorkloadKind {
     }
 
     @Override
-    public Verdict judge(History history, String mode, CheckOptions options) {
-        return mode.equals(PagePromise.PAGE)
-                ? PagePromise.shape(history)
-                : PagePromise.presence(history, mode, options);
+    public CheckResult check(History history, CheckContext context) {
+        return context.mode().equals(PagePromise.PAGE)
+                ? PagePromise.checkShape(history)
+                : CheckResult.of(PagePromise.presence(history, context.mode(), context.options()));
     }
 }

@@ -1,41 +1,30 @@
 package dev.minos.scenario.internal.workload;
 
-import dev.minos.scenario.internal.client.ClientContext;
-import dev.minos.scenario.internal.client.ClientLog;
-import dev.minos.scenario.internal.client.ClientSlot;
-import dev.minos.scenario.internal.client.RateLimiter;
+import dev.minos.scenario.ClientSession;
+import dev.minos.scenario.OperationKind;
+import dev.minos.scenario.WorkloadClients;
+import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
 
-/** A client of registers: asks its node, once, waits for the answer, and asks again at its pace. */
-final class RegisterClient implements Runnable {
-    private final ClientContext shift;
-    private final ClientSlot seat;
+/** A client of registers: sends each request once, to its own node. */
+final class RegisterClient implements WorkloadClients.Client {
+    private final ClientSession session;
     private final Generator generator;
     private final WriteOnceKeys writeOnce;
-    private final ClientLog log;
 
-    RegisterClient(ClientContext shift, ClientSlot seat) {
-        this.shift = shift;
-        this.seat = seat;
-        this.generator = new Generator(seat.number(), shift.workload().keys(), seat.group(), seat.random());
-        this.writeOnce = new WriteOnceKeys(shift.writeOnceInterval());
-        this.log = shift.log(seat.number());
+    RegisterClient(WorkloadRun run, ClientSession session) {
+        this.session = session;
+        this.generator = new Generator(session.number(), run.workload().keys(), session.random());
+        this.writeOnce =
+                new WriteOnceKeys(run.checksForLostWrites() ? WriteOnceKeys.USUAL_INTERVAL : WriteOnceKeys.NEVER);
     }
 
     @Override
-    public void run() {
-        try (SystemClient client =
-                shift.system().client(seat.home(), shift.workload().timeout())) {
-            new RateLimiter(shift.state(), seat.group().rate())
-                    .keep(() -> once(client, writeOnce.divert(generator.next())));
-        }
-    }
-
-    private Reply once(SystemClient client, Request request) {
-        Reply reply = log.record(ClientLog.Entry.of(request, seat.home()), () -> client.execute(request));
+    public Reply perform(OperationKind kind) {
+        Request request = writeOnce.divert(generator.next(kind));
+        Reply reply = session.execute(request);
         generator.learn(request, reply);
         return reply;
     }

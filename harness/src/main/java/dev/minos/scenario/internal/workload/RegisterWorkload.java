@@ -1,16 +1,15 @@
 package dev.minos.scenario.internal.workload;
 
-import dev.minos.checker.CheckOptions;
+import dev.minos.checker.CheckResult;
 import dev.minos.checker.Linearizability;
-import dev.minos.checker.Verdict;
 import dev.minos.history.History;
+import dev.minos.scenario.CheckContext;
+import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.OperationKind;
+import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadKind;
-import dev.minos.scenario.internal.client.ClientContext;
-import dev.minos.scenario.internal.client.ClientSlot;
-import dev.minos.scenario.internal.client.FinalReads;
-import dev.minos.scenario.internal.client.WorkloadClients;
+import dev.minos.scenario.WorkloadRun;
+import dev.minos.system.Reply;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -26,8 +25,18 @@ public record RegisterWorkload() implements WorkloadKind {
     }
 
     @Override
-    public Set<OperationKind.Verb> verbs() {
-        return Set.of(OperationKind.Verb.WRITE, OperationKind.Verb.DELETE, OperationKind.Verb.CAS);
+    public String description() {
+        return "Reads, writes, deletes and compare-and-sets of single keys, checked for linearizability.";
+    }
+
+    @Override
+    public Set<String> operations() {
+        return Set.of("write", "delete", "cas");
+    }
+
+    @Override
+    public boolean writes(String operation) {
+        return operation.equals("write") || operation.equals("cas");
     }
 
     @Override
@@ -41,26 +50,26 @@ public record RegisterWorkload() implements WorkloadKind {
     }
 
     @Override
-    public WorkloadClients crew(ClientContext shift) {
-        List<String> keys = IntStream.range(0, shift.workload().keys())
+    public WorkloadClients clients(WorkloadRun run) {
+        List<String> keys = IntStream.range(0, run.workload().keys())
                 .mapToObj(key -> "k" + key)
                 .toList();
         return new WorkloadClients() {
             @Override
-            public Runnable client(ClientSlot seat) {
-                return new RegisterClient(shift, seat);
+            public Client client(ClientSession session) {
+                return new RegisterClient(run, session);
             }
 
             @Override
-            public List<String> finish() throws InterruptedException {
-                return new FinalReads(shift, keys, reply -> reply.value()).read();
+            public List<String> finish(ClientSession session) throws InterruptedException {
+                return run.readFromEveryNode(keys, Reply::value);
             }
         };
     }
 
     @Override
-    public Verdict judge(History history, String mode, CheckOptions options) {
-        return Linearizability.check(history.withReadsOf(mode), options);
+    public CheckResult check(History history, CheckContext context) {
+        return CheckResult.of(Linearizability.check(history.withReadsOf(context.mode()), context.options()));
     }
 
     @Override

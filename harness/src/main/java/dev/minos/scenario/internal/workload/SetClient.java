@@ -2,11 +2,10 @@ package dev.minos.scenario.internal.workload;
 
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.OperationKind;
-import dev.minos.scenario.internal.client.ClientContext;
-import dev.minos.scenario.internal.client.ClientLog;
-import dev.minos.scenario.internal.client.ClientSlot;
-import dev.minos.scenario.internal.client.Retries;
+import dev.minos.scenario.WorkloadClients;
+import dev.minos.scenario.WorkloadRun;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import java.util.ArrayList;
@@ -19,10 +18,10 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /** A client of sets; see {@link SetWorkload}. */
-final class SetClient implements Runnable {
-    private final ClientContext shift;
-    private final ClientSlot seat;
-    private final ClientLog log;
+final class SetClient implements WorkloadClients.Client {
+    private final WorkloadRun run;
+    private final ClientSession session;
+    private final Retries store;
     private final Map<String, Known> sets = new HashMap<>();
     private int added;
 
@@ -38,13 +37,13 @@ final class SetClient implements Runnable {
         /** All clients together never fill more than one page, which is how a set is read. */
         boolean isFull() {
             return own().size()
-                    >= Math.max(1, SetWorkload.LARGEST / shift.workload().clients());
+                    >= Math.max(1, SetWorkload.LARGEST / run.workload().clients());
         }
 
         /** Added by this client and not removed by it. */
         private List<String> own() {
             return there.stream()
-                    .filter(element -> element.startsWith(seat.number() + "-"))
+                    .filter(element -> element.startsWith(session.number() + "-"))
                     .toList();
         }
 
@@ -74,35 +73,30 @@ final class SetClient implements Runnable {
         }
     }
 
-    SetClient(ClientContext shift, ClientSlot seat) {
-        this.shift = shift;
-        this.seat = seat;
-        this.log = shift.log(seat.number());
+    SetClient(WorkloadRun run, ClientSession session) {
+        this.run = run;
+        this.session = session;
+        this.store = new Retries(run, session);
     }
 
     @Override
-    public void run() {
-        Retries.keep(shift, seat, this::next);
-    }
-
-    private Reply next(Retries store) {
-        OperationKind kind = seat.group().draw(seat.random());
-        String set = SetWorkload.key(seat.random().nextInt(shift.workload().keys()));
+    public Reply perform(OperationKind kind) {
+        String set = SetWorkload.key(session.random().nextInt(run.workload().keys()));
         Known known = sets.computeIfAbsent(set, unused -> new Known());
         String mode = kind.mode();
         if (mode != null) {
-            return read(store, set, mode, known);
+            return read(set, mode, known);
         }
         if (known.isFull() || (kind.verb() == OperationKind.Verb.REMOVE && !known.there.isEmpty())) {
-            String element = known.take(seat.random());
-            return log.record(
-                    new ClientLog.Entry("remove", set, element, null, seat.home()),
+            String element = known.take(session.random());
+            return session.record(
+                    new ClientSession.Invocation("remove", set, element, null),
                     () -> store.once(new Request.Delete(key(set, element))),
                     reply -> null);
         }
-        String element = seat.number() + "-" + ++added;
-        Reply reply = log.record(
-                new ClientLog.Entry("add", set, element, null, seat.home()),
+        String element = session.number() + "-" + ++added;
+        Reply reply = session.record(
+                new ClientSession.Invocation("add", set, element, null),
                 () -> store.once(new Request.Write(key(set, element), element)),
                 done -> null);
         if (reply.outcome() != Outcome.FAIL) {
@@ -111,9 +105,9 @@ final class SetClient implements Runnable {
         return reply;
     }
 
-    private Reply read(Retries store, String set, String mode, Known known) {
-        Reply reply = log.record(
-                entry(set, mode, seat.home()), () -> whole(store.readAtHome(page(set, mode))), SetClient::elements);
+    private Reply read(String set, String mode, Known known) {
+        Reply reply = session.record(
+                entry(set, mode), () -> whole(session.send(page(set, mode))), SetClient::elements);
         Reply.Page page = reply.page();
         if (page != null && reply.outcome() == Outcome.OK) {
             known.read(page.items().stream().map(Reply.Item::value).toList());
@@ -122,8 +116,8 @@ final class SetClient implements Runnable {
     }
 
     /** How a read of a whole set is recorded. */
-    static ClientLog.Entry entry(String set, String mode, String node) {
-        return new ClientLog.Entry(Operation.READ, set, null, mode, node);
+    static ClientSession.Invocation entry(String set, String mode) {
+        return new ClientSession.Invocation(Operation.READ, set, null, mode);
     }
 
     static Request.Page page(String set, String mode) {

@@ -1,15 +1,15 @@
 package dev.minos.scenario.internal.workload;
 
-import dev.minos.checker.CheckOptions;
-import dev.minos.checker.Verdict;
+import dev.minos.checker.CheckResult;
 import dev.minos.history.History;
+import dev.minos.scenario.CheckContext;
+import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.OperationKind;
+import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadKind;
-import dev.minos.scenario.internal.client.ClientContext;
-import dev.minos.scenario.internal.client.ClientSlot;
-import dev.minos.scenario.internal.client.WorkloadClients;
+import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.promise.SetPromise;
+import dev.minos.system.Capability;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -33,8 +33,23 @@ public record SetWorkload() implements WorkloadKind {
     }
 
     @Override
-    public Set<OperationKind.Verb> verbs() {
-        return Set.of(OperationKind.Verb.ADD, OperationKind.Verb.REMOVE);
+    public String description() {
+        return "Sets that must neither lose an added element nor regain a removed one.";
+    }
+
+    @Override
+    public Set<String> operations() {
+        return Set.of("add", "remove");
+    }
+
+    @Override
+    public boolean writes(String operation) {
+        return operation.equals("add");
+    }
+
+    @Override
+    public Set<Capability> needs() {
+        return Set.of(Capability.RANGE, Capability.DELETE, Capability.IDEMPOTENT_WRITES);
     }
 
     @Override
@@ -58,19 +73,19 @@ public record SetWorkload() implements WorkloadKind {
     }
 
     @Override
-    public WorkloadClients crew(ClientContext shift) {
-        List<String> sets = IntStream.range(0, shift.workload().keys())
+    public WorkloadClients clients(WorkloadRun run) {
+        List<String> sets = IntStream.range(0, run.workload().keys())
                 .mapToObj(SetWorkload::key)
                 .toList();
         return new WorkloadClients() {
             @Override
-            public Runnable client(ClientSlot seat) {
-                return new SetClient(shift, seat);
+            public Client client(ClientSession session) {
+                return new SetClient(run, session);
             }
 
             @Override
-            public List<String> finish() throws InterruptedException {
-                return new FinalPages(shift, sets, SetClient::entry, SetClient::elements).read();
+            public List<String> finish(ClientSession session) throws InterruptedException {
+                return new FinalPages(run, sets, SetClient::entry, SetClient::elements).read(session);
             }
         };
     }
@@ -80,7 +95,7 @@ public record SetWorkload() implements WorkloadKind {
     }
 
     @Override
-    public Verdict judge(History history, String mode, CheckOptions options) {
-        return SetPromise.judge(history, mode, options);
+    public CheckResult check(History history, CheckContext context) {
+        return CheckResult.of(SetPromise.judge(history, context.mode(), context.options()));
     }
 }

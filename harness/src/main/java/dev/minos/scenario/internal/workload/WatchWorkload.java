@@ -1,15 +1,16 @@
 package dev.minos.scenario.internal.workload;
 
-import dev.minos.checker.CheckOptions;
-import dev.minos.checker.Verdict;
+import dev.minos.checker.CheckResult;
 import dev.minos.history.History;
+import dev.minos.scenario.CheckContext;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Window;
+import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadKind;
-import dev.minos.scenario.internal.client.ClientContext;
-import dev.minos.scenario.internal.client.WorkloadClients;
+import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.promise.WatchPromise;
+import dev.minos.system.Capability;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -37,8 +38,23 @@ public record WatchWorkload() implements WorkloadKind {
     }
 
     @Override
-    public Set<OperationKind.Verb> verbs() {
-        return Set.of(OperationKind.Verb.WRITE, OperationKind.Verb.DELETE, OperationKind.Verb.WATCH);
+    public String description() {
+        return "Watches that must deliver every change exactly once and in order.";
+    }
+
+    @Override
+    public Set<String> operations() {
+        return Set.of("write", "delete", "watch");
+    }
+
+    @Override
+    public boolean writes(String operation) {
+        return operation.equals("write");
+    }
+
+    @Override
+    public Set<Capability> needs() {
+        return Set.of(Capability.WATCH, Capability.RANGE, Capability.IDEMPOTENT_WRITES);
     }
 
     @Override
@@ -79,8 +95,8 @@ public record WatchWorkload() implements WorkloadKind {
     }
 
     @Override
-    public WorkloadClients crew(ClientContext shift) {
-        return new WatchClients(shift);
+    public WorkloadClients clients(WorkloadRun run) {
+        return new WatchClients(run);
     }
 
     /** A watch is silent where nothing changes, and where nothing works. */
@@ -100,7 +116,7 @@ public record WatchWorkload() implements WorkloadKind {
     }
 
     @Override
-    public Verdict judge(History history, String mode, CheckOptions options) {
-        return WatchPromise.judge(history);
+    public CheckResult check(History history, CheckContext context) {
+        return WatchPromise.check(history);
     }
 }

@@ -1,15 +1,14 @@
 package dev.minos.scenario.internal.workload;
 
 import dev.minos.history.Outcome;
-import dev.minos.scenario.internal.client.ClientContext;
-import dev.minos.scenario.internal.client.ClientLog;
-import dev.minos.scenario.internal.client.ClientSlot;
-import dev.minos.scenario.internal.client.RateLimiter;
+import dev.minos.scenario.ClientSession;
+import dev.minos.scenario.OperationKind;
+import dev.minos.scenario.WorkloadClients;
+import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.promise.WatchPromise;
 import dev.minos.system.EventStream;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A client that watches; see {@link WatchWorkload}. Belongs to one thread at a time. */
-final class Watcher implements Runnable {
+final class Watcher implements WorkloadClients.Client {
     /** What is told in this time is one operation. */
     private static final Duration BATCH = Duration.ofMillis(250);
 
@@ -28,11 +27,8 @@ final class Watcher implements Runnable {
 
     private static final Duration AFTER_FAILURE = Duration.ofMillis(50);
 
-    private final ClientContext shift;
-    private final ClientSlot seat;
-    private final RateLimiter pace;
-    private ClientLog log;
-    private int lives;
+    private final WorkloadRun run;
+    private ClientSession session;
     private String cursor = "0";
     private int node;
     private int batchesLeft;
@@ -43,16 +39,14 @@ final class Watcher implements Runnable {
 
     private @Nullable String forgottenTooSoon;
 
-    Watcher(ClientContext shift, ClientSlot seat) {
-        this.shift = shift;
-        this.seat = seat;
-        this.pace = new RateLimiter(shift.state(), 0);
-        this.log = shift.log(seat.number());
-        this.node = shift.system().nodes().indexOf(seat.home());
+    Watcher(WorkloadRun run, ClientSession session) {
+        this.run = run;
+        this.session = session;
+        this.node = run.system().nodes().indexOf(session.node());
     }
 
     int number() {
-        return seat.number();
+        return session.number();
     }
 
     String cursor() {
@@ -66,16 +60,17 @@ final class Watcher implements Runnable {
     }
 
     @Override
-    public void run() {
-        try {
-            while (!shift.state().clientsShallStop()) {
-                if (batch().outcome() != Outcome.OK) {
-                    pace.rest(AFTER_FAILURE.toNanos());
-                }
-            }
-        } finally {
-            leave();
+    public Reply perform(OperationKind watch) {
+        Reply reply = batch();
+        if (reply.outcome() != Outcome.OK) {
+            session.pause(AFTER_FAILURE);
         }
+        return reply;
+    }
+
+    @Override
+    public void close() {
+        leave();
     }
 
     /** Goes on when no client works any more; whether it was told of this key before the deadline. */
@@ -83,23 +78,23 @@ final class Watcher implements Runnable {
         awaited = key;
         while (!key.equals(seenLast)
                 && System.nanoTime() < deadlineNanos
-                && !shift.state().interrupted()) {
+                && !run.isInterrupted()) {
             if (batch().outcome() != Outcome.OK) {
                 Thread.sleep(AFTER_FAILURE.toMillis());
             }
         }
         leave();
-        return key.equals(seenLast) || shift.state().interrupted();
+        return key.equals(seenLast) || run.isInterrupted();
     }
 
     /** One operation: what it is told in a little while. */
     private Reply batch() {
         List<Object> told = new ArrayList<>();
-        String asked = shift.system().nodes().get(node);
-        ClientLog.Entry entry =
-                new ClientLog.Entry(WatchPromise.WATCH, WatchWorkload.PREFIX, cursor, WatchPromise.WATCH, asked);
+        String asked = run.system().nodes().get(node);
+        ClientSession.Invocation entry =
+                new ClientSession.Invocation(WatchPromise.WATCH, WatchWorkload.PREFIX, cursor, WatchPromise.WATCH);
         boolean[] forgotten = new boolean[1];
-        Reply reply = log.record(
+        Reply reply = session.at(asked).record(
                 entry,
                 () -> {
                     try {
@@ -119,11 +114,11 @@ final class Watcher implements Runnable {
                 },
                 done -> told);
         if (forgotten[0]) {
-            long operations = shift.state().operations();
-            if (operations < shift.system().watchHistory()) {
+            long operations = run.operations();
+            if (operations < run.system().watchHistory()) {
                 forgottenTooSoon = asked + " told client " + number()
                         + " that changes are forgotten, after no more than " + operations
-                        + " of them; it must remember " + shift.system().watchHistory();
+                        + " of them; it must remember " + run.system().watchHistory();
             }
             beginAnew();
         }
@@ -132,9 +127,9 @@ final class Watcher implements Runnable {
 
     private void listen(List<Object> told, String asked) throws IOException, InterruptedException {
         if (stream == null) {
-            stream = shift.system()
-                    .watch(asked, WatchWorkload.PREFIX, cursor, shift.workload().timeout());
-            batchesLeft = 1 + seat.random().nextInt(MOST_BATCHES);
+            stream = run.system()
+                    .watch(asked, WatchWorkload.PREFIX, cursor, run.workload().timeout());
+            batchesLeft = 1 + session.random().nextInt(MOST_BATCHES);
         }
         long end = System.nanoTime() + BATCH.toNanos();
         for (long left = BATCH.toNanos(); left > 0 && told.size() < MOST_IN_A_BATCH; left = end - System.nanoTime()) {
@@ -158,32 +153,23 @@ final class Watcher implements Runnable {
             stream.close();
             stream = null;
         }
-        node = (node + 1) % shift.system().nodes().size();
+        node = (node + 1) % run.system().nodes().size();
     }
 
     /** What comes next is forgotten: it lists the keys, and is another watcher from there on; the same one if it cannot. */
     private void beginAnew() {
         leave();
-        lives++;
-        // Numbers that no process has had: those of retired ones grow by the number of clients, too.
-        ClientLog next = new ClientLog(
-                shift.recorder(),
-                shift.state(),
-                seat.number() + lives * (shift.workload().clients() + 1),
-                shift.workload().clients() + 1);
-        String asked = shift.system().nodes().get(node);
-        try (SystemClient client = shift.system().client(asked, shift.workload().timeout())) {
-            Request.Page page = new Request.Page(WatchWorkload.PREFIX, null, SetWorkload.LARGEST, "consistent");
-            Reply reply = next.record(PageClient.entry(page, asked), () -> client.execute(page), PageClient::shown);
-            if (reply.outcome() == Outcome.OK && reply.version() >= 0) {
-                log = next;
-                cursor = String.valueOf(reply.version());
-                Reply.Page shown = reply.page();
-                // What is listed already is told no more.
-                if (shown != null
-                        && shown.items().stream().anyMatch(item -> item.key().equals(awaited))) {
-                    seenLast = awaited;
-                }
+        ClientSession next = session.newProcess().at(run.system().nodes().get(node));
+        Request.Page page = new Request.Page(
+                WatchWorkload.PREFIX, null, SetWorkload.LARGEST, run.workload().strongestMode());
+        Reply reply = next.record(ClientSession.Invocation.of(page), () -> next.send(page), PageClient::shown);
+        if (reply.outcome() == Outcome.OK && reply.version() >= 0) {
+            session = next;
+            cursor = String.valueOf(reply.version());
+            Reply.Page shown = reply.page();
+            // What is listed already is told no more.
+            if (shown != null && shown.items().stream().anyMatch(item -> item.key().equals(awaited))) {
+                seenLast = awaited;
             }
         }
     }

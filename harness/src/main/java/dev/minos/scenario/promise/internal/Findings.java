@@ -1,5 +1,7 @@
 package dev.minos.scenario.promise.internal;
 
+import dev.minos.checker.Anomaly;
+import dev.minos.checker.CheckResult;
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.KeyResult;
 import dev.minos.checker.KeyResult.Decision;
@@ -18,6 +20,8 @@ public final class Findings {
     private final String engine;
     private final long begunNanos = System.nanoTime();
     private final Map<String, KeyResult> results = new LinkedHashMap<>();
+    /** By object, the name of its anomaly. */
+    private final Map<String, String> anomalies = new HashMap<>();
 
     /** @param engine what decides, as the verdict names it */
     public Findings(String engine) {
@@ -31,19 +35,20 @@ public final class Findings {
 
     /** Some operations of it that cannot be; each with what it does in this. */
     public void bad(
-            String object, int operations, Counterexample.Kind kind, String sentence, Map<Operation, String> roles) {
+            String object, int operations, String anomaly, String sentence, Map<Operation, String> roles) {
         List<Operation> involved = roles.keySet().stream()
                 .sorted(Comparator.comparingInt(Operation::invoked))
                 .toList();
         Map<Integer, String> words = new HashMap<>();
         roles.forEach((operation, role) -> words.put(operation.index(), role));
+        anomalies.put(object, anomaly);
         Operation culprit = involved.get(involved.size() - 1);
         put(
                 object,
                 Decision.VIOLATED,
                 operations,
                 sentence,
-                new Counterexample(object, involved, words, kind, sentence, culprit, null, -1));
+                new Counterexample(object, involved, words, Counterexample.Kind.OTHER, sentence, culprit, null, -1));
     }
 
     /** What an engine of the checker has found of it. */
@@ -68,6 +73,14 @@ public final class Findings {
                 .findFirst()
                 .<Verdict>map(result -> new Verdict.Unknown(result.reason(), all, nanos))
                 .orElseGet(() -> new Verdict.Linearizable(all, nanos));
+    }
+
+    /** The verdict with its anomalies named. */
+    public CheckResult result() {
+        return CheckResult.of(verdict(), example -> {
+            String name = anomalies.get(String.valueOf(example.key()));
+            return name == null ? Anomaly.of(example) : Anomaly.of(name, example);
+        });
     }
 
     /** For a history in which nothing could have gone wrong. */

@@ -140,7 +140,8 @@ public final class Presence {
                 found.explainNanos(),
                 found.reason(),
                 List::of,
-                example == null ? null : here(example, events));
+                example == null ? null : here(example, events),
+                found.limit());
     }
 
     private Counterexample here(Counterexample example, List<Event> events) {

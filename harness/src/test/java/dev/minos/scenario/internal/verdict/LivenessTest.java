@@ -9,7 +9,9 @@ import dev.minos.fault.FaultLog;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import dev.minos.scenario.Recovery;
+import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.Window;
+import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.system.Reply;
 import java.time.Duration;
@@ -23,6 +25,9 @@ import org.junit.jupiter.api.Test;
 final class LivenessTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
     private static final Set<String> KINDS = Set.of("write", "consistent", "stale");
+    private static final Workload WORKLOAD = ScenarioFile.workload(
+            "test", "{keys: 1, clients: [{count: 1, mix: {write: 1, consistent-read: 1, stale-read: 1}}]}");
+    private static final TrafficKinds COUNTED = TrafficKinds.of(WORKLOAD);
     private static final Reply OK = Reply.ok("v", -1, "n1");
     private static final Reply FAIL = Reply.fail("refused", null);
     private static final Reply INFO = Reply.info("timeout", null);
@@ -31,7 +36,7 @@ final class LivenessTest {
 
     @Test
     void aFaultHoldsUpUntilTheFirstAnswerToWhatWasAskedAfterIt() {
-        Recovery recovery = liveness().of(KILL);
+        Recovery recovery = window(history(), 500).recovery();
         // Writes are acknowledged at 90 and 150; one asked at 190 at 210; one asked at 220 at 260.
         assertEquals(Map.of("write", 60L, "consistent", 30L), recovery.afterNanos());
         assertEquals(60, recovery.stallNanos());
@@ -42,7 +47,7 @@ final class LivenessTest {
     void aLoneSuccessIsNoRecoveryInTheHistoryOrInTheTally() {
         long tick = Duration.ofMillis(100).toNanos();
         HistoryBuilder builder = History.builder();
-        RunningTally tally = new RunningTally(NODES, Set.of("write"), Set.of(), Duration.ofSeconds(15));
+        RunningTally tally = new RunningTally(NODES, COUNTED, Set.of(), Duration.ofSeconds(15));
         tally.fault(entry(FaultLog.Phase.INSTALLED, 100));
         tally.fault(entry(FaultLog.Phase.HEALED, 200));
         for (int i = 1; i < 60; i++) {
@@ -58,8 +63,7 @@ final class LivenessTest {
         Map<String, Long> expected = Map.of("write", 20 * tick - 200);
         assertEquals(
                 expected,
-                new Liveness(builder.build(), KINDS, Set.of(), 60 * tick)
-                        .of(KILL)
+                window(builder.build(), 60 * tick).recovery()
                         .afterNanos());
         assertEquals(expected, tally.traffic().windows().get(0).recovery().afterNanos());
     }
@@ -67,23 +71,31 @@ final class LivenessTest {
     @Test
     void aStallCountsOnlyWhileAMajorityIsThere() {
         List<FaultTimeline.Span> faults = List.of(KILL);
-        assertTrue(liveness().stalls(NODES, faults, 0, Duration.ofNanos(240)).isEmpty());
-        List<LivenessViolation> stalls = liveness().stalls(NODES, faults, 0, Duration.ofNanos(239));
+        assertTrue(stalls(faults, Duration.ofNanos(240)).isEmpty());
+        List<LivenessViolation> stalls = stalls(faults, Duration.ofNanos(239));
         assertEquals(1, stalls.size(), stalls::toString);
         List<FaultTimeline.Span> all =
                 List.of(KILL, new FaultTimeline.Span(2, "pause n2,n3", 300, 600, List.of(), List.of("n2", "n3")));
-        assertTrue(liveness().stalls(NODES, all, 0, Duration.ofNanos(90)).isEmpty());
+        assertTrue(stalls(all, Duration.ofNanos(90)).isEmpty());
     }
 
     @Test
     void readsMustBeAnsweredAsWritesMust() {
         // None is answered between 310 and 490.
-        List<LivenessViolation> stalls = liveness().stalls(NODES, List.of(KILL), 0, Duration.ofNanos(179));
+        List<LivenessViolation> stalls = stalls(List.of(KILL), Duration.ofNanos(179));
         assertEquals(2, stalls.size(), stalls::toString);
         assertTrue(stalls.get(0).sentence().startsWith("no consistent read was answered for"), stalls::toString);
     }
 
-    private static Liveness liveness() {
+    private static Window window(History history, long endNanos) {
+        return TrafficCount.of(history, NODES, List.of(KILL), WORKLOAD, endNanos).windows().get(0);
+    }
+
+    private static List<LivenessViolation> stalls(List<FaultTimeline.Span> faults, Duration bound) {
+        return new Liveness(NODES, Set.of("write", "consistent"), bound).stalls(history(), faults, 0, 500);
+    }
+
+    private static History history() {
         HistoryBuilder builder = History.builder();
         read(builder, "consistent", 60, 70);
         write(builder, 80, 90);
@@ -96,7 +108,7 @@ final class LivenessTest {
         write(builder, 220, 260);
         read(builder, "consistent", 300, 310);
         read(builder, "consistent", 480, 490);
-        return new Liveness(builder.build(), KINDS, Set.of("write", "consistent"), 500);
+        return builder.build();
     }
 
     private static void write(HistoryBuilder builder, long from, long to) {
@@ -112,7 +124,7 @@ final class LivenessTest {
     @Test
     void theTallySaysTheSameWhileTheRunGoesOn() {
         try (MachineLoad machine = new MachineLoad(() -> 0)) {
-            RunningTally tally = new RunningTally(NODES, KINDS, Set.of("write"), Duration.ofNanos(239));
+            RunningTally tally = new RunningTally(NODES, COUNTED, Set.of("write"), Duration.ofNanos(239));
             tally.begin(0, machine);
             tally.completed("write", OK, 80, 90);
             tally.fault(entry(FaultLog.Phase.INSTALLED, 100));
@@ -128,8 +140,9 @@ final class LivenessTest {
             assertEquals(
                     Map.of("write", 60L, "consistent", 30L), window.recovery().afterNanos());
             assertEquals(60, window.recovery().stallNanos());
-            assertEquals(new Window.Counts(1, 1, 0, 0), window.traffic().get("write"));
-            assertEquals(new Window.Counts(1, 0, 1, 0), window.traffic().get("consistent"));
+            // Two more were invoked during the fault and succeeded only after it.
+            assertEquals(new Window.Counts(2, 1, 0, 0), window.traffic().get("write"));
+            assertEquals(new Window.Counts(2, 0, 1, 0), window.traffic().get("consistent"));
             assertEquals(Window.Left.A_MAJORITY, window.left());
             assertEquals(List.of(), tally.stalls().faulty());
             tally.completed("consistent", INFO, 260, 499);
@@ -153,7 +166,7 @@ final class LivenessTest {
 
     /** Of one fault from 100 to 200, in which these kinds were answered. */
     private static List<Window> windowsWhenStoppedAt(long nanos, Set<String> answered) {
-        RunningTally tally = new RunningTally(NODES, KINDS, Set.of(), Duration.ofSeconds(1));
+        RunningTally tally = new RunningTally(NODES, COUNTED, Set.of(), Duration.ofSeconds(1));
         tally.fault(entry(FaultLog.Phase.INSTALLED, 100));
         answered.forEach(kind -> tally.completed(kind, OK, 110, 120));
         tally.fault(entry(FaultLog.Phase.HEALED, 200));

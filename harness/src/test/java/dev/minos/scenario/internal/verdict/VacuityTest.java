@@ -38,9 +38,9 @@ final class VacuityTest {
         builder.ok(0, null);
         read("consistent", List.of("a"));
         read("stale", List.of());
-        assertNull(Vacuity.ofWrites(builder.build()));
-        assertNull(Vacuity.ofReads(builder.build(), "consistent"));
-        assertEquals("no stale read returned an acknowledged write", Vacuity.ofReads(builder.build(), "stale"));
+        assertNull(Vacuity.ofWrites(builder.build(), "add"::equals));
+        assertNull(Vacuity.ofReads(builder.build(), "consistent", "add"::equals));
+        assertEquals("no stale read returned an acknowledged write", Vacuity.ofReads(builder.build(), "stale", "add"::equals));
     }
 
     private void read(String mode, @Nullable Object result) {

@@ -1,0 +1,74 @@
+package dev.minos.scenario.internal.file;
+
+import dev.minos.fault.CannotInjectException;
+import dev.minos.fault.Fault;
+import dev.minos.fault.NoSuchNodeException;
+import dev.minos.fault.Scope;
+import dev.minos.fault.Split;
+import dev.minos.fault.Target;
+import dev.minos.yaml.internal.Suggestion;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the mistakes in the line of a fault. */
+public final class FaultLineCheck {
+    /** Whether a fault can ever be done may depend on who leads and on what is drawn. */
+    private static final int TRIES = 50;
+
+    private FaultLineCheck() {}
+
+    /** One sentence about why the line is no fault, or null. */
+    public static @Nullable String problem(String line) {
+        String verb = line.strip().split("\\s+", 2)[0];
+        if (!Fault.VERBS.contains(verb)) {
+            return "There is no fault '" + verb + "'." + Suggestion.of(verb, Fault.VERBS);
+        }
+        try {
+            Fault.parse(line);
+            return null;
+        } catch (IllegalArgumentException e) {
+            return "This is no fault: " + e.getMessage() + ".";
+        }
+    }
+
+    /** One sentence about why the line can never be done to a cluster of so many nodes, or null. */
+    public static @Nullable String problem(String line, int nodes) {
+        String problem = problem(line);
+        if (problem != null) {
+            return problem;
+        }
+        Fault fault = Fault.parse(line);
+        List<String> names =
+                IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toList();
+        String reason = "";
+        for (int i = 0; i < TRIES; i++) {
+            String leader = names.get(i % nodes);
+            try {
+                fault.resolve(new Scope(names, () -> leader, new Random(i)));
+                return null;
+            } catch (NoSuchNodeException e) {
+                return "'" + line + "' means " + e.node() + ", and the nodes are n1 to n" + nodes + "."
+                        + role(e.node(), line);
+            } catch (CannotInjectException e) {
+                reason = String.valueOf(e.getMessage());
+            }
+        }
+        return "'" + line + "' can never be done to " + nodes + " nodes: " + reason + ".";
+    }
+
+    /** What was meant by a word that looks like no node's name. */
+    private static String role(String word, String line) {
+        if (word.matches("n\\d*")) {
+            return "";
+        }
+        Stream<String> roles = Arrays.stream(Target.Role.values()).map(Target.Role::text);
+        Stream<String> shapes = line.strip().startsWith("partition")
+                ? Arrays.stream(Split.Shape.values()).map(Split.Shape::text)
+                : Stream.of();
+        return Suggestion.of(word, Stream.concat(roles, shapes).toList());
+    }
+}

@@ -1,0 +1,162 @@
+package dev.minos.scenario.internal.file;
+
+import dev.minos.fault.Durations;
+import dev.minos.fault.Plan;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Step;
+import dev.minos.scenario.Timing;
+import dev.minos.scenario.Workload;
+import dev.minos.system.ReadMode;
+import dev.minos.yaml.YamlMap;
+import dev.minos.yaml.internal.Suggestion;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the top level of a scenario file, and checks that its parts fit together. */
+public final class ScenarioReader {
+    public static final List<String> KEYS = List.of(
+            "name",
+            "description",
+            "nodes",
+            "workload",
+            "warm-up",
+            "time",
+            "quiet",
+            "recover-within",
+            "endless",
+            "schedule",
+            "plan",
+            "until",
+            "stop-at-violation",
+            "expect",
+            "node-options",
+            "evidence",
+            "seed");
+
+    private ScenarioReader() {}
+
+    /** @param modes the read modes of the system; null accepts any name */
+    public static Scenario read(YamlMap yaml, @Nullable List<ReadMode> modes) {
+        return read(yaml, modes, false);
+    }
+
+    /** The scenario of a run, whose flags may have left nodes or time out that its faults name or need. */
+    public static Scenario readRecorded(YamlMap yaml) {
+        return read(yaml, null, true);
+    }
+
+    private static Scenario read(YamlMap yaml, @Nullable List<ReadMode> modes, boolean recorded) {
+        Workload workload = WorkloadReader.read(yaml.allowing(KEYS).map("workload"), modes);
+        Timing timing = timing(yaml);
+        int nodes = yaml.number("nodes", 1, 5);
+        ScheduleReader.Check check = recorded ? FaultLineCheck::problem : line -> FaultLineCheck.problem(line, nodes);
+        List<Step> schedule = ScheduleReader.schedule(yaml, check);
+        Plan plan = ScheduleReader.plan(yaml, check);
+        Duration once = schedule.stream().map(Step::length).reduce(plan.length(), Duration::plus);
+        if (once.compareTo(timing.time()) > 0 && !recorded) {
+            throw yaml.mistake(
+                    "time",
+                    "'time' is " + Durations.text(timing.time()) + ", and the "
+                            + (yaml.has("plan") ? "plan" : "schedule") + " takes " + Durations.text(once)
+                            + ": its end would never come.");
+        }
+        Expectations expected = Expectations.read(yaml, workload);
+        onlyOfRegisters(yaml, workload);
+        if (!workload.hasWriter() && !recorded) {
+            throw yaml.map("workload")
+                    .mistake(
+                            "clients",
+                            "No client writes a value, so the reads would test nothing. Add a writer to a 'mix'.");
+        }
+        return new Scenario(
+                name(yaml),
+                yaml.text("description"),
+                nodes,
+                new Workload(workload.kind(), workload.keys(), workload.timeout(), workload.groups(), expected.levels(), workload.systemModes()),
+                timing,
+                schedule,
+                plan,
+                until(yaml, workload),
+                expected.stopAt(yaml),
+                expected.byMode(),
+                options(yaml, workload),
+                yaml.has("evidence") ? yaml.texts("evidence") : List.of(),
+                seed(yaml));
+    }
+
+    private static Timing timing(YamlMap yaml) {
+        return new Timing(
+                yaml.duration("warm-up", Duration.ofSeconds(2)),
+                yaml.truth("endless") && !yaml.has("time") ? Timing.ENDLESS : Fields.positive(yaml, "time"),
+                yaml.duration("quiet", Duration.ofSeconds(2)),
+                yaml.has("recover-within") ? Fields.positive(yaml, "recover-within") : Timing.RECOVER_WITHIN,
+                yaml.truth("endless"));
+    }
+
+    private static @Nullable String until(YamlMap yaml, Workload workload) {
+        String until = yaml.textOrNull("until");
+        if (until != null && yaml.truth("endless")) {
+            throw yaml.mistake(
+                    "until",
+                    "A run without end keeps no history to look for stale reads in; 'stop-at-violation' ends it.");
+        }
+        if (until != null && yaml.has("plan")) {
+            throw yaml.mistake("until", "'until' ends a 'schedule' early; a 'plan' is followed to its end.");
+        }
+        if (until != null && !workload.modes().contains(until)) {
+            throw yaml.mistake(
+                    "until", "No client reads in mode '" + until + "'." + Suggestion.of(until, workload.modes()));
+        }
+        return until;
+    }
+
+    /** What is judged while a run goes on, or looks for stale reads, understands keys that hold values. */
+    private static void onlyOfRegisters(YamlMap yaml, Workload workload) {
+        if (workload.kind().isOfRegisters()) {
+            return;
+        }
+        for (String key : List.of("until", "endless", Expectations.STOP)) {
+            if (yaml.has(key) && !yaml.texts(key).equals(List.of("false"))) {
+                throw yaml.mistake(
+                        key,
+                        "'" + key + "' is for the workload 'registers'; '"
+                                + workload.kind().word() + "' is judged when the run is over.");
+            }
+        }
+    }
+
+    private static @Nullable Long seed(YamlMap yaml) {
+        String text = yaml.textOrNull("seed");
+        try {
+            return text == null ? null : Long.valueOf(text);
+        } catch (NumberFormatException e) {
+            throw yaml.mistake("seed", "'seed' is '" + text + "', expected a whole number.");
+        }
+    }
+
+    private static String name(YamlMap yaml) {
+        String name = yaml.text("name");
+        if (!name.matches("[a-z0-9][a-z0-9-]*")) {
+            throw yaml.mistake("name", "'" + name + "' is no name: use small letters, digits and dashes.");
+        }
+        return name;
+    }
+
+    private static Map<String, String> options(YamlMap yaml, Workload workload) {
+        Map<String, String> options = new LinkedHashMap<>();
+        if (yaml.has("node-options")) {
+            YamlMap map = yaml.map("node-options");
+            if (workload.kind().needsOneLog() && map.has("groups")) {
+                throw map.mistake(
+                        "groups",
+                        "The workload '" + workload.kind().word()
+                                + "' is judged by one log of all changes; with 'groups' there are several.");
+            }
+            map.keys().forEach(key -> options.put(key, map.text(key)));
+        }
+        return options;
+    }
+}

@@ -1,0 +1,142 @@
+package dev.minos.scenario.internal.file;
+
+import dev.minos.fault.Fault;
+import dev.minos.fault.Plan;
+import dev.minos.fault.Schedules;
+import dev.minos.scenario.Step;
+import dev.minos.yaml.YamlMap;
+import dev.minos.yaml.internal.Suggestion;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the faults of a scenario file: its {@code schedule} or its {@code plan}. */
+public final class ScheduleReader {
+    public static final List<String> STEP_KEYS = List.of("wait", "fault", "faults", "for", "pattern", "rest", "hold", "until");
+
+    /** Says what is wrong with the line of a fault, or null. */
+    interface Check {
+        @Nullable
+        String problem(String line);
+    }
+
+    private ScheduleReader() {}
+
+    static List<Step> schedule(YamlMap yaml, Check check) {
+        List<Step> steps = new ArrayList<>();
+        if (!yaml.has("schedule")) {
+            return steps;
+        }
+        for (YamlMap step : yaml.maps("schedule")) {
+            step.allowing(STEP_KEYS);
+            List<String> faults = faults(step, check);
+            if (faults.isEmpty() && step.has("for")) {
+                throw step.mistake("for", "'for' says how long a fault is held, but there is no 'fault'.");
+            }
+            Duration hold = faults.isEmpty() ? Duration.ZERO : step.duration("for");
+            Duration wait = step.duration("wait", Duration.ZERO);
+            Step.Until until = step.has("until") ? until(step, faults.isEmpty() ? wait : hold) : null;
+            Step parsed = new Step(wait, faults, hold, drawn(step, faults, hold), until);
+            if (parsed.length().isZero()) {
+                throw step.mistake("wait", "This step takes no time.");
+            }
+            steps.add(parsed);
+        }
+        return steps;
+    }
+
+    /** @param least the length of the phase that the condition prolongs */
+    private static Step.Until until(YamlMap step, Duration least) {
+        if (step.has("pattern")) {
+            throw step.mistake("until", "A step with a 'pattern' has a fixed length; remove 'until'.");
+        }
+        YamlMap until = step.map("until").allowing(List.of("writes", "within"));
+        Duration within = until.duration("within");
+        if (within.compareTo(least) <= 0) {
+            throw until.mistake("within", "'within' must be longer than the 'for' or 'wait' that it prolongs.");
+        }
+        return new Step.Until(until.number("writes", 1), within);
+    }
+
+    /** {@code pattern}, {@code rest} and {@code hold}: how faults are drawn while the step lasts. */
+    private static Step.@Nullable Drawn drawn(YamlMap step, List<String> faults, Duration time) {
+        if (!step.has("pattern")) {
+            for (String key : List.of("rest", "hold")) {
+                if (step.has(key)) {
+                    throw step.mistake(key, "'" + key + "' belongs to a 'pattern', and there is none.");
+                }
+            }
+            return null;
+        }
+        String word = step.text("pattern");
+        List<String> known = Arrays.stream(Schedules.Pattern.values())
+                .map(Schedules.Pattern::text)
+                .toList();
+        Schedules.Pattern pattern = Schedules.Pattern.named(word)
+                .orElseThrow(() ->
+                        step.mistake("pattern", "There is no pattern '" + word + "'." + Suggestion.of(word, known)));
+        if (faults.isEmpty()) {
+            throw step.mistake("pattern", "A pattern draws from 'faults', and there are none.");
+        }
+        Schedules.Rhythm rhythm = new Schedules.Rhythm(Fields.positive(step, "rest"), Fields.positive(step, "hold"));
+        List<Fault> parsed = faults.stream().map(Fault::parse).toList();
+        if (pattern.plan(parsed, rhythm, time, 0).steps().isEmpty() && isEven(pattern)) {
+            throw step.mistake("for", "'for' is too short: not one round of this pattern fits into it.");
+        }
+        return new Step.Drawn(pattern, rhythm);
+    }
+
+    /** Whether the seed does not decide how many steps fit. */
+    private static boolean isEven(Schedules.Pattern pattern) {
+        return pattern == Schedules.Pattern.PERIODIC || pattern == Schedules.Pattern.SWIZZLE;
+    }
+
+    static Plan plan(YamlMap yaml, Check check) {
+        if (!yaml.has("plan")) {
+            return Plan.of();
+        }
+        if (yaml.has("schedule")) {
+            throw yaml.mistake("plan", "Give either 'schedule' or 'plan'.");
+        }
+        List<String> lines = yaml.texts("plan");
+        for (int i = 0; i < lines.size(); i++) {
+            String problem = stepProblem(lines.get(i), check);
+            if (problem != null) {
+                throw yaml.mistake("plan", i, problem);
+            }
+        }
+        return Plan.parse(lines);
+    }
+
+    private static @Nullable String stepProblem(String line, Check check) {
+        try {
+            return Plan.parse(List.of(line)).steps().stream()
+                    .map(step -> check.problem(step.fault().line()))
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .orElse(null);
+        } catch (IllegalArgumentException e) {
+            String[] words = line.strip().split("\\s+", 3);
+            String fault = words.length == 3 && words[1].startsWith("+") ? check.problem(words[2]) : null;
+            return fault != null ? fault : "This is no plan: " + e.getMessage() + ".";
+        }
+    }
+
+    private static List<String> faults(YamlMap step, Check check) {
+        if (step.has("fault") && step.has("faults")) {
+            throw step.mistake("faults", "Give either 'fault' or 'faults'.");
+        }
+        String key = step.has("faults") ? "faults" : "fault";
+        List<String> lines = step.has(key) ? step.texts(key) : List.of();
+        for (int i = 0; i < lines.size(); i++) {
+            String problem = check.problem(lines.get(i));
+            if (problem != null) {
+                throw step.mistake(key, i, problem);
+            }
+        }
+        return lines;
+    }
+}

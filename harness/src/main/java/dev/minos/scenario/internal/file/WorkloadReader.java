@@ -1,0 +1,147 @@
+package dev.minos.scenario.internal.file;
+
+import dev.minos.scenario.ClientGroup;
+import dev.minos.scenario.OperationKind;
+import dev.minos.scenario.Reason;
+import dev.minos.scenario.Workload;
+import dev.minos.scenario.WorkloadKind;
+import dev.minos.scenario.internal.verdict.Thrown;
+import dev.minos.scenario.internal.workload.RegisterWorkload;
+import dev.minos.scenario.internal.workload.WorkloadKinds;
+import dev.minos.system.ReadMode;
+import dev.minos.yaml.FileMistakeException;
+import dev.minos.yaml.YamlMap;
+import dev.minos.yaml.internal.Suggestion;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the {@code workload} of a scenario file. */
+public final class WorkloadReader {
+    public static final List<String> GROUP_KEYS = List.of("count", "rate", "mix");
+
+    private static final Pattern MODE = Pattern.compile("[a-z0-9][a-z0-9_-]*");
+
+    private final WorkloadKind kind;
+    private final @Nullable List<ReadMode> modes;
+
+    private WorkloadReader(WorkloadKind kind, @Nullable List<ReadMode> modes) {
+        this.kind = kind;
+        this.modes = modes;
+    }
+
+    /** @param modes the read modes of the system; null accepts any name */
+    public static Workload read(YamlMap yaml, @Nullable List<ReadMode> modes) {
+        WorkloadReader reader = new WorkloadReader(kind(yaml), modes);
+        List<ClientGroup> groups = yaml.maps("clients").stream().map(reader::group).toList();
+        if (groups.isEmpty()) {
+            throw yaml.mistake("clients", "There is no client.");
+        }
+        Duration timeout = yaml.has("timeout") ? Fields.positive(yaml, "timeout") : Duration.ofSeconds(3);
+        return new Workload(reader.kind, yaml.number("keys", 1), timeout, groups);
+    }
+
+    private static WorkloadKind kind(YamlMap yaml) {
+        String word = yaml.has("kind") ? yaml.text("kind") : new RegisterWorkload().word();
+        WorkloadKind kind;
+        try {
+            kind = WorkloadKinds.load().require(word);
+        } catch (IllegalStateException e) {
+            throw yaml.mistake("kind", Reason.of(e));
+        }
+        List<String> keys = new ArrayList<>(WorkloadKinds.COMMON_KEYS);
+        keys.addAll(kind.settingKeys());
+        return configured(kind, yaml.allowing(keys));
+    }
+
+    /** The workload with the settings that this map gives. */
+    static WorkloadKind configured(WorkloadKind kind, YamlMap yaml) {
+        WorkloadKind configured;
+        Set<String> reported;
+        try {
+            configured = kind.with(yaml);
+            reported = configured.settings().keySet();
+        } catch (FileMistakeException e) {
+            throw e;
+        } catch (RuntimeException | LinkageError e) {
+            throw yaml.mistake("kind", "Reading its settings, the workload '" + kind.word() + "' threw " + Thrown.text(e) + ".");
+        }
+        for (String key : kind.settingKeys()) {
+            if (yaml.has(key) && !reported.contains(key)) {
+                throw yaml.mistake(key, "The workload '" + kind.word() + "' does not return '" + key
+                        + "' from settings(), so a replay or a later check would use another value.");
+            }
+        }
+        return configured;
+    }
+
+    private ClientGroup group(YamlMap group) {
+        YamlMap yaml = group.allowing(GROUP_KEYS).map("mix");
+        if (yaml.keys().isEmpty()) {
+            throw group.mistake("mix", "These clients do nothing: name operations, such as 'write: 1'.");
+        }
+        Map<OperationKind, Integer> mix = new LinkedHashMap<>();
+        for (String word : yaml.keys()) {
+            OperationKind operation = operation(word);
+            if (operation == null) {
+                String where = kind instanceof RegisterWorkload ? "" : " in the workload '" + kind.word() + "'";
+                throw yaml.mistake(
+                        word, "There is no operation '" + word + "'" + where + "." + Suggestion.of(word, words()));
+            }
+            mix.put(operation, yaml.number(word, 1));
+        }
+        String conflict = kind.conflict(mix.keySet());
+        if (conflict != null) {
+            throw yaml.mistake(yaml.keys().iterator().next(), conflict);
+        }
+        return new ClientGroup(group.number("count", 1), group.number("rate", 0, 0), mix);
+    }
+
+    /** {@code NAME} or {@code MODE-NAME}; both may contain dashes, and the longest name wins. */
+    private @Nullable OperationKind operation(String word) {
+        if (kind.operations().contains(word)) {
+            return OperationKind.of(word);
+        }
+        for (int dash = word.indexOf('-'); dash >= 0; dash = word.indexOf('-', dash + 1)) {
+            String mode = word.substring(0, dash);
+            String name = word.substring(dash + 1);
+            if (kind.modalOperations().contains(name) && isMode(mode)) {
+                return OperationKind.of(name).inMode(mode);
+            }
+        }
+        return null;
+    }
+
+    /** A role passes even if the system has no mode for it: such clients are left out when the scenario is adapted. */
+    private boolean isMode(String word) {
+        boolean isTaken = word.equals(Workload.WRITE) || kind.promises().contains(word);
+        return MODE.matcher(word).matches()
+                && !isTaken
+                && (modes == null
+                        || ReadMode.named(modes, word).isPresent()
+                        || ReadMode.Role.referredToBy(word).isPresent());
+    }
+
+    /** What a mix may name. */
+    private List<String> words() {
+        List<String> names = new ArrayList<>();
+        Objects.requireNonNullElse(modes, ReadMode.STANDARD).forEach(mode -> names.add(mode.name()));
+        Arrays.stream(ReadMode.Role.values())
+                .filter(role -> role != ReadMode.Role.OTHER)
+                .forEach(role -> names.add(role.text()));
+        Set<String> words = new LinkedHashSet<>(new TreeSet<>(kind.operations()));
+        for (String operation : new TreeSet<>(kind.modalOperations())) {
+            names.forEach(mode -> words.add(mode + "-" + operation));
+        }
+        return List.copyOf(words);
+    }
+}

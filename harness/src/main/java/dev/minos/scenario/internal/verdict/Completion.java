@@ -1,0 +1,45 @@
+package dev.minos.scenario.internal.verdict;
+
+import dev.minos.history.History;
+import dev.minos.history.Outcome;
+import dev.minos.system.Reply;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * One operation as traffic and liveness counting see it, whether it comes from a history or from a running client.
+ *
+ * @param kind one of {@link TrafficKinds}
+ * @param isServed whether it succeeded or, for a conditional write, was rejected because of the key's value
+ * @param completedNanos {@link #NEVER} if the client never got a result
+ */
+record Completion(String kind, Outcome outcome, boolean isServed, long invokedNanos, long completedNanos) {
+    static final long NEVER = -1;
+
+    /** The operations that were invoked before the final reads, in the order of their completions. */
+    static List<Completion> of(History history, long endNanos) {
+        List<Completion> all = new ArrayList<>();
+        for (int i = 0; i < history.size(); i++) {
+            String kind = TrafficKinds.of(history, i);
+            if (kind != null && history.invokedNanos(i) < endNanos) {
+                Outcome outcome = history.outcome(i);
+                boolean isServed =
+                        outcome == Outcome.OK || history.refused(i) || Reply.MISMATCH.equals(history.error(i));
+                long completed = history.ended(i) == History.NEVER ? NEVER : history.completedNanos(i);
+                all.add(new Completion(kind, outcome, isServed, history.invokedNanos(i), completed));
+            }
+        }
+        all.sort(Comparator.comparingLong(Completion::position));
+        return all;
+    }
+
+    /** When it is counted: an operation without a completion comes after all others. */
+    long position() {
+        return completedNanos == NEVER ? Long.MAX_VALUE : completedNanos;
+    }
+
+    boolean isOk() {
+        return outcome == Outcome.OK;
+    }
+}

@@ -1,0 +1,23 @@
+package dev.minos.scenario.internal.verdict;
+
+import java.util.Arrays;
+import java.util.List;
+
+/** Describes an exception from a workload's code in one line, in place of a stack trace. */
+public final class Thrown {
+    private Thrown() {}
+
+    /** The exception and the first frame outside the JDK and Minos, or failing that outside the JDK. */
+    public static String text(Throwable thrown) {
+        List<StackTraceElement> frames = Arrays.stream(thrown.getStackTrace())
+                .filter(frame -> !frame.getClassName().matches("(java|jdk|sun)\\..*"))
+                .toList();
+        String where = frames.stream()
+                .filter(frame -> !frame.getClassName().startsWith("dev.minos."))
+                .findFirst()
+                .or(() -> frames.stream().findFirst())
+                .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
+                .orElse("");
+        return thrown.toString().lines().findFirst().orElse("") + where;
+    }
+}

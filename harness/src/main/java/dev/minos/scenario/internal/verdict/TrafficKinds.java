@@ -1,0 +1,63 @@
+package dev.minos.scenario.internal.verdict;
+
+import dev.minos.history.History;
+import dev.minos.history.Operation;
+import dev.minos.scenario.Expectation;
+import dev.minos.scenario.OperationKind;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Workload;
+import dev.minos.system.ReadMode;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The kinds by which traffic is counted: each read mode of the mix, and {@code write} for the operations without a mode.
+ *
+ * @param writing the kinds whose success means that a write was acknowledged
+ * @param nodeLocal the modes that a node serves alone, which say nothing about the cluster
+ */
+public record TrafficKinds(Set<String> all, Set<String> writing, Set<String> nodeLocal) {
+    public static TrafficKinds of(Workload workload) {
+        Set<String> all = new LinkedHashSet<>(workload.readModes());
+        Set<String> writing = new TreeSet<>();
+        for (OperationKind operation : workload.operations()) {
+            all.add(of(operation));
+            if (operation.mode() == null || workload.kind().writes(operation.name())) {
+                writing.add(of(operation));
+            }
+        }
+        Set<String> nodeLocal = new TreeSet<>(workload.readModes());
+        nodeLocal.removeIf(mode -> workload.role(mode) != ReadMode.Role.NODE_LOCAL);
+        return new TrafficKinds(all, writing, nodeLocal);
+    }
+
+    private static String of(OperationKind operation) {
+        return Objects.requireNonNullElse(operation.mode(), Workload.WRITE);
+    }
+
+    /** The kind of an operation of a history; null for a read that names no mode. */
+    static @Nullable String of(History history, int operation) {
+        String mode = history.mode(operation);
+        return mode == null && !history.f(operation).equals(Operation.READ) ? Workload.WRITE : mode;
+    }
+
+    /**
+     * The kinds that a cluster with a healthy majority must serve: writes, and the strongest mode if anything is expected
+     * of it. Only groups with a client at every node count, because a single client may be at a node that is cut off.
+     */
+    public static Set<String> owed(Scenario scenario) {
+        Workload workload = scenario.workload();
+        return workload.groups().stream()
+                .filter(group -> group.clients() >= scenario.nodes())
+                .flatMap(group -> group.mix().keySet().stream())
+                .map(TrafficKinds::of)
+                .filter(kind -> kind.equals(Workload.WRITE)
+                        || (workload.role(kind) == ReadMode.Role.STRONGEST
+                                && scenario.expected(kind) != Expectation.ANY))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}
