@@ -1,6 +1,7 @@
 package dev.minos.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.JvmUnderTest;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +29,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code minos kv} for transactions, prefixes, leases, elections, export and import, against one real node. */
+/** {@code minos kv} against one real node, which the tests share under different keys. */
 final class KvCommandIT {
     @TempDir
     static Path directory;
@@ -50,9 +52,15 @@ final class KvCommandIT {
 
     /** The exit code, a blank, and what was printed on either stream. */
     private static String kv(String... words) {
+        List<String> all = new ArrayList<>(List.of(words));
+        int command = all.indexOf("--");
+        all.add(command < 0 ? all.size() : command, "--endpoint=" + system.address("n1"));
+        return withoutNode(all.toArray());
+    }
+
+    private static String withoutNode(Object... words) {
         List<String> all = new ArrayList<>(List.of("kv"));
-        all.addAll(List.of(words));
-        all.addAll(List.of("--endpoint", system.address("n1")));
+        Arrays.stream(words).map(String::valueOf).forEach(all::add);
         StringWriter text = new StringWriter();
         PrintWriter both = new PrintWriter(text, true);
         int code = Main.execute(both, both, all.toArray(String[]::new));
@@ -62,6 +70,72 @@ final class KvCommandIT {
     private static String file(String name, String text) throws IOException {
         return Files.writeString(directory.resolve(name), text.replace('\'', '"'))
                 .toString();
+    }
+
+    private static void assertMatches(String pattern, String said) {
+        assertTrue(said.matches(pattern), said);
+    }
+
+    @Test
+    void keysAreWrittenComparedAndListed() {
+        client.write(Write.put(Bytes.of("s/bytes"), Bytes.of(new byte[] {-1, 0})));
+        String mismatch = "1 minos: Not done: the key holds 'other', version N.\n";
+
+        assertMatches(
+                "0 \\{\"done\":true,\"version\":\\d+,\"existed\":false}\n",
+                kv("put", "s/text", "value", "--ttl", "1h", "--json"));
+        assertEquals("0 version N\n", kv("cas", "s/text", "value", "other"));
+        assertEquals(mismatch, kv("cas", "s/text", "value", "other"));
+        assertEquals(mismatch, kv("put", "s/text", "more", "--if-absent"));
+        assertEquals("0 s/bytes\tbase64:/wA=\ns/text\tother\n", kv("list", "s/", "--level", "default"));
+        assertEquals("1 minos: The key 'none' is absent.\n", kv("get", "none"));
+    }
+
+    @Test
+    void aWatchResumesAfterAVersion() {
+        String first = kv("put", "w/1", "x", "--json").replaceAll("(?s).*\"version\":(\\d+).*", "$1");
+
+        assertEquals("0 version N\n", kv("put", "w/1", "y"));
+        assertEquals("0 removed\n", kv("delete", "w/1"));
+        assertEquals("0 put\tw/1\ty\ndelete\tw/1\n", kv("watch", "w", "--count", "2", "--after", first));
+    }
+
+    @Test
+    void aLockGivesItsCommandATokenAndReturnsItsExitCode() {
+        assertEquals("7 ", kv("lock", "name", "--", "sh", "-c", "test -n \"$MINOS_LOCK_TOKEN\" && exit 7"));
+    }
+
+    @Test
+    void aWrongLevelAndAnUnreachableNodeHaveTheirExitCodes() {
+        assertEquals(
+                "64 minos: --level: there is no level 'strong': consistent, default or stale.\n",
+                kv("get", "a", "--level", "strong"));
+        assertMatches(
+                "3 minos: Reading a was not answered in time; .*\n",
+                withoutNode("get", "a", "--endpoint", "127.0.0.1:1", "--timeout", "300ms"));
+    }
+
+    @Test
+    void eachOutcomeOfBackupAndRestoreHasItsExitCodeAndOneSentence() throws IOException {
+        Path file = directory.resolve("saved.backup");
+        assertMatches(
+                "0 ID +ROLE +STATE +HTTP +RAFT +VERSION\nn1 +voter +leader +\\S+ +\\S+ +\\S+\n", kv("members"));
+        assertEquals("0 version N\n", kv("put", "k", "v"));
+        assertMatches("0 saved .*: \\d+ bytes from n1, checksum \\p{XDigit}{64}\n", kv("backup", file.toString()));
+        assertMatches(
+                "3 minos: .*: no such file or directory.\n",
+                kv("backup", directory.resolve("absent/b").toString()));
+
+        Path data = directory.resolve("restored");
+        byte[] whole = Files.readAllBytes(file);
+        Path cut = Files.write(directory.resolve("cut"), Arrays.copyOf(whole, whole.length - 1));
+        assertMatches("65 minos: The file .* is truncated .*\n", withoutNode("restore", cut, "--id=n1", "--data", data));
+        assertMatches("65 minos: .* no such file .*\n", withoutNode("restore", data, "--id=n1", "--data", data));
+        assertMatches("(?s)64 minos: Node id 'n 1'.*", withoutNode("restore", file, "--id=n 1", "--data", data));
+        assertFalse(Files.exists(data));
+
+        assertMatches("(?s)0 restored the backup of .*", withoutNode("restore", file, "--id=n1", "--data", data));
+        assertMatches("(?s)64 minos: .* is not empty.*", withoutNode("restore", file, "--id=n1", "--data", data));
     }
 
     @Test
@@ -151,9 +225,7 @@ final class KvCommandIT {
         }
 
         assertEquals("1 minos: 'boss' has no leader.\n", kv("elect", "boss"));
-        assertEquals(
-                7,
-                shell.run(elect + "two -- sh -c 'test -n \"$MINOS_LEADER_TOKEN\" && exit 7'")
-                        .code());
+        String said = kv("elect", "--ttl", "1h", "boss", "two", "--", "sh", "-c", "test -n \"$MINOS_LEADER_TOKEN\" && exit 7");
+        assertTrue(said.startsWith("7 "), said);
     }
 }

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -39,7 +41,9 @@ final class PlaygroundIT {
 
     @AfterEach
     void close() throws Exception {
-        shell.run("./minos cluster down");
+        if (Files.exists(shell.home().resolve("cluster.json"))) {
+            shell.run("./minos cluster down");
+        }
     }
 
     /** Experiment N of the page: the command that starts the cluster, the commands, and what they print. */
@@ -118,9 +122,10 @@ final class PlaygroundIT {
         assertTrue(pattern(experiment.get(2)).matcher(said).matches(), said);
     }
 
+    /** {@link KvCommandIT} has the rest of {@code minos kv}. */
     @Test
-    void keysAreReadAndWrittenFromTheShell() throws Exception {
-        assertEquals("", failure(shell.run("./minos cluster up --background")));
+    void commandsFindTheClusterByThemselves() throws Exception {
+        assertEquals("", failure(shell.run("./minos cluster up --background --nodes 1")));
         assertEquals(
                 PosixFilePermissions.fromString("rw-------"),
                 Files.getPosixFilePermissions(shell.home().resolve("cluster.json")));
@@ -128,42 +133,15 @@ final class PlaygroundIT {
                 "\n",
                 "printf '\\377\\000' | ./minos kv put bytes",
                 "./minos kv get bytes --raw | od -An -tx1",
-                "./minos kv put text value --ttl 1h --json",
-                "./minos kv cas text value other >/dev/null && ./minos kv cas text value other; echo code $?",
-                "./minos kv put text more --if-absent; echo code $?",
-                "./minos kv list --level default",
-                "first=$(./minos kv put w/1 x --json | sed 's/.*\"version\":\\([0-9]*\\).*/\\1/')",
-                "./minos kv put w/1 y && ./minos kv delete w/1",
-                "./minos kv watch w --count 2 --after $first",
-                "./minos kv get none; echo code $?",
-                "./minos kv lock name -- sh -c 'test -n \"$MINOS_LOCK_TOKEN\" && exit 7'; echo code $?",
                 "./minos kv get a --endpoint n9; echo code $?",
-                "./minos kv get a --level strong; echo code $?",
-                "./minos kv get a --endpoint 127.0.0.1:1 --timeout 300ms; echo code $?"));
+                "./minos cluster down"));
         String expected = String.join(
                 "\n",
                 "version …",
                 " ff 00",
-                "{\"done\":true,\"version\":…,\"existed\":false}",
-                "minos: Not done: the key holds 'other', version ….",
-                "code 1",
-                "minos: Not done: the key holds 'other', version ….",
-                "code 1",
-                "bytes\tbase64:/wA=",
-                "text\tother",
-                "version …",
-                "removed",
-                "put\tw/1\ty",
-                "delete\tw/1",
-                "minos: The key 'none' is absent.",
-                "code 1",
-                "code 7",
                 "minos: There is no node n9 in the cluster that 'minos cluster up' started.",
                 "code 64",
-                "minos: --level: there is no level 'strong': consistent, default or stale.",
-                "code 64",
-                "minos: Reading a was not answered in time; …",
-                "code 3",
+                "The cluster is down.",
                 "");
         assertTrue(pattern(expected).matcher(said.text()).matches(), said.text());
     }
@@ -227,21 +205,17 @@ final class PlaygroundIT {
     @TakesLong
     void aClusterWhoseProcessIsKilledLeavesNoNode() throws Exception {
         Path output = shell.newOutput();
-        Process cluster = shell.begin("exec ./minos cluster up", output);
+        Process cluster = shell.begin("exec ./minos cluster up --nodes 2", output);
         shell.await(cluster, output, "ready;");
         cluster.destroyForcibly().waitFor();
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (!processesOf(directory).isEmpty() && System.nanoTime() - deadline < 0) {
-            TimeUnit.MILLISECONDS.sleep(50);
-        }
-        assertEquals("", processesOf(directory));
+        Await.until("the nodes and their guard to end", Duration.ofSeconds(30), () -> processesOf(directory)
+                .isEmpty());
         assertEquals("No cluster runs.\n", shell.run("./minos cluster down").text());
         Shell.Said said = shell.run("./minos kv get a --endpoint n1; ./minos fault heal");
         assertTrue(said.text().contains("There is no node n1: no cluster runs."), said.text());
         assertEquals(3, said.code(), said.text());
         // The next one clears away what the killed one could not.
-        shell.run("./minos cluster up --background");
-        shell.run("./minos cluster down");
+        assertEquals("", failure(shell.run("./minos cluster up --background --nodes 1")));
     }
 
     /** What a script said that failed; nothing if it did not. */

@@ -1,12 +1,15 @@
 package dev.minos.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.JvmUnderTest;
+import dev.minos.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -64,13 +67,12 @@ final class Shell {
     }
 
     /** Waits for a line in the output of something that has begun. */
-    void await(Process process, Path output, String text) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-        while (!Files.readString(output, UTF_8).contains(text)) {
-            if (!process.isAlive() || System.nanoTime() - deadline > 0) {
-                throw new AssertionError("'" + text + "' is not said: " + Files.readString(output, UTF_8));
-            }
-            TimeUnit.MILLISECONDS.sleep(50);
-        }
+    void await(Process process, Path output, String text) {
+        Await.until("'" + text + "' in " + output, Duration.ofSeconds(PATIENCE_SECONDS), () -> {
+            boolean wasAlive = process.isAlive();
+            String printed = Files.readString(output, UTF_8);
+            assertTrue(wasAlive || printed.contains(text), () -> "ended without '" + text + "': " + printed);
+            return printed.contains(text);
+        });
     }
 }
