@@ -91,8 +91,9 @@ final class ZshCompletion {
         if (isFile) {
             actions.add("files:file:_files");
         }
-        return ":" + argument.paramLabel().replace(":", "\\:") + ":"
-                + (actions.isEmpty() ? " " : "{_alternative " + String.join(" ", actions) + "}");
+        // With an empty action in place of the empty list, zsh would not insert an option where a value can stand.
+        String action = actions.isEmpty() ? "()" : "{_alternative " + String.join(" ", actions) + "}";
+        return ":" + argument.paramLabel().replace(":", "\\:") + ":" + action.replace(":", "\\:");
     }
 
     private static String function(CommandSpec spec) {
