@@ -118,8 +118,7 @@ final class KvCommandIT {
     @Test
     void eachOutcomeOfBackupAndRestoreHasItsExitCodeAndOneSentence() throws IOException {
         Path file = directory.resolve("saved.backup");
-        assertMatches(
-                "0 ID +ROLE +STATE +HTTP +RAFT +VERSION\nn1 +voter +leader +\\S+ +\\S+ +\\S+\n", kv("members"));
+        assertMatches("0 ID +ROLE +STATE +HTTP +RAFT +VERSION\nn1 +voter +leader +\\S+ +\\S+ +\\S+\n", kv("members"));
         assertEquals("0 version N\n", kv("put", "k", "v"));
         assertMatches("0 saved .*: \\d+ bytes from n1, checksum \\p{XDigit}{64}\n", kv("backup", file.toString()));
         assertMatches(
@@ -129,7 +128,8 @@ final class KvCommandIT {
         Path data = directory.resolve("restored");
         byte[] whole = Files.readAllBytes(file);
         Path cut = Files.write(directory.resolve("cut"), Arrays.copyOf(whole, whole.length - 1));
-        assertMatches("65 minos: The file .* is truncated .*\n", withoutNode("restore", cut, "--id=n1", "--data", data));
+        assertMatches(
+                "65 minos: The file .* is truncated .*\n", withoutNode("restore", cut, "--id=n1", "--data", data));
         assertMatches("65 minos: .* no such file .*\n", withoutNode("restore", data, "--id=n1", "--data", data));
         assertMatches("(?s)64 minos: Node id 'n 1'.*", withoutNode("restore", file, "--id=n 1", "--data", data));
         assertFalse(Files.exists(data));
@@ -225,7 +225,8 @@ final class KvCommandIT {
         }
 
         assertEquals("1 minos: 'boss' has no leader.\n", kv("elect", "boss"));
-        String said = kv("elect", "--ttl", "1h", "boss", "two", "--", "sh", "-c", "test -n \"$MINOS_LEADER_TOKEN\" && exit 7");
+        String said = kv(
+                "elect", "--ttl", "1h", "boss", "two", "--", "sh", "-c", "test -n \"$MINOS_LEADER_TOKEN\" && exit 7");
         assertTrue(said.startsWith("7 "), said);
     }
 }

@@ -87,7 +87,7 @@ final class MainTest {
                 "list           | etcd +(not )?installed",
                 "list scenarios | swizzle +\\w+ .*",
                 "list systems   | rqlite +(not )?installed +rqlited .*",
-                "list workloads | lock +hold, overstay, MODE-read +fencing, MODE",
+                "list workloads | mix: +hold, overstay, MODE-read",
                 "list faults    | pause \\S+ +yes .*",
             })
     void aListingHasItsRow(String arguments, String row) {

@@ -208,8 +208,10 @@ final class PlaygroundIT {
         Process cluster = shell.begin("exec ./minos cluster up --nodes 2", output);
         shell.await(cluster, output, "ready;");
         cluster.destroyForcibly().waitFor();
-        Await.until("the nodes and their guard to end", Duration.ofSeconds(30), () -> processesOf(directory)
-                .isEmpty());
+        Await.until(
+                "the nodes and their guard to end",
+                Duration.ofSeconds(30),
+                () -> processesOf(directory).isEmpty());
         assertEquals("No cluster runs.\n", shell.run("./minos cluster down").text());
         Shell.Said said = shell.run("./minos kv get a --endpoint n1; ./minos fault heal");
         assertTrue(said.text().contains("There is no node n1: no cluster runs."), said.text());

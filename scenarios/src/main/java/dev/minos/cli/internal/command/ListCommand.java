@@ -45,7 +45,7 @@ final class ListCommand implements Runnable {
             mixinStandardHelpOptions = true,
             description = "The workloads for a scenario's 'kind', and their operations.")
     void workloads() {
-        WorkloadListing.details(out());
+        WorkloadListing.details(out(), spec.commandLine().getErr());
     }
 
     @Command(

@@ -29,6 +29,7 @@ status:
 requests:
   read:
     # Minos checks that `consistent` reads are linearizable. Add `default` and `stale` if the store has them.
+    # A mode of any other name states what it claims, such as `guarantee: linearizable` or `guarantee: eventual`.
     consistent:
       get: /kv/{key}
       answers:
