@@ -50,6 +50,8 @@ record Hunter(Path directory) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
+                // As the launcher does: the optimizing compiler would take a core from the nodes.
+                "-XX:TieredStopAtLevel=1",
                 "-Dminos.node.archive=" + Build.own().archive(),
                 "-cp",
                 Build.own().classPath(),

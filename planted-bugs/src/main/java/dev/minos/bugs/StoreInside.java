@@ -7,6 +7,7 @@ import dev.minos.kv.store.Store;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteOptions;
@@ -21,23 +22,31 @@ public final class StoreInside {
     private StoreInside() {}
 
     /**
-     * Puts the changes of an unconditional write where reads find them.
+     * Puts the changes of unconditional writes where reads find them.
      *
      * @param live the node's {@code LiveStore}
      */
     public static void write(Object live, byte[] command) {
         try (WriteOptions withoutLog = new WriteOptions().setDisableWAL(true)) {
-            if (CommandCodec.decode(command) instanceof Command.Write write
-                    && write.conditions().isEmpty()) {
-                Store store = (Store) field(live, "store");
-                RocksDB db = (RocksDB) field(store, "db");
-                for (Change change : write.changes()) {
-                    put(db, withoutLog, change, store.applied().index() + 1);
-                }
+            Store store = (Store) field(live, "store");
+            RocksDB db = (RocksDB) field(store, "db");
+            for (Change change : unconditionalChanges(CommandCodec.decode(command))) {
+                put(db, withoutLog, change, store.applied().index() + 1);
             }
         } catch (IOException | RocksDBException | ReflectiveOperationException e) {
             throw new IllegalStateException("the bug could not get at the store", e);
         }
+    }
+
+    /** On a busy node most writes share their log entry with others. */
+    private static List<Change> unconditionalChanges(Command command) {
+        List<Command.Write> writes = command instanceof Command.Together together
+                ? together.writes()
+                : command instanceof Command.Write write ? List.of(write) : List.of();
+        return writes.stream()
+                .filter(write -> write.conditions().isEmpty())
+                .flatMap(write -> write.changes().stream())
+                .toList();
     }
 
     private static void put(RocksDB db, WriteOptions options, Change change, long version) throws RocksDBException {

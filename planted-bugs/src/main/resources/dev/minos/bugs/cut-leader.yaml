@@ -11,16 +11,18 @@ workload:
       rate: 100
       mix: {write: 6, cas: 2, delete: 1}
     - count: 6
-      rate: 150
+      rate: 60
       mix: {consistent-read: 1}
     - count: 3
       rate: 50
       mix: {stale-read: 1}
 warm-up: 1s
-time: 12s
+time: 20s
 schedule:
   - fault: isolate leader
-    for: 4s
-  - wait: 2s
+    for: 3s
+    until: {writes: 50, within: 7s}
+  - wait: 1s
+    until: {writes: 50, within: 5s}
 quiet: 1s
 expect: {consistent: linearizable, stale: any}

@@ -10,8 +10,14 @@ workload:
     - count: 3
       rate: 150
       mix: {consistent-read: 1, stale-read: 1}
-warm-up: 1s
-time: 8s
-plan: ['1s +1s kill all']
+warm-up: 0s
+time: 4s
+schedule:
+  - wait: 1s
+    until: {writes: 100, within: 15s}
+  - fault: kill all
+    for: 1s
+  - wait: 2s
+    until: {writes: 50, within: 15s}
 quiet: 1s
 expect: {consistent: linearizable, stale: any}

@@ -9,8 +9,8 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.statemachine.TransactionContext;
 
 /**
- * A leader that is cut off then holds what was never committed. What gives it away is mostly that it decides conditions by
- * that, and its followers do not.
+ * The leader returns a value that its followers do not have yet, and keeps it if the write is never committed. Both need
+ * a read while a write is uncommitted, so the scenario makes commits slow.
  */
 public final class DirtyRead extends PlantedBug {
     public DirtyRead() {
@@ -18,7 +18,7 @@ public final class DirtyRead extends PlantedBug {
                 "The leader puts a write into its store before it is committed",
                 Place.of("dev.minos.kv.raft.internal.group.KvStateMachine", "preAppendTransaction", 1),
                 Flaw.class,
-                Hunt.by("cut-leader.yaml").within(5));
+                Hunt.by("uncommitted.yaml"));
     }
 
     static final class Flaw {

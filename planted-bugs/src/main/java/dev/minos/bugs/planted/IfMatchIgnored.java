@@ -13,7 +13,7 @@ public final class IfMatchIgnored extends PlantedBug {
                 "If-Match with a version is taken for true whatever the version is",
                 Place.of("dev.minos.kv.store.Condition$VersionIn", "holds", 1),
                 Flaw.class,
-                Hunt.by("healthy").asking(new ByVersion()));
+                Hunt.by("contended").asking(new ByVersion()));
     }
 
     static final class Flaw {

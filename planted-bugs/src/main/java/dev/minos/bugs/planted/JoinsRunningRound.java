@@ -17,7 +17,7 @@ public final class JoinsRunningRound extends PlantedBug {
                 "A read shares a confirmation that had begun before the read arrived",
                 Place.of("dev.minos.kv.raft.SharedRounds", "join", 0),
                 Flaw.class,
-                Hunt.by("healthy"));
+                Hunt.by("slow-follower.yaml"));
     }
 
     /** The last confirmation that was begun, by who shares it. */

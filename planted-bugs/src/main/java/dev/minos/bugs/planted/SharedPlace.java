@@ -13,7 +13,7 @@ public final class SharedPlace extends PlantedBug {
                 "Keys are told apart by their first two bytes",
                 Place.of("dev.minos.kv.store.internal.Spaces", "data", 1),
                 Flaw.class,
-                Hunt.by("healthy"));
+                Hunt.by("halves"));
     }
 
     static final class Flaw {

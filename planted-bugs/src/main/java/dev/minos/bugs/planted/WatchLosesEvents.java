@@ -13,7 +13,7 @@ public final class WatchLosesEvents extends PlantedBug {
                 "A watch that goes on begins some log entries behind the one that its client saw last",
                 Place.of("dev.minos.kv.http.internal.watch.WatchCursor", "place", 2),
                 Flaw.class,
-                Hunt.by("watch").orAnyFailure());
+                Hunt.by("resumed-watches.yaml").orAnyFailure());
     }
 
     static final class Flaw {

@@ -13,7 +13,7 @@ public final class WatchRepeatsEvents extends PlantedBug {
                 "A watch that goes on tells some events again that its client has seen",
                 Place.of("dev.minos.kv.http.internal.watch.WatchCursor", "place", 2),
                 Flaw.class,
-                Hunt.by("watch").orAnyFailure());
+                Hunt.by("resumed-watches.yaml").orAnyFailure());
     }
 
     static final class Flaw {
