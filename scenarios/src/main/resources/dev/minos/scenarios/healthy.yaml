@@ -4,18 +4,19 @@ nodes: 3
 # Long enough that a busy machine causes no election, after which the old leader could serve a stale default read.
 node-options: {election-timeout: 1s..3s}
 workload:
-  keys: 30
+  # A follower lags by milliseconds only: it takes few keys and many stale reads to see that in every run.
+  keys: 8
   clients:
     # Each group has clients at every node, and they stay with their node whatever happens to it.
     - count: 6
       rate: 60
       mix: {write: 6, cas: 2, delete: 1, consistent-read: 3}
     - count: 3
-      rate: 60
-      mix: {default-read: 1}
+      rate: 50
+      mix: {default-read: 2, consistent-read: 1}
     - count: 3
       rate: 80
-      mix: {consistent-read: 1, stale-read: 1}
+      mix: {stale-read: 1}
 warm-up: 2s
 time: 6s
 quiet: 0s
