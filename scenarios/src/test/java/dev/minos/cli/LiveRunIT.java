@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.JvmUnderTest;
+import dev.minos.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -38,9 +39,10 @@ final class LiveRunIT {
               keys: 5
               clients:
                 - {count: 4, rate: 30, mix: {write: 1, consistent-read: 1, default-read: 1}}
-            warm-up: 1s
+            warm-up: 0s
             time: 10m
             schedule:
+              - {wait: 100ms, until: {writes: 20, within: 30s}}
               - {fault: isolate leader, for: 5m}
             expect: {consistent: linearizable, default: any}
             """;
@@ -108,15 +110,11 @@ final class LiveRunIT {
         return client.send(request, HttpResponse.BodyHandlers.ofString());
     }
 
-    private <T> T await(Supplier<@Nullable T> seen) throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        T found = seen.get();
-        while (found == null) {
-            assertTrue(System.nanoTime() < deadline && run != null && run.isAlive(), () -> read("err"));
-            Thread.sleep(50);
-            found = seen.get();
-        }
-        return found;
+    private <T> T await(Supplier<@Nullable T> seen) {
+        return Await.value(() -> "the run, which printed " + read("err"), PATIENCE, () -> {
+            assertTrue(run != null && run.isAlive(), () -> read("err"));
+            return seen.get();
+        });
     }
 
     private String read(String file) {

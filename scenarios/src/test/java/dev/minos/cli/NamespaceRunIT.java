@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minos.fault.Need;
 import dev.minos.fault.machine.Machine;
+import dev.minos.testing.TakesLong;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,11 +26,11 @@ final class NamespaceRunIT {
               clients:
                 - {count: 3, rate: 40, mix: {write: 3, cas: 1, consistent-read: 3}}
             warm-up: 1s
-            time: 5s
+            time: 3s
             schedule:
               - {faults: [delay appends followers 20ms, throttle one 100000B/s], for: 2s}
-              - {wait: 3s}
-            quiet: 1s
+              - {wait: 1s, until: {writes: 20, within: 15s}}
+            quiet: 0s
             node-options: {failpoints: 'true'}
             expect: {consistent: linearizable}
             """;
@@ -38,6 +39,7 @@ final class NamespaceRunIT {
     Path directory = Path.of("");
 
     @Test
+    @TakesLong
     void failpointsAndPacketsMeetInNamespaces() throws Exception {
         String obstacle = Machine.obstacle(Need.PACKETS);
         assumeTrue(obstacle == null, String.valueOf(obstacle));

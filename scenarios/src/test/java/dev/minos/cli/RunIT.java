@@ -13,6 +13,7 @@ import dev.minos.checker.Verdict;
 import dev.minos.fault.namespace.NamespaceTestbed;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
+import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,11 +24,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The command with real nodes, and what is left of it when it ends well, is asked to end, or is killed. */
 final class RunIT {
@@ -44,14 +48,32 @@ final class RunIT {
               clients:
                 - {count: 3, rate: 50, mix: {write: 3, cas: 1, delete: 1, consistent-read: 3}}
                 - {count: 3, rate: 50, mix: {default-read: 2, consistent-read: 1, stale-read: 1}}
-            warm-up: 1s
+            warm-up: 0s
             time: %s
             schedule:
-              - {fault: isolate leader, for: 3s}
-              - {wait: 1s}
-            quiet: 1s
+              - {wait: 100ms, until: {writes: 20, within: 30s}}
+              - {fault: isolate leader, for: 100ms, until: {writes: 20, within: 30s}}
+              - {wait: 500ms}
+            quiet: 0s
             stop-at-violation: true
             expect: {consistent: linearizable, default: any, stale: any}
+            """;
+
+    /** Can share the cluster of {@link #SHORT}, and reads keys of the same names before it writes them. */
+    private static final String HEALTHY = """
+            name: healthy
+            description: Nothing is broken.
+            nodes: 3
+            workload:
+              keys: 5
+              clients:
+                - {count: 3, rate: 50, mix: {write: 1, consistent-read: 3}}
+            warm-up: 0s
+            time: %s
+            schedule:
+              - {wait: 500ms, until: {writes: 30, within: 30s}}
+            quiet: 0s
+            expect: {consistent: linearizable}
             """;
 
     /** A deposed leader answers default reads from what it has for up to three seconds. */
@@ -66,11 +88,11 @@ final class RunIT {
               clients:
                 - {count: 3, rate: 50, mix: {write: 1, consistent-read: 1}}
                 - {count: 3, rate: 100, mix: {default-read: 1}}
-            warm-up: 5s
+            warm-up: 0s
             time: %s
             schedule:
+              - {wait: 1s, until: {writes: 30, within: 30s}}
               - {fault: isolate leader, for: 4s}
-              - {wait: 2s}
             quiet: 1s
             stop-at-violation: [default, consistent]
             expect: {consistent: linearizable, default: violation}
@@ -87,11 +109,12 @@ final class RunIT {
     }
 
     @Test
-    void shortScenarioIsJudgedAndLeavesNothingBehind() throws IOException, InterruptedException {
-        Process run = run("4s");
+    void twoScenariosShareAClusterAreJudgedAndLeaveNothingBehind() throws IOException, InterruptedException {
+        Process run = run("700ms", secondScenario());
         assertTrue(run.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS), this::output);
         assertEquals(ExitCode.AS_EXPECTED, run.exitValue(), this::output);
-        Path latest = directory.resolve("runs/latest");
+        Path suite = directory.resolve("runs/latest");
+        Path latest = suite.resolve("short");
         JsonNode verdict =
                 new ObjectMapper().readTree(latest.resolve("verdict.json").toFile());
         assertEquals("expected", verdict.path("outcome").asText());
@@ -105,15 +128,58 @@ final class RunIT {
         for (String mode : List.of("default", "consistent", "stale", "write")) {
             assertTrue(window.path("traffic").path(mode).path("invocations").asLong() > 0, window::toString);
         }
-        for (String file :
-                List.of("run.json", "faults.jsonl", "status.jsonl", "links.jsonl", "junit.xml", "report.html")) {
+        assertTrue(window.at("/traffic/write/oks").asLong() >= 20, "the fault lasts until the new leader has written");
+        for (String file : List.of("run.json", "faults.jsonl", "status.jsonl", "links.jsonl", "nodes/n1/node.log")) {
             assertTrue(Files.size(latest.resolve(file)) > 0, file);
         }
+        for (String file : List.of("junit.xml", "report.html")) {
+            assertTrue(Files.size(suite.resolve(file)) > 0, file);
+        }
         assertFalse(Files.exists(latest.resolve("nodes/n1/data")));
+
+        assertEquals("[]", verdict.path("earlierScenarios").toString());
+        JsonNode second = verdictOf(suite.resolve("healthy"));
+        assertEquals("[\"short\"]", second.path("earlierScenarios").toString());
+        assertEquals("linearizable", second.at("/modes/consistent/verdict").asText());
+        assertTrue(Files.exists(suite.resolve("healthy/nodes/n3/node.log")));
+        double utilization = second.at("/saturation/cpuUtilization").asDouble();
+        assertTrue(utilization > 0 && utilization <= 1, second::toString);
+        assertEquals(
+                verdict.at("/saturation/saturated").asBoolean()
+                        || second.at("/saturation/saturated").asBoolean(),
+                output().contains("the latencies are not the store's"),
+                this::output);
         assertGone();
     }
 
+    @ParameterizedTest
+    @CsvSource({"linearizable, --fresh-clusters, 0", "violation, --no-preflight, 1"})
+    @TakesLong
+    void theNextClusterIsFreshOnRequestAndAfterAnUnexpectedResult(String expected, String option, int exitCode)
+            throws IOException, InterruptedException {
+        String first = HEALTHY.replace("healthy", "first").replace("linearizable", expected);
+        Process run = runOf(first, "500ms", secondScenario(), option, "--nodes", "1");
+        assertTrue(run.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS), this::output);
+        assertEquals(exitCode, run.exitValue(), this::output);
+
+        JsonNode second = verdictOf(directory.resolve("runs/latest/healthy"));
+        assertEquals("expected", second.path("outcome").asText());
+        assertEquals("[]", second.path("earlierScenarios").toString());
+        assertEquals(exitCode != 0, Files.exists(directory.resolve("runs/latest/first/nodes/n1/data")));
+        assertGone();
+    }
+
+    private String secondScenario() throws IOException {
+        return Files.writeString(directory.resolve("second.yaml"), String.format(HEALTHY, "500ms"))
+                .toString();
+    }
+
+    private static JsonNode verdictOf(Path run) throws IOException {
+        return new ObjectMapper().readTree(run.resolve("verdict.json").toFile());
+    }
+
     @Test
+    @TakesLong
     void runEndsAtTheFirstViolation() throws IOException, InterruptedException {
         Process run = runOf(STALE, "100s");
         assertTrue(run.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS), this::output);
@@ -140,7 +206,7 @@ final class RunIT {
 
     @Test
     void terminatedRunStopsItsNodesAndJudgesWhatItHas() throws IOException, InterruptedException {
-        assertTerminatedRunIsJudged("proxy");
+        assertTerminatedRunIsJudged(runOf(HEALTHY, "60s", "--nodes", "1"));
     }
 
     @Test
@@ -148,11 +214,10 @@ final class RunIT {
     void terminatedRunInNamespacesStopsItsNodesAndJudgesWhatItHas() throws IOException, InterruptedException {
         String obstacle = NamespaceTestbed.obstacle();
         assumeTrue(obstacle == null, String.valueOf(obstacle));
-        assertTerminatedRunIsJudged("namespace");
+        assertTerminatedRunIsJudged(run("60s", "--network", "namespace"));
     }
 
-    private void assertTerminatedRunIsJudged(String network) throws IOException, InterruptedException {
-        Process run = run("60s", "--network", network);
+    private void assertTerminatedRunIsJudged(Process run) throws IOException, InterruptedException {
         awaitTraffic();
         run.destroy();
         assertTrue(run.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS), this::output);
@@ -167,9 +232,9 @@ final class RunIT {
     @Test
     @TakesLong
     void endlessRunThatIsStoppedGivesItsVerdict() throws IOException, InterruptedException {
-        Process run = runOf(SHORT.replace("isolate leader", "isolate follower") + "endless: true\n", "1h");
+        Process run = runOf(SHORT.replace("isolate leader, for: 100ms", "isolate follower, for: 3s") + "endless: true\n", "1h");
         Path faults = directory.resolve("runs/latest/faults.jsonl");
-        await(() -> read(faults).contains("\"phase\":\"healed\""));
+        await("a healed fault", () -> read(faults).contains("\"phase\":\"healed\""));
         run.destroy();
         assertTrue(run.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS), this::output);
         assertEquals(ExitCode.AS_EXPECTED, run.exitValue(), this::output);
@@ -178,7 +243,7 @@ final class RunIT {
 
     @Test
     void killedTestbedLeavesNoProcessAndAHistoryThatCanBeJudged() throws IOException, InterruptedException {
-        Process run = run("60s");
+        Process run = runOf(HEALTHY, "60s", "--nodes", "1");
         awaitTraffic();
         run.destroyForcibly();
         assertTrue(run.waitFor(10, TimeUnit.SECONDS));
@@ -211,33 +276,21 @@ final class RunIT {
         return command.process();
     }
 
-    private void awaitTraffic() throws InterruptedException {
+    private void awaitTraffic() {
         Path history = directory.resolve("runs/latest/history.jsonl");
-        await(() -> {
-            try {
-                return Files.exists(history) && Files.size(history) > 40_000;
-            } catch (IOException e) {
-                return false;
-            }
+        await("traffic", () -> Files.exists(history) && Files.size(history) > 40_000);
+    }
+
+    private void await(String what, Callable<Boolean> condition) {
+        Await.until(() -> what + ": " + output(), PATIENCE, () -> {
+            assertTrue(started.get(0).isAlive(), this::output);
+            return condition.call();
         });
     }
 
-    private void await(BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < deadline, this::output);
-            assertTrue(started.get(0).isAlive(), this::output);
-            Thread.sleep(50);
-        }
-    }
-
     /** No process whose command line names this test's directory. */
-    private void assertGone() throws InterruptedException {
-        long deadline = System.nanoTime() + GONE_WITHIN.toNanos();
-        while (!left().isEmpty()) {
-            assertTrue(System.nanoTime() < deadline, () -> "still there: " + left());
-            Thread.sleep(50);
-        }
+    private void assertGone() {
+        Await.until(() -> "the end of " + left(), GONE_WITHIN, () -> left().isEmpty());
     }
 
     /** From /proc, because the JDK cuts long command lines. */

@@ -12,6 +12,7 @@ import dev.minos.fault.FaultLog;
 import dev.minos.fault.Injection;
 import dev.minos.fault.Injector;
 import dev.minos.history.Outcome;
+import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import java.io.File;
 import java.io.IOException;
@@ -43,7 +44,7 @@ class MinosSystemIT {
 
     @Test
     void aFollowerThatCannotReachTheLeaderConfirmsNoReadAndStillRedirectsToTheAddressOfClients() throws Exception {
-        try (MinosSystem system = system(3, Map.of("election-timeout", "20s..40s"))) {
+        try (MinosSystem system = system(3, Map.of("election-timeout", "20s..40s", "failpoints", "true"))) {
             system.start(PATIENCE);
             Cluster cluster = system.cluster();
             String leader = Objects.requireNonNull(cluster.leader());
@@ -56,9 +57,9 @@ class MinosSystemIT {
                     Injector injector = new Injector(cluster, log, 7)) {
                 // Clients are not cut from anybody: the write is redirected to where the leader listens for them.
                 Request.Write write = new Request.Write("k", "1");
-                await(() -> client.execute(write).outcome() == Outcome.OK);
+                Await.until("an acknowledged write", () -> client.execute(write).outcome() == Outcome.OK);
                 Request.Read read = new Request.Read("k", "consistent");
-                await(() -> Objects.equals(client.execute(read).value(), "1"));
+                Await.until("a consistent read", () -> Objects.equals(client.execute(read).value(), "1"));
 
                 // The follower goes on believing in its leader for longer than this test takes.
                 Injection cut = injector.inject(Fault.parse("cut " + follower + ">" + leader));
@@ -66,12 +67,34 @@ class MinosSystemIT {
                 assertEquals(Outcome.FAIL, client.execute(read).outcome());
                 assertEquals(Outcome.OK, client.execute(write).outcome());
                 cut.close();
-                await(() -> Objects.equals(client.execute(read).value(), "1"));
+                Await.until("a consistent read", () -> Objects.equals(client.execute(read).value(), "1"));
             }
+            assertFailpointAndTransferTakeEffect(system);
+        }
+    }
+
+    /** A sample of {@link #faultsOfRaftShowInWhatTheMembersSay} that needs no cluster of its own. */
+    private static void assertFailpointAndTransferTakeEffect(MinosSystem system) throws IOException {
+        try (FaultLog log = FaultLog.unwritten(System::nanoTime);
+                Injector injector = new Injector(system.cluster(), log, 7)) {
+            List<FaultLog.Entry> entries = new CopyOnWriteArrayList<>();
+            log.onEntry(entries::add);
+            try (Injection slow = injector.inject(Fault.parse("delay appends followers 20ms"))) {
+                assertTrue(slow.isInstalled(), entries::toString);
+                write(system, "slowly");
+            }
+            String hits = String.valueOf(entries.get(1).evidence());
+            assertTrue(hits.matches(".*the rule hit [1-9]\\d* times.*"), hits);
+            String before = Objects.requireNonNull(system.cluster().leader());
+            try (Injection transfer = injector.inject(Fault.parse("transfer followers"))) {
+                assertTrue(transfer.isInstalled(), entries::toString);
+            }
+            assertNotEquals(before, system.cluster().leader());
         }
     }
 
     @Test
+    @TakesLong
     void faultsOfRaftShowInWhatTheMembersSay() throws Exception {
         Map<String, String> options = Map.of("failpoints", "true", "snapshot-every", "100", "segment-bytes", "16384");
         try (MinosSystem system = system(3, options)) {
@@ -124,14 +147,11 @@ class MinosSystemIT {
                 // A node that is still catching up takes no snapshot.
                 awaitEverywhere(system, "x".repeat(200) + 299);
                 // Nor does one that has just sent its snapshot to another.
-                long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-                boolean taken = false;
-                while (!taken && System.nanoTime() < deadline) {
+                Await.until(() -> "a snapshot at every node: " + entries, PATIENCE, () -> {
                     try (Injection snapshots = injector.inject(Fault.parse("snapshot all"))) {
-                        taken = snapshots.isInstalled();
+                        return snapshots.isInstalled();
                     }
-                }
-                assertTrue(taken, entries.toString());
+                });
                 injector.inject(Fault.parse("purge all")).close();
                 String someone = system.nodes().get(0);
                 assertTrue(snapshots(system, someone) > 0);
@@ -166,7 +186,7 @@ class MinosSystemIT {
                     Reply lost = client.execute(new Request.Write("k", "for nobody to write down"));
                     assertEquals(Outcome.INFO, lost.outcome());
                 }
-                await(() -> crash.nodes().stream()
+                Await.until("the crash", () -> crash.nodes().stream()
                         .noneMatch(node -> cluster.process(node).isAlive()));
                 crash.close();
                 assertEquals(
@@ -179,6 +199,7 @@ class MinosSystemIT {
     }
 
     @Test
+    @TakesLong
     void aSpareNodeIsAddedAndObeysItsLinks() throws Exception {
         Map<String, String> options = Map.of("spares", "1", "election-timeout", "1s..2s");
         try (MinosSystem system = system(4, options)) {
@@ -251,7 +272,7 @@ class MinosSystemIT {
     }
 
     private static void write(MinosSystem system, String value) {
-        await(() -> system.nodes().stream().anyMatch(node -> {
+        Await.until("an acknowledged write", () -> system.nodes().stream().anyMatch(node -> {
             try (SystemClient client = system.client(node, Duration.ofSeconds(5))) {
                 return client.execute(new Request.Write("k", value)).outcome() == Outcome.OK;
             }
@@ -261,17 +282,9 @@ class MinosSystemIT {
     private static void awaitEverywhere(MinosSystem system, String value) {
         for (String node : system.nodes()) {
             try (SystemClient client = system.client(node, Duration.ofSeconds(5))) {
-                await(() -> value.equals(
+                Await.until(value + " at " + node, () -> value.equals(
                         client.execute(new Request.Read("k", "consistent")).value()));
             }
-        }
-    }
-
-    static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < deadline, "waited in vain");
-            LockSupport.parkNanos(50_000_000);
         }
     }
 }

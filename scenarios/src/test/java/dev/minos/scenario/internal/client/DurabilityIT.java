@@ -16,6 +16,7 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.Rig;
 import dev.minos.system.SystemClient;
+import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -236,16 +237,17 @@ class DurabilityIT {
         return clients.stream().mapToLong(figure).sum();
     }
 
-    private void await(String what, BooleanSupplier condition) throws IOException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!condition.getAsBoolean()) {
+    private void await(String what, BooleanSupplier condition) {
+        Await.until(() -> what + ": " + system.states(), PATIENCE, () -> {
+            if (condition.getAsBoolean()) {
+                return true;
+            }
             for (String node : system.nodes()) {
                 int code = system.cluster().process(node).exitCode().orElse(KILLED);
                 assertEquals(KILLED, code, () -> node + " ended while waiting for " + what + ": " + lastLines(node));
             }
-            assertTrue(System.nanoTime() < deadline, "waited in vain for " + what + ": " + system.states());
             clients.forEach(client -> assertNull(client.trouble(), "a client gave up"));
-            LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
-        }
+            return false;
+        });
     }
 }
