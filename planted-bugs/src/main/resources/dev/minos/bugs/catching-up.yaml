@@ -19,7 +19,7 @@ schedule:
   # Enough writes for several snapshots and more than one log file.
   - fault: kill n3
     for: 3s
-    until: {writes: 500, within: 20s}
+    until: {writes: 350, within: 20s}
   - wait: 2500ms
     until: {writes: 300, within: 15s}
 quiet: 0s

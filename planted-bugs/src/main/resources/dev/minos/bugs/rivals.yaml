@@ -7,24 +7,31 @@ workload:
   timeout: 1s
   clients:
     - count: 5
-      rate: 100
+      rate: 30
       mix: {write: 6, delete: 1, consistent-read: 3}
     - count: 5
-      rate: 100
+      rate: 30
       mix: {consistent-read: 1, stale-read: 1}
-warm-up: 2s
-time: 28s
-plan:
-  # Only n1 and n2 stand for election. Votes take their time, so that both are asked for before either is given.
-  - '0s +27s block elections n3,n4'
-  - '0s +27s delay votes n3,n4 100ms'
-  - '0s +27s delay appends n3,n4 from n1,n2 150ms'
-  - '0s +27s cut n1>n2 n2>n1'
-  - '2s +500ms transfer n5'
-  - '4s +4s isolate n5'
-  - '10s +500ms transfer n5'
-  - '12s +4s isolate n5'
-  - '18s +500ms transfer n5'
-  - '20s +4s isolate n5'
+warm-up: 1s
+time: 40s
+schedule:
+  # Voting for n5 restarts the election timers of all other nodes at the same moment.
+  - fault: transfer n5
+    for: 200ms
+  - wait: 500ms
+    until: {writes: 10, within: 5s}
+  - faults:
+      # Only n1 and n2 can become candidates.
+      - block elections n3,n4
+      # The voters' logs fall behind those of both candidates, so that they may vote for either.
+      - cut n5<>n3 n5<>n4
+      - cut n1<>n2
+      # Both candidates ask before either has an answer, and before the voters hear of a new leader.
+      - delay votes n3,n4 200ms
+      - delay appends n3,n4 from n1,n2 200ms
+      - isolate n5
+    for: 3s
+  - wait: 500ms
+    until: {writes: 10, within: 5s}
 quiet: 1s
 expect: {consistent: linearizable, stale: any}
