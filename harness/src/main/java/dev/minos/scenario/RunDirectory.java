@@ -1,13 +1,11 @@
 package dev.minos.scenario;
 
 import dev.minos.fault.Trees;
+import dev.minos.scenario.internal.file.AtomicFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -122,25 +120,10 @@ public record RunDirectory(Path path) {
         }
     }
 
-    /** Writes a file as a whole: nobody ever reads half of it. */
-    public static void write(Path file, String text) throws IOException {
-        Path part = file.resolveSibling(file.getFileName() + ".part");
-        Files.writeString(part, text, StandardCharsets.UTF_8);
-        move(part, file);
-    }
-
     private static void point(Path link, Path target) throws IOException {
         Path fresh = link.resolveSibling(".latest-" + ProcessHandle.current().pid());
         Files.deleteIfExists(fresh);
         Files.createSymbolicLink(fresh, target);
-        move(fresh, link);
-    }
-
-    private static void move(Path from, Path to) throws IOException {
-        try {
-            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } catch (AtomicMoveNotSupportedException e) {
-            Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
-        }
+        AtomicFiles.move(fresh, link);
     }
 }

@@ -5,6 +5,7 @@ import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.file.AtomicFiles;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.reuse.SharedCluster;
@@ -125,7 +126,7 @@ public final class ScenarioRun {
                 ? facts.setup().systems().make(facts.scenario(), directory)
                 : shared.lease(facts.scenario(), directory)) {
             facts = facts.on(system);
-            RunDirectory.write(directory.scenario(), ScenarioYaml.text(facts.scenario()));
+            AtomicFiles.write(directory.scenario(), ScenarioYaml.text(facts.scenario()));
             if (!facts.setup().drawn()) {
                 requireBearable(system.cluster());
             }
@@ -142,7 +143,7 @@ public final class ScenarioRun {
         }
         state.enter("judging");
         RunResult result = conclude(observed);
-        written(() -> RunDirectory.write(directory.verdict(), RunJson.verdict(result)));
+        written(() -> AtomicFiles.write(directory.verdict(), RunJson.verdict(result)));
         if (result.conclusion() == Conclusion.EXPECTED) {
             if (shared == null) {
                 directory.forgetData();
@@ -216,22 +217,17 @@ public final class ScenarioRun {
                 .until(observed.online().stop());
         List<String> untested = new ArrayList<>(
                 WorkloadCheck.untested(scenario.workload().kind(), observed.history(), modes, traffic.windows()));
-        Stream.ofNullable(traffic.detour(observed.faults(), observed.linkBytes())).forEach(untested::add);
+        Stream.ofNullable(traffic.detour(observed.faults(), observed.linkBytes()))
+                .forEach(untested::add);
         Verdicts.Found found = observed.found()
                 .and(stalls(observed), observed.machine())
-                .and(new Verdicts.Found(
-                        List.of(),
-                        untested,
-                        List.of()));
+                .and(new Verdicts.Found(List.of(), untested, List.of()));
         Verdicts.Said said = Verdicts.of(scenario, modes, traffic, found, state.interrupted())
                 .with(observed.lostWrites(), scenario)
                 .after(observed.online(), modes, observed.begunNanos());
         String remark = WorkloadCheck.remark(scenario.workload().kind(), observed.history());
-        return result(said,
-                remark.isEmpty() ? said.sentence() : said.sentence() + " " + remark,
-                modes,
-                traffic,
-                observed);
+        return result(
+                said, remark.isEmpty() ? said.sentence() : said.sentence() + " " + remark, modes, traffic, observed);
     }
 
     /** Of a run without end there is no history to judge: what was decided while it went on is the verdict. */

@@ -2,6 +2,7 @@ package dev.minos.scenario;
 
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Plan;
+import dev.minos.scenario.internal.file.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -97,7 +98,7 @@ public final class ShrinkRun {
     /** The file of the smallest scenario, in the directory of the shrinking. */
     public Path write(Scenario smallest) throws IOException {
         Path file = directory.path().resolve(smallest.name() + ".yaml");
-        RunDirectory.write(file, ScenarioYaml.text(smallest));
+        AtomicFiles.write(file, ScenarioYaml.text(smallest));
         return file;
     }
 

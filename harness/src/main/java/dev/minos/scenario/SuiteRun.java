@@ -1,6 +1,7 @@
 package dev.minos.scenario;
 
 import dev.minos.fault.CannotInjectException;
+import dev.minos.scenario.internal.file.AtomicFiles;
 import dev.minos.scenario.internal.output.JUnitXml;
 import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.reuse.ReusePolicy;
@@ -143,7 +144,7 @@ public final class SuiteRun {
     /** What has been found must not be lost with a disk that is full. */
     private void write(Path file, String text) {
         try {
-            RunDirectory.write(file, text);
+            AtomicFiles.write(file, text);
             unwritten.remove(file);
         } catch (IOException e) {
             unwritten.put(file, e);
@@ -189,7 +190,7 @@ public final class SuiteRun {
             String unsaid = scenario.unsaid();
             String obstacle = unsaid == null ? setup.systems().obstacle(scenario.needs()) : unsaid;
             if (obstacle != null) {
-                RunDirectory.write(own.scenario(), ScenarioYaml.text(scenario));
+                AtomicFiles.write(own.scenario(), ScenarioYaml.text(scenario));
                 return skipped(scenario, own, obstacle);
             }
             long seed = scenario.seedOr(seedOf(scenario));

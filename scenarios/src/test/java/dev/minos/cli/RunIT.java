@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -232,7 +231,8 @@ final class RunIT {
     @Test
     @TakesLong
     void endlessRunThatIsStoppedGivesItsVerdict() throws IOException, InterruptedException {
-        Process run = runOf(SHORT.replace("isolate leader, for: 100ms", "isolate follower, for: 3s") + "endless: true\n", "1h");
+        Process run = runOf(
+                SHORT.replace("isolate leader, for: 100ms", "isolate follower, for: 3s") + "endless: true\n", "1h");
         Path faults = directory.resolve("runs/latest/faults.jsonl");
         await("a healed fault", () -> read(faults).contains("\"phase\":\"healed\""));
         run.destroy();

@@ -23,8 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -59,7 +57,9 @@ class MinosSystemIT {
                 Request.Write write = new Request.Write("k", "1");
                 Await.until("an acknowledged write", () -> client.execute(write).outcome() == Outcome.OK);
                 Request.Read read = new Request.Read("k", "consistent");
-                Await.until("a consistent read", () -> Objects.equals(client.execute(read).value(), "1"));
+                Await.until(
+                        "a consistent read",
+                        () -> Objects.equals(client.execute(read).value(), "1"));
 
                 // The follower goes on believing in its leader for longer than this test takes.
                 Injection cut = injector.inject(Fault.parse("cut " + follower + ">" + leader));
@@ -67,7 +67,9 @@ class MinosSystemIT {
                 assertEquals(Outcome.FAIL, client.execute(read).outcome());
                 assertEquals(Outcome.OK, client.execute(write).outcome());
                 cut.close();
-                Await.until("a consistent read", () -> Objects.equals(client.execute(read).value(), "1"));
+                Await.until(
+                        "a consistent read",
+                        () -> Objects.equals(client.execute(read).value(), "1"));
             }
             assertFailpointAndTransferTakeEffect(system);
         }
@@ -186,8 +188,10 @@ class MinosSystemIT {
                     Reply lost = client.execute(new Request.Write("k", "for nobody to write down"));
                     assertEquals(Outcome.INFO, lost.outcome());
                 }
-                Await.until("the crash", () -> crash.nodes().stream()
-                        .noneMatch(node -> cluster.process(node).isAlive()));
+                Await.until(
+                        "the crash",
+                        () -> crash.nodes().stream()
+                                .noneMatch(node -> cluster.process(node).isAlive()));
                 crash.close();
                 assertEquals(
                         FaultLog.Phase.HEALED, entries.get(entries.size() - 1).phase());
@@ -272,18 +276,22 @@ class MinosSystemIT {
     }
 
     private static void write(MinosSystem system, String value) {
-        Await.until("an acknowledged write", () -> system.nodes().stream().anyMatch(node -> {
-            try (SystemClient client = system.client(node, Duration.ofSeconds(5))) {
-                return client.execute(new Request.Write("k", value)).outcome() == Outcome.OK;
-            }
-        }));
+        Await.until(
+                "an acknowledged write",
+                () -> system.nodes().stream().anyMatch(node -> {
+                    try (SystemClient client = system.client(node, Duration.ofSeconds(5))) {
+                        return client.execute(new Request.Write("k", value)).outcome() == Outcome.OK;
+                    }
+                }));
     }
 
     private static void awaitEverywhere(MinosSystem system, String value) {
         for (String node : system.nodes()) {
             try (SystemClient client = system.client(node, Duration.ofSeconds(5))) {
-                Await.until(value + " at " + node, () -> value.equals(
-                        client.execute(new Request.Read("k", "consistent")).value()));
+                Await.until(
+                        value + " at " + node,
+                        () -> value.equals(client.execute(new Request.Read("k", "consistent"))
+                                .value()));
             }
         }
     }

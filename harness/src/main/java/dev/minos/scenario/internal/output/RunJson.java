@@ -14,13 +14,13 @@ import dev.minos.scenario.MeasuresJson;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.RunConditions;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Saturation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Suite;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.file.AtomicFiles;
 import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
@@ -68,7 +68,7 @@ public final class RunJson {
         root.put("java", Runtime.version().toString())
                 .put("version", VERSION)
                 .put("command", run.setup().command());
-        RunDirectory.write(run.directory().run(), pretty(root));
+        AtomicFiles.write(run.directory().run(), pretty(root));
     }
 
     /** What a later check needs to ask the workload's checker the same questions. */
@@ -209,7 +209,10 @@ public final class RunJson {
         Counterexample example = violation.example();
         if (example != null) {
             ObjectNode types = json.putObject("roleTypes");
-            violation.operations().forEach(index -> types.put(index.toString(), example.roleOf(index).label()));
+            violation
+                    .operations()
+                    .forEach(index ->
+                            types.put(index.toString(), example.roleOf(index).label()));
         }
         return json;
     }

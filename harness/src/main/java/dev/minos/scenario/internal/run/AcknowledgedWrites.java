@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.run;
 
 import dev.minos.history.Operation;
 import dev.minos.history.RecordedEvent;
+import dev.minos.scenario.WorkloadKind;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -14,11 +15,17 @@ final class AcknowledgedWrites implements Consumer<RecordedEvent> {
     /** The processes whose open operation is a write that was invoked since the reset. */
     private final Set<Integer> writing = new HashSet<>();
 
+    private final WorkloadKind kind;
     private long count;
+
+    AcknowledgedWrites(WorkloadKind kind) {
+        this.kind = kind;
+    }
 
     @Override
     public void accept(RecordedEvent event) {
-        if (event.mode() == null && !event.f().equals(Operation.READ)) {
+        // A transaction has a mode and writes too.
+        if (event.mode() == null ? !event.f().equals(Operation.READ) : kind.writes(event.f())) {
             write(event);
         }
     }

@@ -61,7 +61,7 @@ public final class RunExecution {
     private final @Nullable RunningTally tally;
 
     private final AtomicReference<OnlineResult.@Nullable Stop> stop = new AtomicReference<>();
-    private final AcknowledgedWrites writes = new AcknowledgedWrites();
+    private final AcknowledgedWrites writes;
     private final RunDisplays displays;
     private volatile @Nullable Injector activeInjector;
     private @Nullable Saturation saturation;
@@ -71,14 +71,13 @@ public final class RunExecution {
         this.displays = displays;
         this.run = run;
         this.scenario = run.scenario();
+        this.writes = new AcknowledgedWrites(scenario.workload().kind());
         this.system = system;
         this.supervisor = new Supervisor(system, scenario.breaks());
         this.state = state;
         this.complaints = new NodeFailures(run, system, state);
         this.timeline = new FaultTimeline(scenario.timing().endless());
-        this.tally = scenario.timing().endless()
-                ? new RunningTally(system.voters(), scenario)
-                : null;
+        this.tally = scenario.timing().endless() ? new RunningTally(system.voters(), scenario) : null;
     }
 
     /** How it went when the clients had stopped. */

@@ -4,10 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.history.RecordedEvent;
 import dev.minos.history.RecordedEvent.Type;
+import dev.minos.scenario.internal.workload.RegisterWorkload;
 import org.junit.jupiter.api.Test;
 
 final class AcknowledgedWritesTest {
-    private final AcknowledgedWrites writes = new AcknowledgedWrites();
+    private final AcknowledgedWrites writes = new AcknowledgedWrites(new RegisterWorkload());
 
     private void events(int process, String f, Type... types) {
         for (Type type : types) {

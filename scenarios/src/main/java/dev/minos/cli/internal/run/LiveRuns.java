@@ -217,6 +217,10 @@ final class LiveRuns implements LiveServer.Source {
         if (!result.violations().isEmpty()) {
             return result.violations().get(0).sentence();
         }
+        if (!result.anomalies().isEmpty()) {
+            return result.anomalies().get(0).name() + ": "
+                    + result.anomalies().get(0).description();
+        }
         String reason = result.reason();
         return reason == null ? result.size().operations() + " operations" : reason;
     }

@@ -1,14 +1,11 @@
 package dev.minos.cli.internal.run;
 
-import dev.minos.checker.Counterexample;
 import dev.minos.cli.internal.support.Interruption;
-import dev.minos.cli.internal.support.OperationPicture;
 import dev.minos.cli.internal.support.Terminal;
+import dev.minos.cli.internal.support.ViolationText;
 import dev.minos.report.LiveServer;
 import dev.minos.report.ReportPage;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.Expectation;
-import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Progress;
 import dev.minos.scenario.Reason;
 import dev.minos.scenario.ResultsJson;
@@ -194,19 +191,7 @@ final class Running {
         }
         ConditionsText.of(result).forEach(line -> terminal.printf("%-16s %s%n", "", line));
         tellUnexplained(result.unexplained());
-        for (ModeResult mode : result.modes()) {
-            // Where anything may happen nobody wants to be shown each thing that did; the page has it.
-            if (mode.expectation() != Expectation.ANY && !mode.violations().isEmpty()) {
-                ModeResult.Violation violation = mode.violations().get(0);
-                terminal.println();
-                terminal.println("  " + violation.sentence());
-                Counterexample example = violation.example();
-                if (example != null) {
-                    OperationPicture.draw(example).forEach(line -> terminal.println("  " + line));
-                }
-                terminal.println();
-            }
-        }
+        ViolationText.lines(result.modes(), result.directory()).forEach(terminal::println);
         terminal.flush();
     }
 
