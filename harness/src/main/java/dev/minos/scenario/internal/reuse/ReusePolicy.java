@@ -1,8 +1,8 @@
 package dev.minos.scenario.internal.reuse;
 
 import dev.minos.scenario.Scenario;
-import dev.minos.system.Build;
 import dev.minos.system.LogRules;
+import dev.minos.system.SystemFactory;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.Set;
@@ -18,7 +18,7 @@ public final class ReusePolicy {
     private static final Set<String> TRANSIENT_FAULTS =
             Set.of("partition", "isolate", "cut", "slow", "pause", "kill", "stop", "restart", "roll", "transfer");
     /** Options that make a cluster's members or program change during a run. */
-    private static final Set<String> STATEFUL_OPTIONS = Set.of(Build.UPGRADE, "spares", "failpoints");
+    private static final Set<String> STATEFUL_OPTIONS = Set.of(SystemFactory.UPGRADE_OPTION, "spares", "failpoints");
     /** The other workloads use state that a key prefix does not separate: idempotency keys, expiry, the change log. */
     private static final String WORKLOAD = "registers";
 

@@ -144,7 +144,6 @@ final class SharedClusterTest {
             nodes: 3 | nodes: 3;seed: 4                               | false
             nodes: 3 | nodes: 3;evidence: snapshot installed          | false
             nodes: 3 | nodes: 3;endless: true                         | false
-            keys: 3  | kind: pages;  keys: 3                          | false
             kill n1  | wipe n1                                        | false
             kill n1  | remove n1                                      | false
             kill n1  | clock n1 +1h                                   | false
@@ -156,6 +155,13 @@ final class SharedClusterTest {
         Scenario other = scenario(SCENARIO.replace(from, to.replace(';', '\n')));
         assertEquals(shares, ReusePolicy.canShare(plain, other));
         assertEquals(shares, ReusePolicy.canShare(other, plain));
+    }
+
+    @Test
+    void otherWorkloadsDoNotShare() throws IOException {
+        Scenario counter =
+                scenario(SCENARIO.replace("keys: 3", "kind: counter\n  keys: 3").replace("write: 1", "add: 1"));
+        assertFalse(ReusePolicy.canShare(counter, counter));
     }
 
     @Test
