@@ -13,6 +13,9 @@ import java.util.Map;
 public final class Fixtures {
     static final String HOSTILE = "<img src=x onerror=alert(1)></script><script>document.title='owned'</script>";
 
+    /** Enough for every chart to have points. */
+    private static final int FEW = 600;
+
     private Fixtures() {}
 
     static Path ok(Path directory) {
@@ -21,23 +24,26 @@ public final class Fixtures {
         fixture.mode("consistent", "linearizable", "linearizable", true);
         fixture.mode("default", "linearizable", "linearizable", true);
         RunFixture.stale(fixture.mode("stale", "linearizable", "any", true), 1_509, 0, 0);
-        return fixture.traffic(6_000, 10, 30 * S, List.of())
+        return fixture.traffic(FEW, 10, 30 * S, List.of())
                 .status(30 * S, 40 * S, 40 * S, 40 * S)
                 .write();
     }
 
     /** The leader n3 is cut off; its default read is stale, as the scenario is meant to show. */
     static Path violated(Path directory) {
-        return violated(directory, "isolated-leader", "v41", "v42", "k7").write();
+        return violated(directory, FEW);
     }
 
-    private static RunFixture violated(Path directory, String scenario, String old, String young, String key) {
-        RunFixture fixture = new RunFixture(directory, scenario);
+    static Path violated(Path directory, int operations) {
+        return violated(new RunFixture(directory, "isolated-leader"), operations, "v41", "v42", "k7").write();
+    }
+
+    private static RunFixture violated(RunFixture fixture, int operations, String old, String young, String key) {
         Op first = new Op(900, "write", key, old, null, "n3", 11_000 * MS, 11_004 * MS, "ok");
         Op lost = new Op(903, "write", key, young + "-lost", null, "n3", 12_400 * MS, 14_400 * MS, "info");
         Op second = new Op(901, "write", key, young, null, "n1", 13_700 * MS, 13_707 * MS, "ok");
         Op stale = new Op(902, "read", key, old, "default", "n3", 15_507 * MS, 15_508 * MS, "ok");
-        fixture.traffic(6_000, 10, 30 * S, List.of(new long[] {12 * S, 18 * S}))
+        fixture.traffic(operations, 10, 30 * S, List.of(new long[] {12 * S, 18 * S}))
                 .op(first)
                 .op(lost)
                 .op(second)
@@ -66,7 +72,7 @@ public final class Fixtures {
     }
 
     static Path forbidden(Path directory) {
-        RunFixture fixture = violated(directory, "paused-leader", "v41", "v42", "k7");
+        RunFixture fixture = violated(new RunFixture(directory, "paused-leader"), FEW, "v41", "v42", "k7");
         fixture.verdict("violated", "paused-leader: default reads were stale, which this scenario forbids.");
         ObjectNode mode = (ObjectNode) fixture.verdict.path("modes").path("default");
         mode.put("expectation", "linearizable").put("met", false);
@@ -79,7 +85,7 @@ public final class Fixtures {
         fixture.verdict("expected", "");
         fixture.mode("consistent", "linearizable", "linearizable", true);
         fixture.mode("default", "linearizable", "linearizable", true);
-        return fixture.traffic(5_000, 10, 30 * S, List.of(new long[] {12 * S, 18 * S}))
+        return fixture.traffic(FEW, 10, 30 * S, List.of(new long[] {12 * S, 18 * S}))
                 .write();
     }
 
@@ -89,7 +95,7 @@ public final class Fixtures {
         fixture.mode("consistent", "unknown", "linearizable", false)
                 .put("reason", "60 s were not enough: 11 of 24 keys are decided, k3 is the hardest");
         fixture.mode("default", "linearizable", "any", true);
-        return fixture.traffic(2_000, 5, 10 * S, List.of())
+        return fixture.traffic(FEW, 5, 10 * S, List.of())
                 .fault(1, "partition n1,n2 | n3,n4,n5", "halves", 2 * S, 6 * S)
                 .write();
     }
@@ -101,7 +107,7 @@ public final class Fixtures {
 
     static Path hostile(Path directory) {
         RunFixture fixture = violated(
-                directory, "bad " + HOSTILE, HOSTILE + "x".repeat(5_000), "\u202eevil\u0000 שלום", "k " + HOSTILE);
+                new RunFixture(directory, "bad " + HOSTILE), FEW, HOSTILE + "x".repeat(5_000), "\u202eevil\u0000 שלום", "k " + HOSTILE);
         fixture.run.put("description", HOSTILE).put("command", HOSTILE);
         fixture.fault(9, "cut " + HOSTILE, HOSTILE, 20 * S, 22 * S);
         return fixture.write();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,6 +97,7 @@ class LivePageIT {
     }
 
     @Test
+    @TakesLong
     void onAPhoneNothingIsWiderThanTheScreenAndHostileTextIsText() throws Exception {
         browser.size(390, 800);
         String hostile = "<img src=x onerror=alert(1)>" + "x".repeat(200);
@@ -110,6 +112,7 @@ class LivePageIT {
     }
 
     @Test
+    @TakesLong
     void whoOpensThePageAfterTheEndSeesTheVerdict() throws Exception {
         LiveSource source = new LiveSource("isolate n3");
         source.over = true;

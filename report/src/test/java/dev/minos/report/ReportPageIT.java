@@ -9,6 +9,7 @@ import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.report.internal.history.CheckedHistory;
 import dev.minos.report.internal.history.HistoryReport;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,6 +95,7 @@ class ReportPageIT {
     }
 
     @Test
+    @TakesLong
     void aHealthyRun() throws IOException {
         open(Fixtures.ok(directory));
         assertEquals("✓ As expected healthy ended as expected.", verdict());
@@ -104,7 +106,7 @@ class ReportPageIT {
 
     @Test
     void aViolationIsDrawn() throws IOException {
-        open(Fixtures.violated(directory));
+        open(Fixtures.violated(directory, 6_000));
         assertTrue(verdict().startsWith("✓ As expected"));
         assertEquals(4, browser.all("svg.violation .op").size());
         assertEquals(1, browser.all("details.allowed").size(), "what stale reads may do is folded");
@@ -119,6 +121,7 @@ class ReportPageIT {
     }
 
     @Test
+    @TakesLong
     void onAPhoneNothingIsWiderThanTheScreen() throws IOException {
         browser.size(390, 800);
         open(Fixtures.violated(directory));
@@ -128,6 +131,7 @@ class ReportPageIT {
     }
 
     @Test
+    @TakesLong
     void printedItKeepsItsPictures() throws IOException {
         open(Fixtures.violated(directory));
         browser.size(718, 1_000).print();
@@ -140,6 +144,7 @@ class ReportPageIT {
     }
 
     @Test
+    @TakesLong
     void aForbiddenViolation() throws IOException {
         open(Fixtures.forbidden(directory));
         assertEquals("✗ Violated paused-leader: default reads were stale, which this scenario forbids.", verdict());
@@ -147,6 +152,7 @@ class ReportPageIT {
     }
 
     @Test
+    @TakesLong
     void anUnknownVerdict() throws IOException {
         open(Fixtures.unknown(directory));
         assertTrue(verdict().startsWith("? Unknown"));
@@ -155,6 +161,7 @@ class ReportPageIT {
     }
 
     @Test
+    @TakesLong
     void aRunThatWasKilled() throws IOException {
         open(Fixtures.empty(directory));
         assertTrue(verdict().startsWith("? Unknown"));
@@ -162,6 +169,7 @@ class ReportPageIT {
     }
 
     @Test
+    @TakesLong
     void hostileKeysAndValuesAreText() throws IOException {
         open(Fixtures.hostile(directory));
         assertTrue(browser.driver.getTitle().startsWith("As expected: bad <img"));
@@ -199,6 +207,7 @@ class ReportPageIT {
     }
 
     @Test
+    @TakesLong
     void aSuiteLinksItsMatrixToItsRuns() throws IOException {
         open(Fixtures.suite(directory));
         assertEquals(4, browser.all("#matrix tbody tr").size());
@@ -209,6 +218,7 @@ class ReportPageIT {
     }
 
     @Test
+    @TakesLong
     void allRunsInTheBrowser() throws IOException {
         ReportPage.write(Fixtures.ok(directory.resolve("healthy/20261123T140000-1")));
         ReportPage.write(Fixtures.ok(directory.resolve("healthy/20261123T150000-2")));
@@ -234,6 +244,7 @@ class ReportPageIT {
     }
 
     @Test
+    @TakesLong
     void twoRunsSideBySide() throws IOException {
         Path then = Fixtures.forbidden(directory.resolve("then"));
         Path now = Fixtures.repaired(directory.resolve("now"));
@@ -249,8 +260,9 @@ class ReportPageIT {
     }
 
     @Test
+    @TakesLong
     void aClickNearAPointTellsItsOperation() throws IOException {
-        open(Fixtures.violated(directory));
+        open(Fixtures.violated(directory, 6_000));
         WebElement latencies = browser.all(".chart").get(1).findElement(By.cssSelector(".u-over"));
         browser.run("arguments[0].scrollIntoView({block: 'center', behavior: 'instant'})", latencies);
         new Actions(browser.driver).moveToElement(latencies, 0, 30).click().perform();
@@ -285,6 +297,7 @@ class ReportPageIT {
     }
 
     @Test
+    @TakesLong
     void withoutAMouseAnOperationIsFoundAndAChartIsZoomed() throws IOException {
         open(Fixtures.violated(directory));
         browser.run("document.querySelector('svg.violation .culprit').focus()");
@@ -303,8 +316,9 @@ class ReportPageIT {
         assertEquals(List.of(), browser.complaints());
     }
 
-    /** A million takes a while to write and to read; {@code -Dminos.report.operations=1000000} is what .ci/run asks for. */
+    /** A million takes a while to write and to read; {@code -Dminos.report.operations=1000000} asks for it. */
     @Test
+    @TakesLong
     void manyOperations() throws IOException {
         int operations = Integer.getInteger("minos.report.operations", 60_000);
         Path run = Fixtures.large(directory, operations);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,6 +98,7 @@ class ReportPageTest {
     }
 
     @Test
+    @TakesLong
     void manyOperationsStillGiveASmallPage() throws IOException {
         String page = page(Fixtures.large(directory, 100_000));
         assertTrue(page.length() > 1_000_000, () -> "there is room for many operations: " + page.length());

@@ -111,7 +111,7 @@ final class ViolationPicture {
     }
 
     private double width(Operation op) {
-        return CHARACTER * Math.max(label(op).length(), note(op).length() * 0.9);
+        return CHARACTER * Math.max(label(op).length(), note(op).length() * 0.95);
     }
 
     private double bottom() {

@@ -87,7 +87,8 @@ final class HistorySection {
         return markup(Markup.of("""
                 <section class="charts-section"><h3>Throughput and latency</h3>
                 <p class="hint">Drag over a chart to zoom in, double-click to zoom out. Click near a point of the latencies
-                to see that operation and its neighbours.</p>
+                to see that operation and its neighbours. A failed compare-and-set counts as answered only if the history
+                marks it as a mismatch.</p>
                 <div class="charts" data-run="{}"></div></section>
                 """, run.anchor()));
     }
