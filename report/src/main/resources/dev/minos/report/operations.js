@@ -46,7 +46,8 @@
   /** [operation, what it is to this one], in the order in which they were invoked, this one among them. */
   function neighbours(book, row) {
     const found = new Map([[row, "this operation"]]);
-    const add = (other, relation) => {
+    const add = (other, said) => {
+      const relation = keyOf(book, row) ? said : said.replace("same key, ", "");
       if (other) found.set(other, found.has(other) ? found.get(other) + "; " + relation : relation);
     };
     const own = book.byClient.get(row[CLIENT]);

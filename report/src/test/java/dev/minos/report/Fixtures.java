@@ -35,7 +35,8 @@ public final class Fixtures {
     }
 
     static Path violated(Path directory, int operations) {
-        return violated(new RunFixture(directory, "isolated-leader"), operations, "v41", "v42", "k7").write();
+        return violated(new RunFixture(directory, "isolated-leader"), operations, "v41", "v42", "k7")
+                .write();
     }
 
     private static RunFixture violated(RunFixture fixture, int operations, String old, String young, String key) {
@@ -107,7 +108,11 @@ public final class Fixtures {
 
     static Path hostile(Path directory) {
         RunFixture fixture = violated(
-                new RunFixture(directory, "bad " + HOSTILE), FEW, HOSTILE + "x".repeat(5_000), "\u202eevil\u0000 שלום", "k " + HOSTILE);
+                new RunFixture(directory, "bad " + HOSTILE),
+                FEW,
+                HOSTILE + "x".repeat(5_000),
+                "\u202eevil\u0000 שלום",
+                "k " + HOSTILE);
         fixture.run.put("description", HOSTILE).put("command", HOSTILE);
         fixture.fault(9, "cut " + HOSTILE, HOSTILE, 20 * S, 22 * S);
         return fixture.write();

@@ -61,8 +61,27 @@ final class CheckWorkloadTest {
         assertEquals(65, check("jigsaw", "{}", watched(12, -1)));
         assertTrue(
                 out.toString()
-                        .contains("expected a workload (registers, counter, set, lock, watch, pages), not jigsaw"),
+                        .contains(
+                                "run.json:1: There is no workload 'jigsaw'. Known: registers, counter, set, lock, watch, pages."),
                 out.toString());
+    }
+
+    @Test
+    void aRunInWhichNothingWasDecidedDoesNotPassWhateverItExpects() throws IOException {
+        assertEquals(2, check("watch", "{\"watch\":\"any\"}", watched(3, -1)), out.toString());
+    }
+
+    @Test
+    void aModelTakesThePlaceOfAWorkloadWhoseJarIsMissing() throws IOException {
+        History history = History.builder()
+                .invoke(1, "add", "c", 1L)
+                .ok(1)
+                .invoke(1, "read", "c")
+                .ok(1, 1L)
+                .build();
+        assertEquals(65, check("jigsaw", "{}", history));
+        PrintWriter all = new PrintWriter(out, true);
+        assertEquals(0, Main.execute(all, all, "check", "--model", "counter", directory.toString()), out.toString());
     }
 
     private static History watched(int changes, int missed) {

@@ -42,7 +42,10 @@ record OperationTable(List<Operation> operations, Violation violation) {
                 <details><summary>{} as a table</summary><div class="scroll" tabindex="0" role="group" aria-label="Operations">
                 <table><thead><tr>{}</tr></thead><tbody>{}</tbody></table></div></details>
                 """,
-                total == 1 ? "The operation" : (total > operations.size() ? operations.size() + " of the " : "The ") + Formats.count(total, "operation"),
+                total == 1
+                        ? "The operation"
+                        : (total > operations.size() ? operations.size() + " of the " : "The ")
+                                + Formats.count(total, "operation"),
                 columns.stream().map(Column::head).toList(),
                 rows);
     }

@@ -131,6 +131,12 @@ public final class ViolationFigure {
                 .limit(4)
                 .toList();
         return new ViolationPicture.Scene(
-                drawn, culprit, faults, run.tracks().stream().limit(9).toList());
+                drawn,
+                culprit,
+                faults,
+                run.tracks().stream()
+                        .filter(track -> !track.spans().isEmpty())
+                        .limit(9)
+                        .toList());
     }
 }

@@ -145,6 +145,9 @@ public record VerdictFile(
     private static ModeVerdict mode(String name, JsonNode json) {
         List<Violation> violations = Violation.in(json);
         Map<String, List<String>> details = new LinkedHashMap<>();
+        if (json.hasNonNull("level")) {
+            details.put("level checked", List.of(json.path("level").asText()));
+        }
         json.path("details").properties().forEach(one -> details.put(one.getKey(), RunInfo.texts(one.getValue())));
         return new ModeVerdict(
                 name,

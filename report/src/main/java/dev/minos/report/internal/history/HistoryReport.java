@@ -82,7 +82,9 @@ public final class HistoryReport {
         boolean single = sorted.size() == 1;
         String name = single ? name(worst) : Formats.count(sorted.size()) + " histories";
         List<String> labels = sorted.stream().map(Entry::label).distinct().toList();
-        String label = labels.size() == 1 ? worst.label() : worst.outcome().equals("expected") ? "Passed" : VerdictText.outcome(worst.outcome());
+        String label = labels.size() == 1
+                ? worst.label()
+                : worst.outcome().equals("expected") ? "Passed" : VerdictText.outcome(worst.outcome());
         Markup main = Markup.of(
                 """
                 <a class="skip" href="#verdict">Skip to the verdict</a>

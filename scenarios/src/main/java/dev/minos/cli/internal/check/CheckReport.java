@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code minos check --report}: collects the result of each file and writes one page at the end. One thread. */
 public final class CheckReport {
     private static final String LINEARIZABLE = "linearizable";
+    private static final String KEPT = "kept";
 
     private final Path path;
     private final ReportFile file;
@@ -111,7 +112,7 @@ public final class CheckReport {
 
     private static ModeVerdict verdict(JudgedMode mode) {
         boolean linearizability = mode.good().equals(LINEARIZABLE);
-        String good = linearizability ? LINEARIZABLE : "kept";
+        String good = linearizability ? LINEARIZABLE : KEPT;
         return new ModeVerdict(
                 Objects.requireNonNullElse(mode.mode(), ""),
                 mode.violated() ? "violated" : mode.unknown() ? "unknown" : good,
@@ -124,7 +125,7 @@ public final class CheckReport {
                 Violation.of(mode.counterexamples(), mode.result().anomalies()),
                 null,
                 measures(mode.measures()),
-                linearizability ? LINEARIZABLE : JudgedMode.VALID,
+                mode.good().equals(KEPT) ? JudgedMode.VALID : mode.good(),
                 mode.result().details());
     }
 

@@ -5,6 +5,7 @@ import dev.minos.checker.CheckResult;
 import dev.minos.checker.Linearizability;
 import dev.minos.checker.Models;
 import dev.minos.checker.NilRead;
+import dev.minos.checker.Validity;
 import dev.minos.checker.Verdict;
 import dev.minos.checker.measure.Consistency;
 import dev.minos.checker.measure.ModeConsistency;
@@ -16,6 +17,8 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.ReadOptions;
 import dev.minos.scenario.WorkloadKind;
+import dev.minos.scenario.internal.file.RecordedWorkload;
+import dev.minos.scenario.internal.workload.RegisterWorkload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,10 +74,11 @@ public record HistoryJudge(
         History history = Histories.read(content, reading, progress.reading(Files.size(content)));
         ReadOptions.Keys keysIn = reading.forFile(file).keys();
         ModelChoice.Chosen chosen = models.forHistory(history, format, keysIn);
-        RunExpectations expectations = RunExpectations.beside(file);
+        RunExpectations expectations = RunExpectations.beside(file, models);
         List<JudgedMode> judged = new ArrayList<>();
-        WorkloadKind kind = expectations.kind();
-        WorkloadKind promising = models.name() == null && kind != null && !kind.isOfRegisters() ? kind : null;
+        RecordedWorkload promising = models.name() == null && !(expectations.kind() instanceof RegisterWorkload)
+                ? expectations.workload()
+                : null;
         if (promising != null) {
             judged.addAll(promises(history, promising, expectations));
         } else {
@@ -97,7 +101,9 @@ public record HistoryJudge(
         }
         if (depth == Depth.MEASURES && (promising != null || !Models.register(chosen.model()))) {
             notes.add("--measure says nothing here: it knows registers, and this is '"
-                    + (promising == null ? chosen.model().name() : promising.word()) + "'");
+                    + (promising == null
+                            ? chosen.model().name()
+                            : promising.kind().word()) + "'");
         }
         if (keysIn == ReadOptions.Keys.NONE
                 && format != Format.JSONL
@@ -106,12 +112,13 @@ public record HistoryJudge(
             notes.add("every value read is a pair; if these are Jepsen's [key value], judge with --independent");
         }
         judged.sort(Comparator.comparingInt(one -> expectations.rank(one.mode())));
-        String model = promising == null ? chosen.model().name() : promising.word();
+        String model =
+                promising == null ? chosen.model().name() : promising.kind().word();
         return new JudgedHistory(file, format.label(), model, history, keys, judged, notes);
     }
 
     /** Each promise of a run whose clients used the store as something else than keys that hold values. */
-    private List<JudgedMode> promises(History history, WorkloadKind kind, RunExpectations expectations) {
+    private List<JudgedMode> promises(History history, RecordedWorkload workload, RunExpectations expectations) {
         if (mode != null && !expectations.promises().contains(mode)) {
             throw new IllegalArgumentException("nothing of mode " + mode + " is judged; only "
                     + String.join(", ", expectations.promises()) + " is");
@@ -119,27 +126,43 @@ public record HistoryJudge(
         List<JudgedMode> judged = new ArrayList<>();
         for (String each : expectations.promises()) {
             if (mode == null || mode.equals(each)) {
-                progress.checking(each, 0);
-                Verdict verdict = kind.judge(history, each, options);
-                judged.add(new JudgedMode(
-                                each,
-                                (int) verdict.operations(),
-                                verdict.keys().size(),
-                                CheckResult.of(verdict),
-                                verdict.nanos(),
-                                expectations.of(each),
-                                kind.good(each).text(),
-                                null,
-                                // An order found of a part of it, or of something made of it, is none of these
-                                // operations.
-                                null,
-                                new JudgedMode.Remarks(
-                                        verdict instanceof Verdict.Violated ? null : kind.vacuity(history, each),
-                                        List.of()))
-                        .unknownIfVacuous());
+                judged.add(promise(history, workload, each, expectations.of(each)));
             }
         }
+        if (judged.isEmpty()) {
+            throw new IllegalArgumentException("its run.json lists no modes to check");
+        }
         return judged;
+    }
+
+    private JudgedMode promise(
+            History history, RecordedWorkload workload, String name, JudgedMode.@Nullable Expected expectation) {
+        progress.checking(name, 0);
+        long start = System.nanoTime();
+        CheckResult result = workload.check(history, name, options);
+        long nanos = System.nanoTime() - start;
+        Verdict verdict = result.verdict();
+        String vacuous = result.validity() == Validity.UNKNOWN ? vacuity(workload.kind(), history, name) : null;
+        return new JudgedMode(
+                name,
+                (int) result.operations(),
+                verdict == null ? 0 : verdict.keys().size(),
+                result,
+                nanos,
+                expectation,
+                workload.levels().getOrDefault(name, workload.kind().good(name).text()),
+                null,
+                // An order found for a part of the history, or for one derived from it, is none of these operations.
+                null,
+                new JudgedMode.Remarks(vacuous, List.of()));
+    }
+
+    private static @Nullable String vacuity(WorkloadKind kind, History history, String name) {
+        try {
+            return kind.vacuity(history, name);
+        } catch (RuntimeException | LinkageError e) {
+            return null; // a workload from another jar may fail here; the result is unknown already
+        }
     }
 
     /** The modes of which the run expects something, but which no read has. */

@@ -32,7 +32,7 @@ public record JudgedHistory(
     public int exitCode() {
         int worst = worst(modes.stream().map(JudgedMode::exitCode).toList());
         // Even a run that may end in any way must have tested something.
-        boolean testedNothing = modes.stream().allMatch(mode -> mode.vacuous() && mode.unknown());
+        boolean testedNothing = modes.stream().allMatch(JudgedMode::unknown);
         return worst == ExitCode.AS_EXPECTED && testedNothing ? ExitCode.UNKNOWN : worst;
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.scenario.WorkloadKind;
+import dev.minos.scenario.internal.file.RecordedWorkload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * What {@code run.json} beside a history expects of each read mode, and what its clients used the store as. Immutable.
  *
- * @param kind the workload; null when the history is no run of ours
+ * @param workload null when the history is no run of ours, or its workload is missing and not needed
  * @param promises what is judged of it: read modes, and promises of the workload; nothing when it is no run of ours
  * @param readModes in the order in which the system declares them; empty in runs of older versions
  * @param notes what a person should know of how the run ended
  */
 record RunExpectations(
         Map<String, JudgedMode.Expected> byMode,
-        @Nullable WorkloadKind kind,
+        @Nullable RecordedWorkload workload,
         List<String> promises,
         List<String> readModes,
         List<String> notes) {
@@ -39,7 +40,7 @@ record RunExpectations(
     }
 
     /** Those of the run that recorded {@code history}; none when it was no run of ours. */
-    static RunExpectations beside(Path history) throws IOException {
+    static RunExpectations beside(Path history, ModelChoice models) throws IOException {
         Path file = history.resolveSibling("run.json");
         if (!Files.isRegularFile(file)) {
             return new RunExpectations(Map.of(), null, List.of(), List.of(), List.of());
@@ -71,7 +72,7 @@ record RunExpectations(
                 .valueStream()
                 .map(mode -> mode.path("name").asText())
                 .toList();
-        return new RunExpectations(byMode, kind(run, file), promises, readModes, notes);
+        return new RunExpectations(byMode, workload(run, file, models), promises, readModes, notes);
     }
 
     /** What was wrong with a run all of whose reads were as expected, which its history does not show; null if nothing was. */
@@ -94,17 +95,16 @@ record RunExpectations(
                         + " lost";
     }
 
-    /** Runs of older versions say nothing and were of registers. */
-    private static WorkloadKind kind(JsonNode run, Path file) throws HistoryFormatException {
-        String word = run.path("workload").asText("registers");
-        WorkloadKind kind = WorkloadKind.named(word);
-        if (kind == null) {
-            List<String> known =
-                    WorkloadKind.all().stream().map(WorkloadKind::word).toList();
-            throw new HistoryFormatException(
-                    file.toString(), 1, "expected a workload (" + String.join(", ", known) + "), not " + word);
+    private static @Nullable RecordedWorkload workload(JsonNode run, Path file, ModelChoice models)
+            throws HistoryFormatException {
+        try {
+            return RecordedWorkload.of(run);
+        } catch (IllegalStateException e) {
+            if (models.name() != null) {
+                return null; // --model replaces the workload's checker
+            }
+            throw new HistoryFormatException(file.toString(), 1, String.valueOf(e.getMessage()));
         }
-        return kind;
     }
 
     /** What keeps the run from meaning all it could; null when it came to its end. */
@@ -127,6 +127,11 @@ record RunExpectations(
             long line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
             throw new HistoryFormatException(file.toString(), line, "expected JSON: " + e.getOriginalMessage());
         }
+    }
+
+    @Nullable
+    WorkloadKind kind() {
+        return workload == null ? null : workload.kind();
     }
 
     /** The position of a declared read mode; everything else comes after them. */
