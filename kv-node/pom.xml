@@ -10,6 +10,7 @@
   </parent>
 
   <artifactId>kv-node</artifactId>
+  <name>kv-node</name>
   <description>A KV node: HTTP (Undertow), Raft (Ratis), store (RocksDB); and its Java client.</description>
 
 
