@@ -6,6 +6,12 @@
       <layout class="dev.minos.kv.Logfmt"/>
     </encoder>
   </appender>
+  <!-- Embedded nodes of different clusters have the same names, which only JMX minds. -->
+  <logger name="org.apache.ratis.util.JmxRegister" level="OFF"/>
+  <!-- A stack trace for every failed start, which tests provoke and check. -->
+  <logger name="org.apache.ratis.util.LifeCycle" level="OFF"/>
+  <!-- A stack trace for every request that reaches a node while it starts or stops. -->
+  <logger name="org.apache.ratis.server.RaftServer$Division" level="${minos.raft.log.level:-OFF}"/>
   <root level="${minos.log.level:-ERROR}">
     <appender-ref ref="STDERR"/>
   </root>

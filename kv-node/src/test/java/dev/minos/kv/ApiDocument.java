@@ -7,19 +7,22 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * The published {@code openapi.json}, held against every answer that a test with real nodes gets: its status must be one
  * that the document has for the request, and an error must say what errors say.
  */
 final class ApiDocument {
-    private static final JsonNode PATHS = read();
+    private static final ObjectMapper JSON = new ObjectMapper();
+private static final Pattern ERROR = Pattern.compile("#/components/schemas/(Error|ConditionFailed)");
+private static final JsonNode PATHS = read();
 
     private ApiDocument() {}
 
     private static JsonNode read() {
-        try (InputStream in = ApiDocument.class.getResourceAsStream("http/openapi.json")) {
-            return new ObjectMapper().readTree(in).path("paths");
+        try (InputStream in = ApiDocument.class.getResourceAsStream("/dev/minos/kv/http/openapi.json")) {
+            return JSON.readTree(in).path("paths");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -39,7 +42,7 @@ final class ApiDocument {
         if (documented.isMissingNode()) {
             throw new AssertionError(what + ", which openapi.json does not have");
         }
-        if (documented.toString().matches(".*#/components/schemas/(Error|ConditionFailed).*")
+        if (ERROR.matcher(documented.toString()).find()
                 && !isError(reply.body())) {
             throw new AssertionError(what + ", which is no error as openapi.json describes them");
         }
@@ -47,7 +50,7 @@ final class ApiDocument {
 
     private static boolean isError(String body) {
         try {
-            JsonNode error = new ObjectMapper().readTree(body);
+            JsonNode error = JSON.readTree(body);
             return error.path("error").isTextual()
                     && !error.path("message").asText().isEmpty()
                     && error.path("definite").isBoolean();

@@ -26,7 +26,7 @@ final class ApiIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = TestCluster.start(directory, 3, "--election-timeout", "2s..4s");
+        cluster = TestCluster.embedded(directory, 3, "--election-timeout", "2s..4s");
         leader = cluster.leader();
     }
 
@@ -260,13 +260,7 @@ final class ApiIT {
         assertEquals(200, send("PUT", "/key/long-lease?ttl=1h", "mine").statusCode());
         assertTrue(get("/key/long-lease").headers().firstValue("Minos-Expires").isPresent());
         for (String id : cluster.ids()) {
-            cluster.await("the key to go on " + id, () -> {
-                try {
-                    return cluster.get(id, "/key/lease?level=stale").statusCode() == 404;
-                } catch (java.io.IOException e) {
-                    return false;
-                }
-            });
+            cluster.await("the key to go on " + id, () -> cluster.get(id, "/key/lease?level=stale").statusCode() == 404);
         }
         assertError(400, "bad_request", send("PUT", "/key/lease?ttl=soon", "mine"));
         assertError(400, "bad_request", send("PUT", "/key/lease?ttl=0s", "mine"));

@@ -46,7 +46,7 @@ final class BackupIT {
     void everyWriteAcknowledgedBeforeTheBackupIsRestored() throws Exception {
         Path file = directory.resolve("under-load.backup");
         Path later = directory.resolve("later.backup");
-        try (TestCluster source = TestCluster.start(folder("source"), 2, "--groups", "2")) {
+        try (TestCluster source = TestCluster.embedded(folder("source"), 2, "--groups", "2")) {
             backUpUnderLoad(source, file);
             try (KvClient kv = client(source, "n1")) {
                 kv.cluster().backup(later);
@@ -72,13 +72,13 @@ final class BackupIT {
 
             restored.launch("n3");
             assertEquals(65, restored.awaitExit("n3"));
-            assertTrue(restored.said("n3").contains("restore the same backup on every node"), restored.said("n3"));
+            assertTrue(restored.output("n3").contains("restore the same backup on every node"), restored.output("n3"));
         }
 
         try (TestCluster restored = TestCluster.prepare(folder("one"), 1)) {
             restore(file, restored, "n1");
             restored.launchAlone("n1");
-            restored.awaitReady("n1");
+            restored.awaitHealthy("n1");
             assertNotEquals(first, restored.clusterId("n1"));
             restored.join("n2", "n1", "--groups", "2");
             assertRestored(restored, "n2");
@@ -118,7 +118,7 @@ final class BackupIT {
     }
 
     private void assertRestored(TestCluster restored, String id) throws Exception {
-        restored.awaitReady(id);
+        restored.awaitHealthy(id);
         try (KvClient kv = client(restored, id)) {
             Map<String, Long> found = new HashMap<>();
             for (Entry entry : kv.list(Bytes.of("{w"), Level.CONSISTENT)) {

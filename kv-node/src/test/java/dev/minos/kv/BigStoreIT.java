@@ -35,7 +35,7 @@ final class BigStoreIT {
     void aStoreLargerThanItsMemoryIsWrittenReadAndSent() throws Exception {
         assumeTrue(MIB > 0, "a store of -Dminos.big.store.mib=5120 is made by hand only");
         int batches = (int) (((long) MIB << 20) / (VALUE_BYTES * BATCH));
-        try (TestCluster cluster = TestCluster.start(directory, 1, "--cache", "64MiB")) {
+        try (TestCluster cluster = TestCluster.processes(directory, 1, "--cache", "64MiB")) {
             long begun = System.nanoTime();
             for (int batch = 0; batch < batches; batch++) {
                 String body = batch(batch);
@@ -55,7 +55,8 @@ final class BigStoreIT {
             tell("started again", begun, cluster, "n1");
 
             begun = System.nanoTime();
-            cluster.join("n2", "n1");
+            cluster.add("n2").runAsProcess();
+cluster.join("n2", "n1");
             cluster.await(
                     "n2 to have it all",
                     Duration.ofMinutes(30),

@@ -37,7 +37,7 @@ final class ClientIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = TestCluster.start(directory, 3, "--groups", "2");
+        cluster = TestCluster.prepare(directory, 3, "--groups", "2").withProcesses("n3").start();
         client = KvClient.builder(
                         cluster.ids().stream().map(id -> cluster.node(id).http).toArray(String[]::new))
                 .deadline(PATIENCE)
@@ -94,13 +94,15 @@ final class ClientIT {
     @Test
     void writesAndWatchesOutliveTheLeader() throws Exception {
         int writes = 200;
+cluster.makeLeader("n3");
         try (Watch watch = client.watch("counted/")) {
             List<CompletableFuture<Long>> done = new ArrayList<>();
             for (int i = 0; i < writes; i++) {
                 if (i == writes / 2) {
-                    String leader = cluster.leader();
-                    cluster.kill(leader);
-                    cluster.launch(leader);
+                    cluster.makeLeader("n3");
+cluster.kill("n3");
+cluster.node("n3").runEmbedded();
+cluster.launch("n3");
                 }
                 done.add(client.async().put("counted/" + i, "v" + i));
                 if (i % 10 == 0) {
@@ -122,8 +124,8 @@ final class ClientIT {
                             .toList(),
                     seen.stream().sorted().toList());
         }
-        cluster.leader();
-    }
+cluster.awaitReady("n3");
+}
 
     @Test
     void aWatchTellsWhatIsWrittenNextAlthoughTheFirstNodeIsDown() throws Exception {

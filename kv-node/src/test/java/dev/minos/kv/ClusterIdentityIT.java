@@ -24,7 +24,7 @@ final class ClusterIdentityIT {
                 cluster.launchAlone(id);
             }
             for (String id : List.of("n1", "n3")) {
-                cluster.awaitReady(id);
+                cluster.awaitHealthy(id);
                 assertEquals(200, cluster.send(id, "PUT", "/key/" + id, "own").statusCode());
             }
 
@@ -36,7 +36,7 @@ final class ClusterIdentityIT {
             }
             assertEquals(404, cluster.read("n3", "/key/n1").statusCode());
             assertNotEquals(cluster.clusterId("n1"), cluster.clusterId("n3"));
-            cluster.kill("n3");
+            cluster.stop("n3");
 
             // An empty node whose peers name a running cluster waits to be added.
             cluster.launchAmong("n2", cluster.node("n1"), cluster.node("n2"));
@@ -62,24 +62,23 @@ final class ClusterIdentityIT {
     @Test
     void aMemberOfTheSameNameInAnotherClusterIsNeitherCountedNorOverwritten() throws Exception {
         Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
-        try (TestCluster ours = TestCluster.start(directory, 2, "--groups", "2");
-                TestCluster theirs = TestCluster.start(elsewhere, 2, "--groups", "2")) {
+        try (TestCluster ours = TestCluster.embedded(directory, 2, "--groups", "2");
+                TestCluster theirs = TestCluster.prepare(elsewhere, 2, "--groups", "2").withProcesses("n2").start()) {
             ours.put("k", "ours");
             theirs.put("k", "theirs");
             theirs.read("n2", "/key/k");
-            ours.kill("n1");
-            ours.kill("n2");
-            theirs.kill("n1");
+            ours.stop(ours.ids());
+            theirs.stop("n1");
 
             ours.launchAmong("n1", ours.node("n1"), theirs.node("n2"));
             theirs.await(
                     "a refusal or a leader",
-                    () -> theirs.said("n2").contains("refused a Raft request")
+                    () -> theirs.log("n2").contains("refused a Raft request")
                             || ours.status("n1").contains("\"ready\":true"));
 
             assertEquals(503, ours.send("n1", "PUT", "/key/k", "mixed").statusCode());
-            assertTrue(theirs.said("n2").contains("and n1 to cluster " + ours.clusterId("n1")), theirs.said("n2"));
-            ours.kill("n1");
+            assertTrue(theirs.log("n2").contains("and n1 to cluster " + ours.clusterId("n1")), theirs.log("n2"));
+            ours.stop("n1");
             theirs.launch("n1");
             assertEquals("{\"k\":\"theirs\"}", theirs.read("n2", "/key/k").body());
         }
@@ -94,11 +93,11 @@ final class ClusterIdentityIT {
             String identity = cluster.clusterId(cluster.leader());
             assertFalse(identity.isEmpty());
 
-            cluster.launch("n3");
-            assertEquals("{\"k\":\"1\"}", cluster.read("n3", "/key/k").body());
-            for (String id : cluster.ids()) {
-                cluster.kill(id);
-            }
+            cluster.withProcesses("n3").launch("n3");
+ assertEquals("{\"k\":\"1\"}", cluster.read("n3", "/key/k").body());
+            cluster.kill("n3");
+cluster.stop(cluster.allBut("n3"));
+cluster.node("n3").runEmbedded();
             cluster.launch("n3");
             cluster.await(
                     "n3 to know it without a leader",

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * one writer of ever higher values a history is linearizable exactly when each read returns no less than what had been
  * acknowledged or read when it began, and no more than what had been sent when it ended: so each is judged at once.
  */
-final class CounterReads implements AutoCloseable {
+public final class CounterReads implements AutoCloseable {
     private static final Pattern VALUE = Pattern.compile("\\{\"counter\":\"(\\d+)\"}");
     private static final int READERS = 2;
 
@@ -29,7 +29,7 @@ final class CounterReads implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean enough;
 
-    CounterReads(TestCluster cluster) {
+    public CounterReads(TestCluster cluster) {
         this.cluster = cluster;
         threads.add(new Thread(this::count, "counter"));
         for (int i = 0; i < READERS; i++) {
@@ -40,7 +40,7 @@ final class CounterReads implements AutoCloseable {
     }
 
     /** Waits for so many more reads that were answered. */
-    void awaitReads(int more) throws Exception {
+    public void awaitReads(int more) {
         int before = reads.get();
         cluster.await(more + " more consistent reads", () -> reads.get() >= before + more);
     }
@@ -87,7 +87,6 @@ final class CounterReads implements AutoCloseable {
                 }
             } catch (IOException e) {
                 // No answer is no wrong one.
-                continue;
             }
             pause();
         }

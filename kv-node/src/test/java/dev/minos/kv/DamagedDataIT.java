@@ -19,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeAll;
 
 /**
  * A node is killed; something happens to its files; it is started again. It has every acknowledged write, or it ends with
@@ -28,130 +30,119 @@ final class DamagedDataIT {
     private static final int KEYS = 120;
     private static final String VALUE = "v".repeat(1000);
 
+    private static final String[] FLAGS = {"--snapshot-every", "50", "--segment-bytes", "32768"};
+
+    /** The data that the killed process left. Every damage is done to a copy. */
+    private static Path intact = Path.of("");
+
     @TempDir
     Path directory;
 
-    private TestCluster cluster;
-    private Path group;
+    private Consumer<TestNode> host = TestNode::runAsProcess;
 
-    @BeforeEach
-    void writeAndKill() throws Exception {
-        cluster = TestCluster.start(directory, 1, "--snapshot-every", "50", "--segment-bytes", "32768");
-        for (int i = 0; i < KEYS; i++) {
-            assertEquals(200, cluster.send("n1", "PUT", "/key/k" + i, VALUE + i).statusCode());
-        }
-        cluster.kill("n1");
-        try (Stream<Path> groups = Files.list(cluster.data("n1").resolve("raft"))) {
-            group = groups.findFirst().orElseThrow();
+    @BeforeAll
+    static void writeAndKill(@TempDir Path shared) throws Exception {
+        try (TestCluster cluster = TestCluster.processes(shared, 1, FLAGS)) {
+            for (int i = 0; i < KEYS; i++) {
+                assertEquals(200, cluster.send("n1", "PUT", "/key/k" + i, VALUE + i).statusCode());
+            }
+            intact = cluster.data("n1");
+            cluster.await("two snapshots", () -> snapshots(group(intact)) == 2);
+            cluster.kill("n1");
         }
         // What is damaged is what the node then has to work with.
-        assertTrue(
-                Files.isDirectory(group.resolve("live")) && snapshots().size() == 2,
-                snapshots().toString());
+        assertTrue(Files.isDirectory(group(intact).resolve("live")));
+        assertEquals(2, snapshots(group(intact)));
     }
 
-    @AfterEach
-    void stop() throws Exception {
-        cluster.close();
-    }
-
-    /** Each damage is done to a copy: the node starts with the same data every time. */
     private interface Damage {
         void to(Path group) throws IOException;
     }
 
-    private void recovers(String what, Damage damage) throws Exception {
-        Path whole = setAside(damage);
+    private TestCluster launchAfter(Damage damage) throws IOException {
+        TestCluster cluster = TestCluster.prepare(Files.createTempDirectory(directory, "copy"), 1, FLAGS);
+        DataFiles.copy(intact, cluster.data("n1"));
+        damage.to(group(cluster.data("n1")));
+        host.accept(cluster.node("n1"));
         cluster.launch("n1");
-        cluster.await(what + ": the node to be ready", () -> {
-            if (!cluster.alive("n1")) {
-                throw new AssertionError(what + " was refused: " + unchecked());
-            }
-            return cluster.status("n1").contains("\"ready\":true");
-        });
-        holdsEverything(what);
-        putBack(whole);
+        return cluster;
     }
 
-    private void holdsEverything(String what) throws Exception {
+    private static boolean comesUp(TestCluster cluster, String what) {
+        cluster.await(
+                what + ": the node to be ready or to exit",
+                () -> !cluster.alive("n1") || cluster.status("n1").contains("\"ready\":true"));
+        return cluster.alive("n1");
+    }
+
+    private void recovers(String what, Damage damage) throws Exception {
+        try (TestCluster cluster = launchAfter(damage)) {
+            assertTrue(comesUp(cluster, what), () -> what + " was refused: " + cluster.output("n1"));
+            holdsEverything(cluster, what);
+        }
+    }
+
+    private static void holdsEverything(TestCluster cluster, String what) throws Exception {
         for (int i = 0; i < KEYS; i++) {
-            assertEquals(
-                    "{\"k" + i + "\":\"" + VALUE + i + "\"}",
-                    cluster.get("n1", "/key/k" + i).body(),
-                    what);
+            assertEquals("{\"k" + i + "\":\"" + VALUE + i + "\"}", cluster.get("n1", "/key/k" + i).body(), what);
         }
         assertEquals(200, cluster.send("n1", "PUT", "/key/new", "v").statusCode(), what);
-        cluster.kill("n1");
     }
 
     /** For damage that only sometimes takes something away: what is served is whole. */
     private void recoversOrIsRefused(String what, Damage damage) throws Exception {
-        Path whole = setAside(damage);
-        cluster.launch("n1");
-        cluster.await(
-                what + ": the node to be ready or to end",
-                () -> !cluster.alive("n1") || cluster.status("n1").contains("\"ready\":true"));
-        if (cluster.alive("n1")) {
-            holdsEverything(what);
-        } else {
-            assertEquals(65, cluster.node("n1").process().exitValue(), what + ": " + unchecked());
+        try (TestCluster cluster = launchAfter(damage)) {
+            if (comesUp(cluster, what)) {
+                holdsEverything(cluster, what);
+            } else {
+                assertEquals(65, cluster.awaitExit("n1"), what + ": " + cluster.output("n1"));
+            }
         }
-        putBack(whole);
     }
 
     private void isRefused(String what, String sentence, Damage damage) throws Exception {
-        Path whole = setAside(damage);
-        long before = Files.size(directory.resolve("n1.log"));
-        cluster.launch("n1");
-        assertTrue(cluster.node("n1").process().waitFor(60, TimeUnit.SECONDS), what + ": the process lives on");
-        String said = cluster.log("n1").substring((int) before);
-        assertEquals(65, cluster.node("n1").process().exitValue(), what + ": " + said);
-        String last = said.lines().reduce((earlier, later) -> later).orElse("");
-        assertTrue(last.contains(sentence), what + ": " + said);
-        assertFalse(said.contains("\tat "), what + ": " + said);
-        putBack(whole);
-    }
-
-    private String unchecked() {
-        try {
-            return cluster.log("n1");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        try (TestCluster cluster = launchAfter(damage)) {
+            int code = cluster.awaitExit("n1");
+            String said = cluster.output("n1");
+            assertEquals(65, code, what + ": " + said);
+            String last = said.lines().reduce((earlier, later) -> later).orElse("");
+            assertTrue(last.contains(sentence), what + ": " + said);
+            assertFalse(said.contains("\tat "), what + ": " + said);
         }
-    }
-
-    private Path setAside(Damage damage) throws IOException {
-        Path data = cluster.data("n1");
-        Path whole = directory.resolve("whole");
-        copy(data, whole);
-        damage.to(group);
-        return whole;
-    }
-
-    private void putBack(Path whole) throws IOException {
-        delete(cluster.data("n1"));
-        Files.move(whole, cluster.data("n1"));
     }
 
     @Test
     void anInterruptedWriteIsCutOffAndNothingElse() throws Exception {
-        recovers("half a record", home -> appendHalfARecord(home, 500));
         isRefused(
                 "the last write without its end", "its last part is missing", home -> shorten(openSegment(home), 300));
+        host = TestNode::runEmbedded;
+        recovers("half a record", home -> appendHalfARecord(home, 500));
     }
 
     @Test
     void aDamagedLogIsRefused() throws Exception {
+        host = TestNode::runEmbedded;
+        refusesEveryDamageToTheLog();
+    }
+
+    /** Only a process shows that no other thread prints a stack trace or keeps it alive. */
+    @Test
+    @TakesLong
+    void aDamagedLogEndsTheProcess() throws Exception {
+        refusesEveryDamageToTheLog();
+    }
+
+    private void refusesEveryDamageToTheLog() throws Exception {
         isRefused("a bit of a closed segment", "corrupted", home -> flip(closedSegment(home), 2000));
         isRefused("a closed segment cut short", "log_", home -> shorten(closedSegment(home), 1000));
         isRefused("the vote", "term", home -> Files.write(home.resolve("current/raft-meta"), new byte[0]));
-        isRefused("the log", "is gone", home -> delete(home.resolve("current")));
-        isRefused("the group", "is gone", DamagedDataIT::delete);
+        isRefused("the log", "is gone", home -> DataFiles.delete(home.resolve("current")));
+        isRefused("the group", "is gone", DataFiles::delete);
         isRefused("all that the group had", "is gone or empty", home -> {
-            delete(home);
+            DataFiles.delete(home);
             Files.createDirectory(home);
         });
-        isRefused("the snapshots", "no snapshot holds", home -> delete(home.resolve("sm")));
+        isRefused("the snapshots", "no snapshot holds", home -> DataFiles.delete(home.resolve("sm")));
     }
 
     @Test
@@ -159,21 +150,26 @@ final class DamagedDataIT {
     void aDamagedStoreIsMadeAnewOrRefused() throws Exception {
         recovers("a table cut short", home -> shorten(table(home.resolve("live")), 100));
         recovers("a manifest cut short", home -> shorten(file(home.resolve("live"), "MANIFEST-.*"), 20));
-        recovers("the store", home -> delete(home.resolve("live")));
+        recovers("the store", home -> DataFiles.delete(home.resolve("live")));
         isRefused("the store and a table of the newest snapshot", "cannot be used", home -> {
-            delete(home.resolve("live"));
+            DataFiles.delete(home.resolve("live"));
             shorten(table(newestSnapshot(home)), 100);
         });
         recoversOrIsRefused("the store and the manifest of the newest snapshot", home -> {
-            delete(home.resolve("live"));
+            DataFiles.delete(home.resolve("live"));
             shorten(file(newestSnapshot(home), "MANIFEST-.*"), 20);
         });
     }
 
-    private List<Path> snapshots() throws IOException {
-        try (Stream<Path> children = Files.list(group.resolve("sm"))) {
-            return children.sorted(Comparator.comparing(DamagedDataIT::snapshotIndex))
-                    .toList();
+    private static Path group(Path data) throws IOException {
+        try (Stream<Path> groups = Files.list(data.resolve("raft"))) {
+            return groups.findFirst().orElseThrow();
+        }
+    }
+
+    private static long snapshots(Path home) throws IOException {
+        try (Stream<Path> children = Files.list(home.resolve("sm"))) {
+            return children.filter(child -> name(child).matches(".*_\\d+")).count();
         }
     }
 
@@ -254,26 +250,5 @@ final class DamagedDataIT {
     /** Snapshots share their tables with the store; the damage is to one of them. */
     private static void unlink(Path path) throws IOException {
         Files.delete(path);
-    }
-
-    private static void copy(Path from, Path to) throws IOException {
-        try (Stream<Path> tree = Files.walk(from)) {
-            for (Path path : tree.toList()) {
-                Path target = to.resolve(from.relativize(path).toString());
-                if (Files.isDirectory(path)) {
-                    Files.createDirectories(target);
-                } else {
-                    Files.copy(path, target);
-                }
-            }
-        }
-    }
-
-    private static void delete(Path root) throws IOException {
-        try (Stream<Path> tree = Files.walk(root)) {
-            for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        }
     }
 }

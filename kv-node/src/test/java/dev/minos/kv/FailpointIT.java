@@ -32,9 +32,10 @@ class FailpointIT {
     @TakesLong
     void rulesDisturbOneNodeUntilTheyAreGone() throws Exception {
         // The injected delays must stay well below the election timeout, or the leader steps down.
-        try (TestCluster cluster = TestCluster.startWithFailpoints(
+        try (TestCluster cluster = TestCluster.prepare(
                 directory, 3, "--snapshot-every", "20", "--segment-bytes", "16384", "--election-timeout", "2s..4s")) {
-            cluster.put("k", "1");
+            cluster.ids().forEach(id -> cluster.node(id).runWithFailpoints());
+cluster.start().put("k", "1");
             String leader = cluster.leader();
             String follower = cluster.follower();
             assertEquals(404, cluster.get(leader, "/failpoints").statusCode());
@@ -108,8 +109,7 @@ class FailpointIT {
         cluster.await("a snapshot for " + follower, () -> hitsOf(cluster, follower, "install") > 0);
 
         cluster.rules(follower, "PUT", "/install", "{\"point\":\"snapshot-chunks\",\"action\":\"crash\",\"after\":1}");
-        assertTrue(cluster.node(follower).process().waitFor(60, TimeUnit.SECONDS), "no snapshot was installed");
-        assertEquals(86, cluster.node(follower).process().exitValue());
+        assertEquals(86, cluster.awaitExit(follower));
         cluster.launch(follower);
         long applied = cluster.applied(leader);
         cluster.await("the snapshot on " + follower, () -> cluster.applied(follower) >= applied);
@@ -136,20 +136,16 @@ class FailpointIT {
         assertEquals(others.get(0), cluster.leader());
         cluster.rules(voter, "DELETE", "", null);
         cluster.launch(leader);
-        cluster.await(leader, () -> cluster.status(leader).contains("\"ready\":true"));
+        cluster.awaitReady(leader);
     }
 
     private static void aNodeWhoseDiskFailsEnds(TestCluster cluster, String id) throws Exception {
         cluster.rules(id, "PUT", "/disk", "{\"point\":\"log-sync\",\"action\":\"fail\",\"after\":2,\"times\":1}");
         cluster.await("the end of " + id, () -> {
-            try {
-                cluster.put("k", "4");
-            } catch (Exception e) {
-                throw new IllegalStateException(e);
-            }
+            cluster.put("k", "4");
             return !cluster.alive(id);
         });
-        assertEquals(70, cluster.node(id).process().exitValue());
+        assertEquals(70, cluster.awaitExit(id));
         assertTrue(cluster.log(id).contains("reason=\"the Raft log cannot be written"), cluster.log(id));
     }
 

@@ -22,10 +22,11 @@ final class ForwardIT {
 
     @Test
     void aClientOfOneFollowerHasEverything() throws Exception {
-        try (TestCluster cluster = TestCluster.start(
-                directory, 3, "--on-follower", "forward", "--election-timeout", "2s..4s", "--write-timeout", "2s")) {
-            String leader = cluster.leader();
-            String follower = cluster.follower();
+        try (TestCluster cluster = TestCluster.prepare(directory, 3, "--on-follower", "forward", "--election-timeout", "2s..4s", "--write-timeout", "2s").withProcesses("n1").start()) {
+            String leader = "n1";
+            String follower = "n2";
+            cluster.makeLeader(leader);
+            cluster.await("n2 to follow", () -> cluster.status(follower).contains("\"leader\":\"n1\""));
             forwardsAllOfARequest(cluster, follower, leader);
             forwardsOnce(cluster, follower);
             tellsWhatIsLostForUnknown(cluster, follower, leader);
@@ -87,25 +88,18 @@ final class ForwardIT {
     /** The leader is stopped: it may have the request, and may carry it out once it goes on. */
     private static void tellsWhatIsLostForUnknown(TestCluster cluster, String follower, String leader)
             throws Exception {
-        cluster.signal(leader, "STOP");
+        cluster.node(leader).process().pause();
         HttpResponse<String> lost = cluster.send(follower, "PUT", "/key/lost", "1");
         assertNotEquals(200, lost.statusCode());
         assertTrue(lost.body().contains("\"definite\":false"), lost.statusCode() + " " + lost.body());
         cluster.kill(leader);
 
         // Until the next leader is known: refused for certain, or done; never done and refused.
-        cluster.await("a forwarded write", () -> {
-            try {
-                return cluster.send(follower, "PUT", "/key/later", "1").statusCode() == 200;
-            } catch (java.io.IOException e) {
-                return false;
-            }
-        });
+        cluster.await("a forwarded write", () -> cluster.send(follower, "PUT", "/key/later", "1").statusCode() == 200);
         assertEquals("{\"later\":\"1\"}", cluster.read(follower, "/key/later").body());
     }
 
     @Test
-    @TakesLong
     void aForwardedRequestIsTheClientsOwn() throws Exception {
         TestCertificates certificates = TestCertificates.make(directory.resolve("tls"));
         String app = Tokens.random();
@@ -121,7 +115,7 @@ final class ForwardIT {
         flags.addAll(List.of("--on-follower", "forward", "--election-timeout", "2s..4s"));
         flags.addAll(List.of("--consistent-reads", "ratis"));
         try (TestCluster cluster =
-                TestCluster.startSecured(directory, 2, certificates, operator, flags.toArray(String[]::new))) {
+                TestCluster.prepareSecured(directory, 2, certificates, operator, flags.toArray(String[]::new)).start()) {
             String follower = cluster.follower();
             String[] authorization = {"Authorization", "Bearer " + app};
             assertEquals(

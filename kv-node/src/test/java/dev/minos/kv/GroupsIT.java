@@ -34,7 +34,7 @@ final class GroupsIT {
 
     @Test
     void keysAreSpreadOverGroupsThatNodesLeadInTurn() throws Exception {
-        try (TestCluster cluster = TestCluster.start(
+        try (TestCluster cluster = TestCluster.embedded(
                 directory, 3, "--groups", "3", "--snapshot-every", "10", "--segment-bytes", "16384")) {
             leadersAreSpread(cluster, 3);
             everyKeyIsWrittenAndReadAtEveryNode(cluster);
@@ -50,7 +50,7 @@ final class GroupsIT {
                     put(cluster, "w/" + i % 6, "v" + i);
                 }
             });
-            cluster.kill("n1");
+            cluster.stop("n1");
             for (int i = 12; i < 24; i++) {
                 put(cluster, "w/" + i % 6, "v" + i);
             }
@@ -87,10 +87,8 @@ final class GroupsIT {
 
     @Test
     void groupsWhoseFirstStartWasCutShortHaveTheirMembers() throws Exception {
-        try (TestCluster cluster = TestCluster.start(directory, 3, "--groups", "2")) {
-            for (String id : cluster.ids()) {
-                cluster.kill(id);
-            }
+        try (TestCluster cluster = TestCluster.embedded(directory, 3, "--groups", "2")) {
+            cluster.stop(cluster.ids());
             for (String id : cluster.ids()) {
                 leaveOnlyVotes(cluster.data(id).resolve("raft"));
                 cluster.launch(id);
@@ -106,6 +104,11 @@ final class GroupsIT {
                 if (!file.endsWith("raft-meta")) {
                     Files.delete(file);
                 }
+            }
+        }
+        try (Stream<Path> snapshots = Files.find(raft, 3, (path, attributes) -> path.resolveSibling("").endsWith("sm"))) {
+            for (Path snapshot : snapshots.toList()) {
+                DataFiles.delete(snapshot);
             }
         }
     }
@@ -190,15 +193,14 @@ final class GroupsIT {
 
     private static void theNumberOfGroupsIsFixed(TestCluster cluster) throws Exception {
         cluster.launch("n1", "--groups", "2");
-        assertTrue(cluster.node("n1").process().waitFor(30, TimeUnit.SECONDS));
-        assertEquals(65, cluster.node("n1").process().exitValue());
-        assertTrue(cluster.log("n1").contains("has --groups 3, not 2"), cluster.log("n1"));
+        assertEquals(65, cluster.awaitExit("n1"));
+        assertTrue(cluster.output("n1").contains("has --groups 3, not 2"), cluster.output("n1"));
     }
 
     @Test
     @TakesLong
     void aMemberIsOneOfEveryGroup() throws Exception {
-        try (TestCluster cluster = TestCluster.start(directory, 1, "--groups", "4")) {
+        try (TestCluster cluster = TestCluster.embedded(directory, 1, "--groups", "4")) {
             for (int i = 0; i < 20; i++) {
                 put(cluster, "k" + i, "v");
             }
@@ -218,7 +220,7 @@ final class GroupsIT {
                     cluster.send("n2", "POST", "/transfer", "{\"to\":\"n2\"}").statusCode());
             HttpResponse<String> removed = cluster.send("n2", "POST", "/remove", "{\"id\":\"n1\"}");
             assertEquals(200, removed.statusCode(), removed.body());
-            cluster.await("n1 to go", () -> !cluster.alive("n1"));
+            assertEquals(0, cluster.awaitExit("n1"));
             for (int i = 0; i < 20; i++) {
                 HttpResponse<String> read = cluster.read("n3", "/key/k" + i);
                 assertEquals("{\"k" + i + "\":\"v\"}", read.body());
@@ -230,17 +232,13 @@ final class GroupsIT {
     /** Members are removed from one group after the other, and a group without a leader may take its time. */
     @Test
     void whoWasRemovedFromSomeGroupsSaysSo() throws Exception {
-        try (TestCluster cluster = TestCluster.start(directory, 3, "--groups", "2")) {
+ try (TestCluster cluster = TestCluster.prepare(directory, 3, "--groups", "2").withProcesses("n3").start()) {
             for (int i = 0; i < 10; i++) {
                 put(cluster, "k" + i, "v");
             }
-            String leader = json(cluster.status("n1")).at("/groups/0/leader").asText();
-            String removed = leader.equals("n1") ? "n2" : "n1";
-            cluster.await(
-                    "n1 to leave group 0",
-                    () -> cluster.send(leader, "POST", "/remove?group=0", "{\"id\":\"" + removed + "\"}")
-                                    .statusCode()
-                            == 200);
+            String removed = "n3";
+cluster.change("/transfer", "{\"to\":\"n1\"}");
+cluster.change("/remove?group=0", "{\"id\":\"" + removed + "\"}");
             cluster.await(
                     "its part to close",
                     () -> json(cluster.status(removed))

@@ -33,6 +33,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import java.util.Set;
+import java.util.HashSet;
 
 /**
  * Many clients at once with the worst bytes, at nodes with the heap of {@code minos node}. A zero byte takes six bytes
@@ -45,51 +47,45 @@ final class HeapIT {
     private static final String ESCAPED = "\\u0000".repeat(ZEROS.length);
     private static final String AS_JSON = summary(200, "{\"zeros\":\"" + ESCAPED + "\"}");
     private static final byte[] NONE = new byte[0];
+private static final Set<String> STARTED = new HashSet<>();
 
     @TempDir
     static Path directory;
 
     static TestCluster cluster;
     static String leader;
-    static String follower;
+    
     static long version;
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = TestCluster.prepare(directory, 2);
-        String peers = cluster.ids().stream()
-                .map(id -> id + "=" + cluster.node(id).raft + "/" + cluster.node(id).http)
-                .collect(Collectors.joining(","));
-        for (String id : cluster.ids()) {
-            TestCluster.Node node = cluster.node(id);
-            List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
-            command.addAll(NodeJvm.servingFlags(NodeClasses.OWN.archive()));
-            command.addAll(List.of("-cp", NodeClasses.OWN.path(), NodeMain.class.getName(), "--id", id));
-            command.addAll(List.of("--http", node.http, "--raft", node.raft, "--peers", peers));
-            command.addAll(List.of("--data", cluster.data(id).toString(), "--on-follower", "forward"));
-            // One voter, so that load on the machine cannot cause an election.
-            command.addAll(List.of("--listeners", "n2"));
-            node.process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(directory.resolve(id + ".log").toFile())
-                    .start();
-        }
-        leader = cluster.leader();
-        follower = cluster.follower();
+        // One voter, so that load on the machine cannot cause an election.
+        cluster = TestCluster.prepare(directory, 2, "--on-follower", "forward", "--listeners", "n2");
+        leader = launch("n1");
         cluster.put("small", "value");
         cluster.put("zeros", new String(ZEROS, UTF_8));
-        version = Long.parseLong(cluster.read(follower, "/key/zeros")
+        version = Long.parseLong(cluster.read(leader, "/key/zeros")
                 .headers()
                 .firstValue("ETag")
                 .orElseThrow()
                 .replace("\"", ""));
     }
 
+    /** The follower starts with the first test that needs it. */
+    private static String launch(String id) throws IOException {
+        if (STARTED.add(id)) {
+            cluster.node(id).runAsServer();
+            cluster.launch(id);
+            assertEquals(404, cluster.read(id, "/key/none").statusCode());
+        }
+        return id;
+    }
+
     @AfterEach
     void nodesAreAlive() {
-        for (String id : cluster.ids()) {
-            assertTrue(cluster.alive(id), cluster.said(id));
-            assertFalse(cluster.said(id).contains("level=error"), cluster.said(id));
+        for (String id : STARTED) {
+ assertTrue(cluster.alive(id), cluster.log(id));
+            assertFalse(cluster.log(id).contains("level=error"), cluster.log(id));
         }
     }
 
@@ -113,7 +109,9 @@ final class HeapIT {
     }
 
     @Test
+    @TakesLong
     void everyReaderGetsItsValueThroughAFollower() throws Exception {
+String follower = launch("n2");
         assertAll(AS_JSON, CLIENTS, i -> () -> ask(follower, "GET /key/zeros", NONE));
     }
 
@@ -121,6 +119,7 @@ final class HeapIT {
     @Test
     @TakesLong
     void consistentReadsAtAFollowerAreConfirmedOrCalledOverload() throws Exception {
+String follower = launch("n2");
         List<String> responses = all(3 * CLIENTS, i -> () -> ask(follower, "GET /key/zeros?level=consistent", NONE));
         assertTrue(responses.contains(AS_JSON));
         for (String response : responses) {
@@ -129,6 +128,7 @@ final class HeapIT {
     }
 
     @Test
+    @TakesLong
     void everyReaderGetsItsPage() throws Exception {
         String expected = summary(
                 200,
@@ -142,6 +142,7 @@ final class HeapIT {
     }
 
     @Test
+    @TakesLong
     void everyFailedConditionGetsTheValue() throws Exception {
         String expected = summary(
                 412,
@@ -151,6 +152,7 @@ final class HeapIT {
     }
 
     @Test
+    @TakesLong
     void everyWatcherGetsTheEvent() throws Exception {
         String id = "id:" + version + ".0";
         byte[] event = ("event:put\ndata:{\"key\":\"zeros\",\"value\":\"" + ESCAPED + "\",\"version\":" + version
@@ -213,6 +215,7 @@ final class HeapIT {
     }
 
     @Test
+    @TakesLong
     void clientsThatDoNotReadDelayOthersButDoNotStopThem() throws Exception {
         List<Socket> idlers = new ArrayList<>();
         try {

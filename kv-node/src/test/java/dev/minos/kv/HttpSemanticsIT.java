@@ -23,9 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import java.net.http.HttpResponse;
 
 /** What caches, browsers and careless clients see. n1 is the only voter; n2 redirects and n3 forwards. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+
 final class HttpSemanticsIT {
     @TempDir
     static Path directory;
@@ -64,10 +65,10 @@ final class HttpSemanticsIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = TestCluster.prepare(directory, 3, "--listeners", "n2,n3");
+        cluster = TestCluster.prepare(directory, 3, "--listeners", "n2,n3", "--election-timeout", "5s..10s");
         cluster.launch("n1");
         cluster.launch("n2");
-        cluster.launch("n3", "--listeners", "n2,n3", "--on-follower", "forward");
+        cluster.launch("n3", "--listeners", "n2,n3", "--election-timeout", "5s..10s", "--on-follower", "forward");
         cluster.put("large", "x".repeat(100_000));
         cluster.put("a", "1");
         for (String id : cluster.ids()) {
@@ -212,15 +213,17 @@ final class HttpSemanticsIT {
     }
 
     @Test
-    @Order(Integer.MAX_VALUE)
-    void withoutALeaderAnEventSourceIsNeverGivenAnErrorStatus() throws Exception {
-        cluster.kill("n1");
-        cluster.await("n2 to miss the leader", () -> ask("n2", "HEAD /watch").status() == 503);
-        Raw response = ask("n2", "GET /watch", "Accept: text/event-stream", "Last-Event-ID: " + version);
-        assertEquals(200, response.status());
-        assertTrue(response.header("Content-Type").get(0).startsWith("text/event-stream"));
-        assertEquals(List.of("no_leader"), response.header("Minos-Unavailable"));
-        assertEquals("", response.body());
-        assertEquals(503, ask("n2", "GET /watch").status());
+    void withoutALeaderAnEventSourceIsNeverGivenAnErrorStatus(@TempDir Path own) throws Exception {
+        try (TestCluster pair = TestCluster.embedded(own, 2, "--listeners", "n2")) {
+            pair.stop("n1");
+            pair.await("n2 to miss the leader", () -> pair.send("n2", "HEAD", "/watch", null).statusCode() == 503);
+            HttpResponse<String> response =
+                    pair.send("n2", "GET", "/watch", null, "Accept", "text/event-stream", "Last-Event-ID", "1");
+            assertEquals(200, response.statusCode());
+            assertTrue(response.headers().firstValue("Content-Type").orElseThrow().startsWith("text/event-stream"));
+            assertEquals(List.of("no_leader"), response.headers().allValues("Minos-Unavailable"));
+            assertEquals("", response.body());
+            assertEquals(503, pair.get("n2", "/watch").statusCode());
+        }
     }
 }

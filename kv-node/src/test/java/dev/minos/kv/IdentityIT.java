@@ -23,18 +23,17 @@ final class IdentityIT {
 
     @Test
     void anEmptyDiskIsRefusedUnderAnOldIdAndWelcomeUnderANewOne() throws Exception {
-        try (TestCluster cluster = TestCluster.start(directory, 3)) {
+        try (TestCluster cluster = TestCluster.embedded(directory, 3)) {
             cluster.put("k", "1");
             String victim = cluster.follower();
-            String other = cluster.ids().stream()
-                    .filter(id -> !id.equals(victim))
-                    .findFirst()
-                    .orElseThrow();
-            cluster.kill(victim);
-            wipe(cluster.data(victim));
+            String other = cluster.allBut(victim).get(0);
+            cluster.stop(victim);
+            DataFiles.delete(cluster.data(victim));
 
+            cluster.node(victim).runAsProcess();
             cluster.launch(victim);
             assertRefused(cluster, victim);
+            cluster.node(victim).runEmbedded();
             // And again: the first attempt has left nothing that would let the second one in.
             cluster.launch(victim);
             assertRefused(cluster, victim);
@@ -44,19 +43,14 @@ final class IdentityIT {
 
             // The cluster was not touched by all that, and takes a replacement.
             cluster.put("k", "2");
-            assertEquals(
-                    200,
-                    cluster.send(cluster.leader(), "POST", "/remove", "{\"id\":\"" + victim + "\"}")
-                            .statusCode());
+            cluster.change("/remove", "{\"id\":\"" + victim + "\"}");
             cluster.join("n4", other);
-            cluster.await("n4", () -> cluster.status("n4").contains("\"ready\":true"));
+            cluster.awaitReady("n4");
             assertEquals("{\"k\":\"2\"}", cluster.read("n4", "/key/k").body());
 
             // Who joined is known, too, by every member, after they all have been restarted.
-            for (String id : cluster.ids()) {
-                cluster.kill(id);
-            }
-            wipe(cluster.data("n4"));
+            cluster.stop(cluster.ids());
+            DataFiles.delete(cluster.data("n4"));
             for (String id : cluster.ids()) {
                 if (!id.equals("n4")) {
                     cluster.launch(id);
@@ -70,25 +64,23 @@ final class IdentityIT {
     }
 
     private static void assertRefused(TestCluster cluster, String id) throws Exception {
-        Process process = cluster.node(id).process();
-        assertTrue(process.waitFor(60, TimeUnit.SECONDS), () -> "it runs");
-        assertEquals(65, process.exitValue(), cluster.said(id));
-        String last = cluster.said(id).lines().reduce((a, b) -> b).orElseThrow();
+        assertEquals(65, cluster.awaitExit(id), cluster.output(id));
+        String last = cluster.output(id).lines().reduce((a, b) -> b).orElseThrow();
         assertTrue(last.startsWith("the id " + id + " belongs to another disk of this cluster"), last);
-        assertFalse(cluster.said(id).contains("\tat "), cluster.said(id));
+        assertFalse(cluster.output(id).contains("\tat "), cluster.output(id));
     }
 
     @Test
     void aClusterStartsForTheFirstTimeWithoutAMinority() throws Exception {
         try (TestCluster cluster = TestCluster.prepare(directory, 3)) {
             cluster.launch("n1");
-            cluster.await("n1 to wait", () -> cluster.said("n1").contains("waits") || status(cluster, "n1") == 503);
+            cluster.await("n1 to wait", () -> cluster.get("n1", "/health").statusCode() == 503);
             assertFalse(cluster.status("n1").contains("\"ready\":true"), cluster.status("n1"));
             cluster.launch("n2");
             cluster.put("k", "1");
             // The third one comes late, and a cluster that works without it lets it in.
             cluster.launch("n3");
-            cluster.await("n3", () -> cluster.status("n3").contains("\"ready\":true"));
+            cluster.awaitReady("n3");
             cluster.await("all to know each other", () -> cluster.ids().stream().allMatch(id -> knowsAll(cluster, id)));
         }
     }
@@ -101,19 +93,17 @@ final class IdentityIT {
             cluster.launch("n2", "--groups", "2");
             cluster.put("k", "1");
             cluster.launch("n3", "--groups", "3");
-            Process process = cluster.node("n3").process();
-            assertTrue(process.waitFor(60, TimeUnit.SECONDS), () -> "it runs");
-            assertEquals(65, process.exitValue(), cluster.said("n3"));
-            assertTrue(cluster.said("n3").contains("this node has --groups 3 and n"), cluster.said("n3"));
+            assertEquals(65, cluster.awaitExit("n3"), cluster.output("n3"));
+            assertTrue(cluster.output("n3").contains("this node has --groups 3 and n"), cluster.output("n3"));
             cluster.launch("n3", "--groups", "2");
-            cluster.await("n3", () -> cluster.status("n3").contains("\"ready\":true"));
+            cluster.awaitReady("n3");
         }
     }
 
     @Test
     @TakesLong
     void anEmptyDiskDoesNotBringAClusterWithDataBackToLife() throws Exception {
-        try (TestCluster cluster = TestCluster.prepare(directory, 3)) {
+ try (TestCluster cluster = TestCluster.prepare(directory, 3).withProcesses("n1", "n2", "n3")) {
             cluster.launch("n1");
             cluster.launch("n2");
             cluster.put("k", "1");
@@ -123,13 +113,13 @@ final class IdentityIT {
 
             // It never ran, but nobody there can know that: whoever knows might be the one that is down.
             cluster.launch("n3");
-            cluster.await("n3 to say that it waits", () -> cluster.said("n3").contains("an empty disk waits"));
-            assertEquals(503, status(cluster, "n3"));
+            cluster.await("n3 to say that it waits", () -> cluster.log("n3").contains("an empty disk waits"));
+            assertEquals(503, cluster.get("n3", "/health").statusCode());
             assertFalse(cluster.status(survivor).contains("\"ready\":true"), cluster.status(survivor));
 
             cluster.launch(leader);
             cluster.put("k", "2");
-            cluster.await("n3", () -> cluster.status("n3").contains("\"ready\":true"));
+            cluster.awaitReady("n3");
         }
     }
 
@@ -138,10 +128,10 @@ final class IdentityIT {
         try (TestCluster cluster = TestCluster.prepare(directory, 2)) {
             for (String id : cluster.ids()) {
                 cluster.launchAlone(id);
-                cluster.await(id, () -> status(cluster, id) == 200);
+                cluster.awaitHealthy(id);
                 assertEquals(200, cluster.send(id, "PUT", "/key/k", id).statusCode());
             }
-            TestCluster.Node other = cluster.node("n2");
+            TestNode other = cluster.node("n2");
             HttpResponse<String> asked = cluster.send(
                     "n1",
                     "POST",
@@ -150,11 +140,10 @@ final class IdentityIT {
             assertEquals(409, asked.statusCode(), asked.body());
             assertTrue(asked.body().contains("n2 has data of another cluster"), asked.body());
 
-            cluster.kill("n2");
+            cluster.stop("n2");
             cluster.join("n2", "n1");
-            assertTrue(other.process().waitFor(60, TimeUnit.SECONDS), () -> "it runs");
-            assertEquals(65, other.process().exitValue(), cluster.said("n2"));
-            assertTrue(cluster.said("n2").contains("--join: n2 is a cluster of its own already"), cluster.said("n2"));
+            assertEquals(65, cluster.awaitExit("n2"), cluster.output("n2"));
+            assertTrue(cluster.output("n2").contains("--join: n2 is a cluster of its own already"), cluster.output("n2"));
             assertEquals("{\"k\":\"n1\"}", cluster.read("n1", "/key/k").body());
         }
     }
@@ -170,15 +159,14 @@ final class IdentityIT {
                 other.launch(id);
             }
             other.put("k", "theirs");
-            TestCluster.Node third = other.node("n3");
-            other.await("n3", () -> status(other, "n3") == 200);
+            TestNode third = other.node("n3");
+            other.awaitHealthy("n3");
             String request = "{\"id\":\"n3\",\"raft\":\"" + third.raft + "\",\"http\":\"" + third.http + "\"}";
             HttpResponse<String> asked = cluster.send("n1", "POST", "/join", request);
             assertEquals(409, asked.statusCode(), asked.body());
             assertTrue(asked.body().contains("n3 has data of another cluster"), asked.body());
             // A member that asks its own cluster again is one already.
-            HttpResponse<String> again = other.send(other.leader(), "POST", "/join", request);
-            assertEquals(200, again.statusCode(), again.body());
+            other.change("/join", request);
         }
     }
 
@@ -188,26 +176,6 @@ final class IdentityIT {
             return cluster.ids().stream().allMatch(other -> known.contains(other + "="));
         } catch (IOException e) {
             return false;
-        }
-    }
-
-    private static int status(TestCluster cluster, String id) {
-        try {
-            return cluster.get(id, "/health").statusCode();
-        } catch (IOException e) {
-            return -1;
-        }
-    }
-
-    private static void wipe(Path root) throws IOException {
-        try (Stream<Path> tree = Files.walk(root)) {
-            tree.sorted(Comparator.reverseOrder()).forEach(path -> {
-                try {
-                    Files.delete(path);
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
         }
     }
 }

@@ -24,7 +24,7 @@ final class LargeEntriesIT {
     @Test
     @TakesLong
     void aMemberThatWasDownCatchesUpByALogOfLargeEntries() throws Exception {
-        try (TestCluster cluster = TestCluster.start(directory, 3)) {
+        try (TestCluster cluster = TestCluster.processes(directory, 3)) {
             String behind = cluster.follower();
             cluster.kill(behind);
             for (int i = 0; i < MIB; i++) {

@@ -13,7 +13,11 @@ record NodeClasses(String path, Path archive) {
     /** Of this test's own class path. */
     static final NodeClasses OWN = own();
 
-    private static NodeClasses own() {
+    static NodeClasses withoutArchive(String path) {
+return new NodeClasses(path, NONE);
+}
+
+private static NodeClasses own() {
         List<String> entries = List.of(System.getProperty("java.class.path").split(File.pathSeparator));
         List<String> jars = entries.stream().filter(e -> e.endsWith(".jar")).toList();
         Path own = jars.stream()

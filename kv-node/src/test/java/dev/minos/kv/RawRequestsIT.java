@@ -36,7 +36,7 @@ final class RawRequestsIT {
         Path limits = Files.writeString(
                 directory.resolve("node.yaml"),
                 "max-key: 16\nmax-value: 4KiB\nmax-batch: 8KiB # of which JSON takes some\nmax-batch-keys: 3\n");
-        cluster = TestCluster.start(directory, 1, "--config", limits.toString());
+        cluster = TestCluster.processes(directory, 1, "--config", limits.toString());
     }
 
     @AfterAll
@@ -202,7 +202,7 @@ final class RawRequestsIT {
 
     @AfterAll
     static void whatIsExpectedLeavesNoStackTrace() throws Exception {
-        String log = cluster.said("n1");
+        String log = cluster.log("n1");
         assertFalse(log.contains("stack="), log);
         assertFalse(log.contains("\tat "), log);
     }

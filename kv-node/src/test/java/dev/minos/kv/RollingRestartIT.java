@@ -38,18 +38,17 @@ final class RollingRestartIT {
     @Test
     void noWriteFailsWhileEveryNodeIsRestarted() throws Exception {
         ExecutorService clients = Executors.newFixedThreadPool(COUNTERS);
-        try (TestCluster cluster = TestCluster.start(directory, 3)) {
+        try (TestCluster cluster = TestCluster.embedded(directory, 3)) {
             for (int i = 0; i < COUNTERS; i++) {
                 String counter = "counter" + i;
                 counts.add(clients.submit(() -> countUp(cluster, counter)));
             }
             awaitWrites(cluster, 20);
             for (String id : cluster.ids()) {
-                cluster.node(id).process().destroy();
-                assertTrue(cluster.node(id).process().waitFor(30, TimeUnit.SECONDS), id);
+                cluster.stop(id);
                 awaitWrites(cluster, 20);
                 cluster.launch(id);
-                cluster.await(id, () -> cluster.status(id).contains("\"ready\":true"));
+                cluster.awaitReady(id);
                 awaitWrites(cluster, 20);
             }
             enough.set(true);
@@ -89,30 +88,16 @@ final class RollingRestartIT {
     }
 
     /** Sends a write to one node after the other until it is acknowledged. */
-    private void write(TestCluster cluster, String counter, String condition, int value) throws Exception {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        String last = "";
-        for (int attempt = 0; System.nanoTime() < deadline; attempt++) {
-            String id = cluster.ids().get(attempt % cluster.ids().size());
+    private void write(TestCluster cluster, String counter, String condition, int value) {
+        AtomicInteger attempt = new AtomicInteger();
+        cluster.await("the write of " + counter + "=" + value, PATIENCE, () -> {
+            String id = cluster.ids().get(attempt.getAndIncrement() % cluster.ids().size());
             sent.incrementAndGet();
-            try {
-                HttpResponse<String> reply = cluster.send(
-                        id,
-                        "PUT",
-                        "/key/" + counter + condition,
-                        String.valueOf(value),
-                        "Idempotency-Key",
-                        counter + ":" + value);
-                if (reply.statusCode() == 200) {
-                    return;
-                }
-                last = id + ": " + reply.body();
-                assertTrue(reply.statusCode() == 307 || reply.statusCode() >= 500, last);
-            } catch (IOException e) {
-                last = id + ": " + e;
-            }
-            TimeUnit.MILLISECONDS.sleep(10);
-        }
-        throw new AssertionError("the write of " + counter + "=" + value + " failed: " + last);
+            HttpResponse<String> reply = cluster.send(
+                    id, "PUT", "/key/" + counter + condition, String.valueOf(value), "Idempotency-Key", counter + ":" + value);
+            int status = reply.statusCode();
+            assertTrue(status == 200 || status == 307 || status >= 500, id + ": " + reply.body());
+            return status == 200;
+        });
     }
 }

@@ -69,15 +69,15 @@ final class RollingUpgradeIT {
             awaitTransaction(cluster, "\"succeeded\":true");
 
             cluster.kill("n3");
-            cluster.node("n3").build = OLD;
+            cluster.node("n3").runBuild(OLD);
             cluster.launch("n3");
             assertEquals(65, cluster.awaitExit("n3"));
-            assertTrue(cluster.said("n3").contains("has format 2, this release knows format 1"), cluster.said("n3"));
+            assertTrue(cluster.log("n3").contains("has format 2, this release knows format 1"), cluster.log("n3"));
 
-            cluster.add("n4").build = OLD;
+            cluster.add("n4").runBuild(OLD);
             cluster.join("n4", "n1");
             assertEquals(69, cluster.awaitExit("n4"));
-            assertTrue(cluster.said("n4").contains("n4 runs an older build"), cluster.said("n4"));
+            assertTrue(cluster.log("n4").contains("n4 runs an older build"), cluster.log("n4"));
         }
     }
 
@@ -100,7 +100,7 @@ final class RollingUpgradeIT {
             // On a loaded machine the old leader may give up before it has sent anything.
             other.await("n2 to refuse", () -> {
                 assertNotEquals(200, other.send("n1", "POST", "/join", join).statusCode());
-                return mixed.said("n2").contains("refused a Raft request");
+                return mixed.log("n2").contains("refused a Raft request");
             });
             upgrade(other, "n1");
             assertFalse(other.clusterId("n1").isEmpty());
@@ -123,10 +123,10 @@ final class RollingUpgradeIT {
             startOld(cluster);
             cluster.kill("n2");
             upgrade(cluster, "n1");
-            TestCluster.Node foreign = other.add("n3");
-            foreign.build = OLD;
+            TestNode foreign = other.add("n3");
+            foreign.runBuild(OLD);
             other.launchAlone("n3");
-            other.awaitReady("n3");
+            other.awaitHealthy("n3");
             assertEquals(200, other.send("n3", "PUT", "/key/k", "own").statusCode());
 
             String join =
@@ -147,19 +147,18 @@ final class RollingUpgradeIT {
 
     private static void startOld(TestCluster cluster) throws Exception {
         for (String id : cluster.ids()) {
-            cluster.node(id).build = OLD;
+            cluster.node(id).runBuild(OLD);
             cluster.launch(id);
         }
         for (String id : cluster.ids()) {
-            cluster.awaitReady(id);
+            cluster.awaitHealthy(id);
         }
     }
 
     private static void upgrade(TestCluster cluster, String id) throws Exception {
-        cluster.node(id).process().destroy();
-        cluster.awaitExit(id);
-        cluster.node(id).build = null;
+        cluster.stop(id);
+        cluster.node(id).runAsProcess();
         cluster.launch(id);
-        cluster.awaitReady(id);
+        cluster.awaitHealthy(id);
     }
 }

@@ -34,7 +34,7 @@ final class SlowWatcherIT {
     @Test
     @TakesLong
     void whoDoesNotReadDoesNotKeepOthersWaitingForEver() throws Exception {
-        try (TestCluster cluster = TestCluster.start(directory, 1)) {
+        try (TestCluster cluster = TestCluster.processes(directory, 1)) {
             String address = cluster.node("n1").http;
             List<Socket> idlers = new ArrayList<>();
             try (KvClient client = KvClient.connect(address);
@@ -60,7 +60,7 @@ final class SlowWatcherIT {
     /** Undertow forgets to say that it has taken an event which fills its buffer of 1 KiB to the last byte. */
     @Test
     void noSizeOfAnEventSilencesAWatch() throws Exception {
-        try (TestCluster cluster = TestCluster.start(directory, 1);
+        try (TestCluster cluster = TestCluster.processes(directory, 1);
                 KvClient client = KvClient.connect(cluster.node("n1").http);
                 Watch watch = client.watch("k")) {
             for (int size = 880; size < 1024; size++) {

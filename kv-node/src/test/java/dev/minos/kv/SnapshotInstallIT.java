@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import dev.minos.testing.TakesLong;
 
 /**
  * Followers that are too far behind for the log, or empty, are sent a snapshot while clients go on writing. What hangs on
@@ -35,25 +36,25 @@ final class SnapshotInstallIT {
     @Test
     void underLoadAFollowerGetsASnapshotAndLosesNoChange() throws Exception {
         try (TestCluster cluster =
-                TestCluster.start(directory, 3, "--snapshot-every", "50", "--segment-bytes", "16384")) {
-            String leader = cluster.leader();
-            HttpResponse<String> once = cluster.send(leader, "PUT", "/key/once", "1", "Idempotency-Key", "c:1");
-            assertEquals(200, once.statusCode(), once.body());
-            String behind = otherThan(cluster, leader);
+                TestCluster.prepare(directory, 3, "--snapshot-every", "50", "--segment-bytes", "16384").withProcesses("n3").start()) {
+String leader = "n1";
+cluster.makeLeader(leader);
+            HttpResponse<String> once = cluster.acknowledged("PUT", "/key/once", "1", "Idempotency-Key", "c:1");
+            String behind = "n3";
             CompletableFuture<Integer> load = CompletableFuture.supplyAsync(() -> write(cluster, leader));
             BlockingQueue<String> watched = cluster.watch(behind, "prefix=w/&after=0");
             String seenBefore = id(read(watched, 0, 20));
 
             // Stopped with its watcher connected, until the log that it lacks is gone.
-            cluster.signal(behind, "STOP");
+            cluster.node(behind).process().pause();
             long applied = cluster.firstLogIndex(behind);
             cluster.await("the log to be purged", () -> cluster.firstLogIndex(leader) > applied + 200);
-            cluster.signal(behind, "CONT");
+            cluster.node(behind).process().resume();
             cluster.await("a snapshot to be installed", () -> cluster.firstLogIndex(behind) > applied + 100);
 
             // An empty member comes in by snapshot, too.
             cluster.join("n4", leader);
-            cluster.await("n4", () -> cluster.status("n4").contains("\"ready\":true"));
+            cluster.awaitReady("n4");
             cluster.await("n4 to get a snapshot", () -> cluster.firstLogIndex("n4") > 100);
             enough.set(true);
             int last = load.get(60, TimeUnit.SECONDS);
@@ -68,7 +69,7 @@ final class SnapshotInstallIT {
                             cluster.read(id, "/key/w/" + i).body(),
                             id);
                 }
-                lead(cluster, id);
+                cluster.makeLeader(id);
                 // On a busy machine it may have lost the leadership again.
                 cluster.await("the same answer as the first time", () -> {
                     HttpResponse<String> again = cluster.send(id, "PUT", "/key/once", "1", "Idempotency-Key", "c:1");
@@ -86,13 +87,14 @@ final class SnapshotInstallIT {
 
     /** Entries that only a deposed leader has are sent to nobody, also where a snapshot ended amid them. */
     @Test
+    @TakesLong
     void aDeposedLeaderForgetsWhatASnapshotHasOvertaken() throws Exception {
         try (TestCluster cluster =
-                TestCluster.start(directory, 3, "--snapshot-every", "10", "--election-timeout", "3s..5s")) {
+                TestCluster.processes(directory, 3, "--snapshot-every", "10", "--election-timeout", "3s..5s")) {
             String deposed = cluster.leader();
             cluster.put("before", "1");
             List<String> others =
-                    cluster.ids().stream().filter(id -> !id.equals(deposed)).toList();
+                    cluster.allBut(deposed);
             for (String id : others) {
                 cluster.kill(id);
             }
@@ -114,7 +116,8 @@ final class SnapshotInstallIT {
             cluster.await("entries that nobody else has", () -> lastLogIndex(cluster, deposed) >= common + 30);
             cluster.kill(deposed);
             for (String id : others) {
-                cluster.launch(id);
+cluster.node(id).runEmbedded();
+ cluster.launch(id);
             }
             String leader = cluster.leader();
             for (int i = 0; i < 12; i++) {
@@ -130,10 +133,10 @@ final class SnapshotInstallIT {
             cluster.await("a snapshot", () -> cluster.log(deposed).contains("snapshot installed"));
             // By its last entry it could not be elected.
             cluster.put("k", "kept12");
-            lead(cluster, deposed);
+            cluster.makeLeader(deposed);
             // Whoever comes now gets everything from it.
             cluster.join("n4", deposed);
-            cluster.await("n4", () -> cluster.status("n4").contains("\"ready\":true"));
+            cluster.awaitReady("n4");
             cluster.await(
                     "n4 to have it",
                     () -> cluster.get("n4", "/key/k?level=consistent").body().equals("{\"k\":\"kept12\"}"));
@@ -182,30 +185,5 @@ final class SnapshotInstallIT {
 
     private static String id(String event) {
         return event.substring(0, event.indexOf(' '));
-    }
-
-    private static String otherThan(TestCluster cluster, String id) {
-        return cluster.ids().stream()
-                .filter(other -> !other.equals(id))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private static void lead(TestCluster cluster, String id) throws Exception {
-        cluster.await(id + " to lead", () -> {
-            for (String asked : cluster.ids()) {
-                try {
-                    int status = cluster.send(asked, "POST", "/transfer", "{\"to\":\"" + id + "\"}")
-                            .statusCode();
-                    if (status == 200 && cluster.status(id).contains("\"role\":\"leader\"")) {
-                        return true;
-                    }
-                } catch (IOException e) {
-                    continue;
-                }
-            }
-            return false;
-        });
-        cluster.await(id + " to be ready", () -> cluster.status(id).contains("\"ready\":true"));
     }
 }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import dev.minos.testing.TakesLong;
 
 /** A join that cannot finish blocks nothing for long. */
 final class StuckJoinIT {
@@ -19,11 +20,11 @@ final class StuckJoinIT {
     Path directory;
 
     @Test
-    void aJoinShowsInTheStatusTimesOutAndCanBeCancelled() throws Exception {
+    void aJoinShowsInTheStatusAndCanBeCancelled() throws Exception {
         // A long election timeout keeps the leader, which alone knows of a join, on a loaded machine.
-        try (TestCluster cluster = TestCluster.startWithFailpoints(directory, 2, "--election-timeout", "1s..2s")) {
+        try (TestCluster cluster = TestCluster.embedded(directory, 2, "--election-timeout", "2s..4s")) {
             String leader = cluster.leader();
-            TestCluster.Node joiner = cluster.add("n3");
+            TestNode joiner = cluster.add("n3");
             String join = "{\"id\":\"n3\",\"addr\":\"" + joiner.raft + "\"}";
 
             HttpResponse<String> unanswered = cluster.send(leader, "POST", "/join", join);
@@ -31,9 +32,7 @@ final class StuckJoinIT {
             String unchanged = cluster.change("/remove", "{\"id\":\"n9\"}");
             assertTrue(unchanged.contains("\"changed\":false,\"message\":\"n9 is not a member"), unchanged);
 
-            cluster.launch("n3");
-            cluster.await("n3", () -> cluster.status("n3").contains("\"members\":[]"));
-            cluster.rules("n3", "PUT", "/deaf", "{\"point\":\"appends\",\"action\":\"block\"}");
+            launchDeaf(cluster, "n3");
             CompletableFuture<HttpResponse<String>> stuck = post(cluster, leader, join);
             awaitCatchingUp(cluster, leader);
             String follower = leader.equals("n1") ? "n2" : "n1";
@@ -46,13 +45,6 @@ final class StuckJoinIT {
             assertNotEquals(200, stuck.join().statusCode());
             assertTrue(cluster.status(leader).contains("\"joins\":[]"), cluster.status(leader));
 
-            stuck = post(cluster, leader, join);
-            awaitCatchingUp(cluster, leader);
-            cluster.await("the join to time out", () -> cluster.status(leader).contains("\"joins\":[]"));
-            assertNotEquals(200, stuck.join().statusCode());
-            assertFalse(cluster.status(leader).contains("\"n3\""), cluster.status(leader));
-            assertTrue(cluster.said(leader).contains("n3 was not added: it stopped catching up"), cluster.said(leader));
-
             cluster.rules("n3", "DELETE", "/deaf", null);
             cluster.change("/join", join);
             assertEquals(
@@ -64,20 +56,51 @@ final class StuckJoinIT {
         }
     }
 
+    @Test
+    @TakesLong
+    void aJoinTimesOutAndCanBeRepeated() throws Exception {
+        try (TestCluster cluster = TestCluster.processes(directory, 2, "--election-timeout", "2s..4s")) {
+            String leader = cluster.leader();
+            cluster.put("k", "1");
+            String join = "{\"id\":\"n3\",\"addr\":\"" + cluster.add("n3").raft + "\"}";
+            launchDeaf(cluster, "n3");
+
+            CompletableFuture<HttpResponse<String>> stuck = post(cluster, leader, join);
+            awaitCatchingUp(cluster, leader);
+            cluster.await("the join to time out", () -> cluster.status(leader).contains("\"joins\":[]"));
+            assertNotEquals(200, stuck.join().statusCode());
+            assertFalse(cluster.status(leader).contains("\"n3\""), cluster.status(leader));
+            assertTrue(cluster.log(leader).contains("n3 was not added: it stopped catching up"), cluster.log(leader));
+
+cluster.rules("n3", "DELETE", "/deaf", null);
+            cluster.change("/join", join);
+            assertEquals("{\"k\":\"1\"}", cluster.read("n3", "/key/k").body());
+        }
+    }
+
+    /** Starts a node that waits to be added and takes no log entries. */
+    private static void launchDeaf(TestCluster cluster, String id) throws IOException {
+        cluster.node(id).runWithFailpoints();
+        cluster.launch(id);
+        cluster.await(id, () -> cluster.status(id).contains("\"members\":[]"));
+        cluster.rules(id, "PUT", "/deaf", "{\"point\":\"appends\",\"action\":\"block\"}");
+    }
+
     /** Ratis goes on treating a listener that it has added as a node that is still joining. */
     @Test
     void aListenerThatHasJoinedAndIsDownNeitherFailsTheNextJoinNorIsDropped() throws Exception {
-        try (TestCluster cluster = TestCluster.start(directory, 1)) {
+        try (TestCluster cluster = TestCluster.embedded(directory, 1)) {
             cluster.join("n2", "n1", "--listeners", "n2");
-            cluster.await("n2 to join", () -> cluster.said("n2").contains("joined the cluster"));
-            cluster.kill("n2");
+            cluster.awaitJoined("n2");
+cluster.stop("n2");
 
-            TestCluster.Node joiner = cluster.add("n3");
+            TestNode joiner = cluster.add("n3");
             cluster.launchAmong("n3", cluster.node("n1"), joiner);
             cluster.await("n3", () -> cluster.status("n3").contains("\"members\":[]"));
             cluster.change("/join", "{\"id\":\"n3\",\"addr\":\"" + joiner.raft + "\"}");
             cluster.put("k", "1");
-            assertTrue(cluster.get("n1", "/metrics").body().contains("follower=\"n2\""), cluster.said("n1"));
+            String metrics = cluster.get("n1", "/metrics").body();
+assertTrue(metrics.contains("follower=\"n2\""), metrics);
 
             cluster.join("n2", "n1", "--listeners", "n2");
             assertEquals("{\"k\":\"1\"}", cluster.read("n2", "/key/k").body());

@@ -15,64 +15,74 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
+import java.security.SecureRandom;
+import java.math.BigInteger;
+import java.util.Date;
+import java.time.Instant;
+import java.time.Duration;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.operator.ContentSigner;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** An authority and a node's certificate for 127.0.0.1, made by the JDK's keytool for one test. */
+/** An authority and a node's certificate for 127.0.0.1, made for one test. */
 public final class TestCertificates {
     private static final char[] PASSWORD = "changeit".toCharArray();
+private static final X500Name AUTHORITY = new X500Name("CN=test authority");
 
     final Path authority;
     final Path certificate;
     public final Path key;
-    private final KeyStore store;
+    private final Certificate root;
+    private final Certificate leaf;
+    private final PrivateKey leafKey;
 
-    private TestCertificates(Path directory, KeyStore store) throws IOException, GeneralSecurityException {
-        this.store = store;
-        authority = pem(
-                directory.resolve("ca.pem"),
-                "CERTIFICATE",
-                store.getCertificate("ca").getEncoded());
-        certificate = pem(
-                directory.resolve("node.pem"),
-                "CERTIFICATE",
-                store.getCertificate("node").getEncoded());
-        key = pem(
-                directory.resolve("node.key"),
-                "PRIVATE KEY",
-                store.getKey("node", PASSWORD).getEncoded());
+    private TestCertificates(Path directory, Certificate root, Certificate leaf, PrivateKey leafKey)
+            throws IOException, GeneralSecurityException {
+        this.root = root;
+        this.leaf = leaf;
+        this.leafKey = leafKey;
+        authority = pem(directory.resolve("ca.pem"), "CERTIFICATE", root.getEncoded());
+        certificate = pem(directory.resolve("node.pem"), "CERTIFICATE", leaf.getEncoded());
+        key = pem(directory.resolve("node.key"), "PRIVATE KEY", leafKey.getEncoded());
     }
 
     public static TestCertificates make(Path directory) throws Exception {
-        Files.createDirectories(directory);
-        Path file = directory.resolve("store.p12");
-        keytool(file, "-alias", "ca", "-dname", "CN=test authority", "-ext", "bc:c");
-        keytool(file, "-alias", "node", "-dname", "CN=node", "-ext", "san=ip:127.0.0.1", "-signer", "ca");
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        try (InputStream in = Files.newInputStream(file)) {
-            store.load(in, PASSWORD);
-        }
-        return new TestCertificates(directory, store);
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        KeyPair ca = generator.generateKeyPair();
+        KeyPair node = generator.generateKeyPair();
+        Certificate root = sign(ca, unsigned(AUTHORITY, ca)
+                .addExtension(Extension.basicConstraints, true, new BasicConstraints(true)));
+        GeneralNames loopback = new GeneralNames(new GeneralName(GeneralName.iPAddress, "127.0.0.1"));
+        Certificate leaf = sign(ca, unsigned(new X500Name("CN=node"), node)
+                .addExtension(Extension.subjectAlternativeName, false, loopback));
+        return new TestCertificates(Files.createDirectories(directory), root, leaf, node.getPrivate());
     }
 
-    private static void keytool(Path store, String... words) throws Exception {
-        List<String> command = new ArrayList<>(List.of(
-                System.getProperty("java.home") + "/bin/keytool",
-                "-genkeypair",
-                "-keyalg",
-                "EC",
-                "-validity",
-                "2",
-                "-storetype",
-                "PKCS12",
-                "-storepass",
-                new String(PASSWORD),
-                "-keystore",
-                store.toString()));
-        command.addAll(List.of(words));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IOException(said);
-        }
+    @SuppressWarnings("JavaUtilDate") // Bouncy Castle takes nothing else
+    private static X509v3CertificateBuilder unsigned(X500Name subject, KeyPair keys) {
+        Instant now = Instant.now();
+        return new JcaX509v3CertificateBuilder(
+                AUTHORITY,
+                new BigInteger(63, new SecureRandom()),
+                Date.from(now.minus(Duration.ofHours(1))),
+                Date.from(now.plus(Duration.ofDays(2))),
+                subject,
+                keys.getPublic());
+    }
+
+    private static Certificate sign(KeyPair authority, X509v3CertificateBuilder certificate) throws Exception {
+        ContentSigner signer = new JcaContentSignerBuilder("SHA256withECDSA").build(authority.getPrivate());
+        return new JcaX509CertificateConverter().getCertificate(certificate.build(signer));
     }
 
     private static Path pem(Path file, String kind, byte[] der) throws IOException {
@@ -87,28 +97,27 @@ public final class TestCertificates {
 
     /** Trusts the authority, and shows nothing. */
     public SSLContext trusting() {
-        return context(new KeyStore[0]);
+        return context();
     }
 
     /** Trusts the authority of one, and shows the certificate of another. */
     public SSLContext showing(TestCertificates other) {
-        return context(new KeyStore[] {other.store});
+        return context(other);
     }
 
-    private SSLContext context(KeyStore[] shown) {
+    private SSLContext context(TestCertificates... shown) {
         try {
             KeyStore trusted = KeyStore.getInstance("PKCS12");
             trusted.load(null, null);
-            Certificate ca = store.getCertificate("ca");
-            trusted.setCertificateEntry("ca", ca);
+            trusted.setCertificateEntry("ca", root);
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(trusted);
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             KeyStore own = KeyStore.getInstance("PKCS12");
             own.load(null, null);
-            for (KeyStore from : shown) {
-                own.setKeyEntry("node", from.getKey("node", PASSWORD), PASSWORD, new Certificate[] {
-                    from.getCertificate("node"), from.getCertificate("ca")
+            for (TestCertificates from : shown) {
+                own.setKeyEntry("node", from.leafKey, PASSWORD, new Certificate[] {
+                    from.leaf, from.root
                 });
             }
             keys.init(own, PASSWORD);

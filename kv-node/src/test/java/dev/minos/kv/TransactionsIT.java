@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import dev.minos.testing.TakesLong;
 
 /** Transactions, prefix deletes, leases, elections and the quota, at one node with two Raft groups and tokens. */
 final class TransactionsIT {
@@ -59,8 +60,8 @@ final class TransactionsIT {
                 directory.resolve("tokens"),
                 List.of(line("operator", OPERATOR, "read,write,admin"), line("app", APP, "write {t}app/")));
         cluster = TestCluster.prepare(directory, 1, "--groups", "2", "--quota", "8MiB", "--tokens", tokens.toString());
-        cluster.launch("n1");
-        cluster.await("the node", () -> cluster.get("n1", "/health").statusCode() == 200);
+        cluster.withProcesses("n1").launch("n1");
+cluster.awaitHealthy("n1");
         kv = client(OPERATOR);
     }
 
@@ -317,11 +318,13 @@ final class TransactionsIT {
     }
 
     @Test
+    @TakesLong
     void manyTransactionsReadAValueThatGrowsSixfoldAsJson() throws Exception {
         assertAllRead(Bytes.of(new byte[MIB]), 50);
     }
 
     @Test
+    @TakesLong
     void transactionsThatTogetherReadMoreThanTheStoreKeepsGetTheirResults() throws Exception {
         assertAllRead(Bytes.of("a".repeat(MIB)), 150);
     }

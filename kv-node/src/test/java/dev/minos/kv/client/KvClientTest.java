@@ -16,8 +16,12 @@ import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import dev.minos.testing.Await;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What the client makes of answers, and of none, against nodes that say what they are told to. */
+@Execution(ExecutionMode.CONCURRENT) // Several tests wait for a deadline.
 final class KvClientTest {
     private static final Duration LONG = Duration.ofSeconds(30);
     private static final String DONE = "{\"version\":7,\"created\":true}";
@@ -201,9 +205,7 @@ final class KvClientTest {
             Duration shorter = Duration.ofMillis(20);
             node.then(exchange -> {
                 long asked = System.nanoTime();
-                while (System.nanoTime() - asked <= shorter.toNanos()) {
-                    Thread.onSpinWait();
-                }
+                Await.until("the lease to be over", () -> System.nanoTime() - asked > shorter.toNanos());
                 exchange.getResponseHeaders().set("Content-Type", "application/json");
                 exchange.sendResponseHeaders(200, DONE.length());
                 exchange.getResponseBody().write(DONE.getBytes(StandardCharsets.UTF_8));

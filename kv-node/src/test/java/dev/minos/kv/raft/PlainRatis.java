@@ -32,6 +32,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.util.TimeDuration;
+import dev.minos.testing.Await;
 
 /**
  * Servers of Ratis in this JVM, with none of the settings and guards of Minos' nodes. The one named {@value #FIRST} is
@@ -64,7 +65,7 @@ public final class PlainRatis implements AutoCloseable {
             }
         }
         // When its voters are there: once refused, it would wait for a whole election timeout.
-        await(FIRST + " wins an election", () -> wins(peers));
+        Await.until(FIRST + " to win an election", () -> wins(peers));
         return leader(FIRST);
     }
 
@@ -74,7 +75,7 @@ public final class PlainRatis implements AutoCloseable {
         RaftServer server = Objects.requireNonNull(servers.get(FIRST));
         DivisionInfo first = server.getDivision(GROUP).getInfo();
         long deadline = System.nanoTime() + FIRST_ELECTION.toNanos();
-        await(FIRST + " ends its election", () -> first.isLeader() || (first.isFollower() && passed(deadline)));
+        Await.until(FIRST + " to end its election", () -> first.isLeader() || (first.isFollower() && passed(deadline)));
         if (first.isLeader()) {
             return true;
         }
@@ -95,22 +96,14 @@ public final class PlainRatis implements AutoCloseable {
     /** Waits until it is one. */
     public RaftServer.Division leader(String id) throws Exception {
         RaftServer.Division member = Objects.requireNonNull(servers.get(id)).getDivision(GROUP);
-        await(id + " is the leader", () -> member.getInfo().isLeader());
-        await(id + " has committed its first entry", () -> member.getInfo().isLeaderReady());
+        Await.until(id + " to be the leader", () -> member.getInfo().isLeader());
+        Await.until(id + " to commit its first entry", () -> member.getInfo().isLeaderReady());
         return member;
     }
 
     /** From now on a request is lost unless this says yes, and late by as long as it takes to say so. */
     public void deliver(Predicate<Object> requests) {
         arrives = requests;
-    }
-
-    public static void await(String what, Callable<Boolean> condition) throws Exception {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!condition.call()) {
-            assertFalse(passed(deadline), "timed out waiting until " + what);
-            LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
-        }
     }
 
     private RaftPeer peer(String id) {

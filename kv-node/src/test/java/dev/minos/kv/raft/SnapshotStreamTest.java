@@ -16,12 +16,14 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
+import dev.minos.testing.TakesLong;
 
 /** Why chunks of a snapshot have little time. Should this fail with a newer Ratis, {@code RatisKeys} can give them more. */
 final class SnapshotStreamTest {
     private static final TimeDuration PATIENCE = TimeDuration.valueOf(2, TimeUnit.SECONDS);
 
     @Test
+    @TakesLong
     void ratisGoesOnWaitingForAMemberThatHasRefusedTheConnection() throws Exception {
         ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", closedPort())
                 .usePlaintext()

@@ -26,6 +26,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import dev.minos.testing.Await;
 
 final class WriteBatcherProperties {
     private static final Duration LONG = Duration.ofMinutes(1);
@@ -126,10 +127,7 @@ final class WriteBatcherProperties {
         for (int i = 0; i < 3; i++) {
             CompletableFuture<Result> ignored = entries.add(write(i, i, null));
         }
-        long deadline = System.nanoTime() + LONG.toNanos();
-        while (writesProposed() < 3 && System.nanoTime() < deadline) {
-            Thread.onSpinWait();
-        }
+        Await.until("three writes to be proposed", LONG, () -> writesProposed() >= 3);
         assertEquals(3, writesProposed(), "though nothing was answered");
     }
 

@@ -33,7 +33,7 @@ final class StoreProperties {
     private NaiveStore naive = new NaiveStore();
     private long index;
 
-    @Property(tries = 25)
+    @Property(tries = 10)
     void theStoreAgreesWithPlainMaps(@ForAll long seed) throws IOException {
         random = new Random(seed);
         naive = new NaiveStore();

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes with certificates and tokens. */
+/** Two processes with certificates and tokens, of which the second has joined with the nodes' secret. */
 final class SecurityIT {
     @TempDir
     static Path directory;
@@ -64,8 +64,12 @@ final class SecurityIT {
         Path secret = Files.writeString(directory.resolve("secret"), SECRET + "\n");
         List<String> flags = new ArrayList<>(ours.flags());
         flags.addAll(List.of("--tokens", tokens.toString(), "--node-token", secret.toString()));
-        flags.addAll(List.of("--election-timeout", "2s..4s"));
-        cluster = TestCluster.startSecured(directory, 3, ours, OPERATOR, flags.toArray(String[]::new));
+        flags.addAll(List.of("--election-timeout", "5s..10s"));
+        cluster = TestCluster.prepareSecured(directory, 2, ours, OPERATOR, flags.toArray(String[]::new)).withProcesses("n1", "n2");
+        cluster.launchAlone("n1");
+        cluster.join("n2", "n1");
+        cluster.awaitJoined("n2");
+        cluster.awaitReady("n2");
         leader = cluster.leader();
     }
 
@@ -171,7 +175,7 @@ final class SecurityIT {
 
     @Test
     void theReadyLineNamesHttps() {
-        assertTrue(cluster.said("n1").contains("ready https://" + cluster.node("n1").http), cluster.said("n1"));
+        assertTrue(cluster.log("n1").contains("ready https://" + cluster.node("n1").http), cluster.log("n1"));
     }
 
     @Test
@@ -259,11 +263,12 @@ final class SecurityIT {
 
     @Test
     void aNodeJoinsWithTheNodesSecret() throws Exception {
-        cluster.join("n4", cluster.follower());
-        cluster.await("n4", () -> cluster.status("n4").contains("\"ready\":true"));
-        assertEquals(200, cluster.get("n4", "/key?prefix=app/&level=consistent").statusCode());
-        // The leader may still be at taking it in.
-        cluster.await("n4 to be removed", SecurityIT::removesTheFourth);
+        cluster.join("n3", cluster.follower());
+        cluster.awaitJoined("n3");
+        cluster.awaitReady("n3");
+        assertEquals(200, cluster.get("n3", "/key?prefix=app/&level=consistent").statusCode());
+        cluster.await("n3 to be removed", () -> as(ADMIN, "POST", "/remove", "{\"id\":\"n3\"}").statusCode() == 200);
+        cluster.awaitExit("n3");
     }
 
     @Test
@@ -285,33 +290,21 @@ final class SecurityIT {
         Files.writeString(tokens, String.join("\n", before) + "\nbroken");
         cluster.await(
                 "the broken line to be told",
-                () -> cluster.said(leader).contains(before.size() + 1 + ": a line has NAME"));
+                () -> cluster.log(leader).contains(before.size() + 1 + ": a line has NAME"));
         assertEquals(200, as(OPERATOR, "GET", "/status", null).statusCode());
         Files.write(tokens, before);
     }
 
-    private static boolean removesTheFourth() {
-        try {
-            return as(ADMIN, "POST", "/remove", "{\"id\":\"n4\"}").statusCode() == 200;
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
-    private static int status(String token) {
-        try {
-            return as(token, "GET", "/key/guest/a", null).statusCode();
-        } catch (IOException e) {
-            return -1;
-        }
+    private static int status(String token) throws IOException {
+        return as(token, "GET", "/key/guest/a", null).statusCode();
     }
 
     @AfterAll
     static void noSecretIsInAnyLog() throws Exception {
         String key = Files.readString(ours.key).lines().skip(1).findFirst().orElseThrow();
-        for (String id : cluster.ids()) {
-            for (String secret : new String[] {OPERATOR, APP, READER, PROMETHEUS, ADMIN, SECRET, key}) {
-                assertFalse(cluster.said(id).contains(secret), cluster.said(id));
+        for (String id : List.of("n1", "n2")) {
+ for (String secret : new String[] {OPERATOR, APP, READER, PROMETHEUS, ADMIN, SECRET, key}) {
+                assertFalse(cluster.log(id).contains(secret), cluster.log(id));
             }
         }
     }

@@ -17,6 +17,7 @@ import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.Test;
+import dev.minos.testing.Await;
 
 final class FlushBeforeAckTest {
     private volatile long flushed;
@@ -65,11 +66,8 @@ final class FlushBeforeAckTest {
         assertEquals(List.of(4L, -1L, 7L, 6L), leader.acknowledged);
     }
 
-    private void awaitAcknowledged(long match) throws InterruptedException {
-        long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-        while (!leader.acknowledged.contains(match) && System.nanoTime() - deadline < 0) {
-            Thread.sleep(1);
-        }
+    private void awaitAcknowledged(long match) {
+        Await.until("the acknowledgement of " + match, () -> leader.acknowledged.contains(match));
     }
 
     @Test

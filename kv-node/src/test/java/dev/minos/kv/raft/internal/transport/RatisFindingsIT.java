@@ -2,7 +2,6 @@ package dev.minos.kv.raft.internal.transport;
 
 import static dev.minos.kv.raft.PlainRatis.GROUP;
 import static dev.minos.kv.raft.PlainRatis.PATIENCE;
-import static dev.minos.kv.raft.PlainRatis.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -33,12 +32,15 @@ import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import dev.minos.testing.Await;
+import dev.minos.testing.TakesLong;
 
 /**
  * Entries of docs/track-record.md that no scenario shows, since Minos' nodes keep away from them or they are too rare. Each test asserts what is
  * wrong: one that fails with a newer Ratis says that its entry is history.
  */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@TakesLong
 final class RatisFindingsIT {
     private final RaftProperties settings = new RaftProperties();
 
@@ -72,7 +74,7 @@ final class RatisFindingsIT {
                 new CompletableFuture<Boolean>().completeOnTimeout(false, PATIENCE.toSeconds(), TimeUnit.SECONDS);
         ratis.deliver(message ->
                 !(message instanceof StartLeaderElectionRequestProto) || (sent.complete(true) && arrives.join()));
-        await("the heir is asked to stand", () -> {
+        Await.until("the transfer request", () -> {
             TransferLeadershipRequest transfer = new TransferLeadershipRequest(
                     ClientId.randomId(), leader.getId(), GROUP, 1, RaftPeerId.valueOf(heir), 1000);
             assertFalse(leader.getRaftServer().transferLeadership(transfer).isSuccess());
@@ -179,8 +181,8 @@ final class RatisFindingsIT {
             long term = leader.getInfo().getCurrentTerm();
             RaftClientRequest large = write(leader, "x".repeat(5 << 20));
             assertFalse(leader.getRaftServer().submitClientRequest(large).isSuccess());
-            await(
-                    "it has resigned",
+            Await.until(
+                    "the leader to step down",
                     () -> !leader.getInfo().isLeader() || leader.getInfo().getCurrentTerm() > term);
         }
     }

@@ -16,6 +16,7 @@ import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.Test;
+import dev.minos.testing.Await;
 
 final class SerializingInterceptorTest {
     private static final RaftRpcRequestProto REQUEST = RaftRpcRequestProto.newBuilder()
@@ -68,9 +69,7 @@ final class SerializingInterceptorTest {
         Thread rival = new Thread(() -> handle(
                 RequestVoteRequestProto.newBuilder().setServerRequest(REQUEST).build(), () -> handled.add("vote")));
         rival.start();
-        while (rival.isAlive() && rival.getState() != Thread.State.WAITING) {
-            Thread.onSpinWait();
-        }
+        Await.until("the vote to block or finish", () -> !rival.isAlive() || rival.getState() == Thread.State.WAITING);
         electionOver.countDown();
         leader.join();
         rival.join();

@@ -1,0 +1,106 @@
+package dev.minos.kv;
+
+import dev.minos.kv.internal.startup.ExitCode;
+import dev.minos.kv.raft.Ending;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import picocli.CommandLine;
+
+/**
+ * One run of a node in the test's JVM, where its classes are already loaded and compiled. Flags, error messages and the exit
+ * codes of a failed start come from {@link NodeMain}. It cannot be killed or paused, and has no log or heap of its own.
+ * Any thread.
+ */
+public final class EmbeddedNode implements NodeRun {
+    /** Held because java.util.logging drops unreferenced loggers with their level. */
+    private static final Logger GRPC = Logger.getLogger("org.apache.ratis.thirdparty");
+
+    private final StringWriter errors = new StringWriter();
+    private final CompletableFuture<ExitCode> ending = new CompletableFuture<>();
+    private final Thread main;
+    private boolean isStarting = true;
+    private volatile int exitCode = ExitCode.BROKEN.number();
+
+    private EmbeddedNode(String id, List<String> arguments) {
+        main = new Thread(() -> exitCode = execute(arguments), "embedded-" + id);
+        main.setDaemon(true);
+    }
+
+    /** Returns at once, like the start of a process. */
+    public static EmbeddedNode launch(String id, List<String> arguments) {
+        GRPC.setLevel(Level.SEVERE);
+        EmbeddedNode node = new EmbeddedNode(id, arguments);
+        node.main.start();
+        return node;
+    }
+
+    private int execute(List<String> arguments) {
+        CommandLine line = NodeMain.commandLine().setErr(new PrintWriter(errors, true));
+        line.setExecutionStrategy(parsed -> {
+            try {
+                return serve(line.<NodeMain>getCommand().config()).number();
+            } catch (KvNode.StartException | IOException | InterruptedException e) {
+                throw new CommandLine.ExecutionException(line, e.toString(), e);
+            }
+        });
+        return NodeMain.execute(line, arguments.toArray(String[]::new));
+    }
+
+    private ExitCode serve(NodeConfig config) throws KvNode.StartException, IOException, InterruptedException {
+        try (KvNode node = KvNode.start(config, new Ended())) {
+            try {
+                node.join();
+            } finally {
+                endStart();
+            }
+            return ending.join();
+        }
+    }
+
+    /** An interrupt only ends the wait for other nodes. It must not cut the shutdown short. */
+    private synchronized void endStart() {
+        isStarting = false;
+        Thread.interrupted();
+    }
+
+    @Override
+    public synchronized void terminate() {
+        if (ending.complete(ExitCode.TERMINATED) && isStarting) {
+            main.interrupt();
+        }
+    }
+
+    @Override
+    public boolean isAlive() {
+        return main.isAlive();
+    }
+
+    @Override
+    public int exitCode() {
+        return exitCode;
+    }
+
+    @Override
+    public String output() {
+        return errors.toString();
+    }
+
+    private final class Ended implements Ending {
+        @Override
+        public void broken(String why) {
+            if (ending.complete(ExitCode.BROKEN)) {
+                errors.write(why + "\n");
+            }
+        }
+
+        @Override
+        public void removed() {
+            ending.complete(ExitCode.OK);
+        }
+    }
+}
