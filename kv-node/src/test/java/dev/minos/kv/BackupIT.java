@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import dev.minos.kv.fixture.TestCluster;
 
 /** A backup under load, and the clusters that are restored from it. */
 final class BackupIT {

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import dev.minos.kv.fixture.TestCluster;
 
 /** Three nodes, broken and restarted. */
 final class ClusterIT {

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import picocli.CommandLine;
+import dev.minos.kv.fixture.NodeRun;
 
 /**
  * One run of a node in the test's JVM, where its classes are already loaded and compiled. Flags, error messages and the exit

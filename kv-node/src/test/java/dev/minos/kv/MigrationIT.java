@@ -16,6 +16,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import dev.minos.kv.fixture.TestCluster;
+import dev.minos.kv.fixture.DataFiles;
 
 /**
  * Opens a data directory of format 1. Unlike {@link RollingUpgradeIT} it needs no old build: {@code format-1-data.zip} is

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import dev.minos.kv.fixture.FreePorts;
 
 /** A node that cannot start says why in one line. */
 final class NodeMainTest {

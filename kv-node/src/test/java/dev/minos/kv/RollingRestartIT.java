@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import dev.minos.kv.fixture.TestCluster;
 
 /**
  * Every node is stopped and started again, one after the other, while clients count up: each write says what it expects

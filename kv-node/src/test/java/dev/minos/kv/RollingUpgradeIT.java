@@ -14,6 +14,9 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import dev.minos.kv.fixture.TestCluster;
+import dev.minos.kv.fixture.TestNode;
+import dev.minos.kv.fixture.FreePorts;
 
 /** Upgrades from the last build with format 1. */
 final class RollingUpgradeIT {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import dev.minos.kv.fixture.TestCertificates;
 
 /** A node that others can reach is guarded, or was told not to be. */
 final class SecurityTest {

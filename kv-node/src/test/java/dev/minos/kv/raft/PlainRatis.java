@@ -2,7 +2,7 @@ package dev.minos.kv.raft;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.minos.kv.FreePorts;
+import dev.minos.kv.fixture.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,0 +1,130 @@
+package dev.minos.kv.raft;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import dev.minos.testing.TakesLong;
+import dev.minos.kv.fixture.TestCluster;
+import dev.minos.kv.fixture.TestNode;
+
+/** A join that cannot finish blocks nothing for long. */
+final class StuckJoinIT {
+    @TempDir
+    Path directory;
+
+    @Test
+    void aJoinShowsInTheStatusAndCanBeCancelled() throws Exception {
+        // A long election timeout keeps the leader, which alone knows of a join, on a loaded machine.
+        try (TestCluster cluster = TestCluster.embedded(directory, 2, "--election-timeout", "2s..4s")) {
+            String leader = cluster.leader();
+            TestNode joiner = cluster.add("n3");
+            String join = "{\"id\":\"n3\",\"addr\":\"" + joiner.raft + "\"}";
+
+            HttpResponse<String> unanswered = cluster.send(leader, "POST", "/join", join);
+            assertDefinite(503, "n3 was not added: no node answers at " + joiner.raft, unanswered);
+            String unchanged = cluster.change("/remove", "{\"id\":\"n9\"}");
+            assertTrue(unchanged.contains("\"changed\":false,\"message\":\"n9 is not a member"), unchanged);
+
+            launchDeaf(cluster, "n3");
+            CompletableFuture<HttpResponse<String>> stuck = post(cluster, leader, join);
+            awaitCatchingUp(cluster, leader);
+            String follower = leader.equals("n1") ? "n2" : "n1";
+            assertDefinite(
+                    409, "cannot move", cluster.send(leader, "POST", "/transfer", "{\"to\":\"" + follower + "\"}"));
+            cluster.put("k", "written meanwhile");
+
+            String cancelled = cluster.change("/remove", "{\"id\":\"n3\"}");
+            assertTrue(cancelled.contains("\"changed\":false,\"cancelled\":true"), cancelled);
+            assertNotEquals(200, stuck.join().statusCode());
+            assertTrue(cluster.status(leader).contains("\"joins\":[]"), cluster.status(leader));
+
+            cluster.rules("n3", "DELETE", "/deaf", null);
+            cluster.change("/join", join);
+            assertEquals(
+                    "{\"k\":\"written meanwhile\"}",
+                    cluster.read("n3", "/key/k").body());
+            String removed = cluster.change("/remove", "{\"id\":\"n3\"}");
+            assertTrue(removed.contains("\"changed\":true"), removed);
+            assertDefinite(400, "Did you mean 'addr'?", cluster.send(leader, "POST", "/join", "{\"adr\":\"x\"}"));
+        }
+    }
+
+    @Test
+    @TakesLong
+    void aJoinTimesOutAndCanBeRepeated() throws Exception {
+        try (TestCluster cluster = TestCluster.processes(directory, 2, "--election-timeout", "2s..4s")) {
+            String leader = cluster.leader();
+            cluster.put("k", "1");
+            String join = "{\"id\":\"n3\",\"addr\":\"" + cluster.add("n3").raft + "\"}";
+            launchDeaf(cluster, "n3");
+
+            CompletableFuture<HttpResponse<String>> stuck = post(cluster, leader, join);
+            awaitCatchingUp(cluster, leader);
+            cluster.await("the join to time out", () -> cluster.status(leader).contains("\"joins\":[]"));
+            assertNotEquals(200, stuck.join().statusCode());
+            assertFalse(cluster.status(leader).contains("\"n3\""), cluster.status(leader));
+            assertTrue(cluster.log(leader).contains("n3 was not added: it stopped catching up"), cluster.log(leader));
+
+cluster.rules("n3", "DELETE", "/deaf", null);
+            cluster.change("/join", join);
+            assertEquals("{\"k\":\"1\"}", cluster.read("n3", "/key/k").body());
+        }
+    }
+
+    /** Starts a node that waits to be added and takes no log entries. */
+    private static void launchDeaf(TestCluster cluster, String id) throws IOException {
+        cluster.node(id).runWithFailpoints();
+        cluster.launch(id);
+        cluster.await(id, () -> cluster.status(id).contains("\"members\":[]"));
+        cluster.rules(id, "PUT", "/deaf", "{\"point\":\"appends\",\"action\":\"block\"}");
+    }
+
+    /** Ratis goes on treating a listener that it has added as a node that is still joining. */
+    @Test
+    void aListenerThatHasJoinedAndIsDownNeitherFailsTheNextJoinNorIsDropped() throws Exception {
+        try (TestCluster cluster = TestCluster.embedded(directory, 1)) {
+            cluster.join("n2", "n1", "--listeners", "n2");
+            cluster.awaitJoined("n2");
+cluster.stop("n2");
+
+            TestNode joiner = cluster.add("n3");
+            cluster.launchAmong("n3", cluster.node("n1"), joiner);
+            cluster.await("n3", () -> cluster.status("n3").contains("\"members\":[]"));
+            cluster.change("/join", "{\"id\":\"n3\",\"addr\":\"" + joiner.raft + "\"}");
+            cluster.put("k", "1");
+            String metrics = cluster.get("n1", "/metrics").body();
+assertTrue(metrics.contains("follower=\"n2\""), metrics);
+
+            cluster.join("n2", "n1", "--listeners", "n2");
+            assertEquals("{\"k\":\"1\"}", cluster.read("n2", "/key/k").body());
+        }
+    }
+
+    private static void awaitCatchingUp(TestCluster cluster, String leader) throws Exception {
+        cluster.await("the join in the status", () -> cluster.status(leader).contains("\"phase\":\"catching_up\""));
+    }
+
+    private static void assertDefinite(int status, String message, HttpResponse<String> reply) {
+        assertEquals(status, reply.statusCode(), reply.body());
+        assertTrue(reply.body().contains(message) && reply.body().contains("\"definite\":true"), reply.body());
+    }
+
+    private static CompletableFuture<HttpResponse<String>> post(TestCluster cluster, String id, String join) {
+        return CompletableFuture.supplyAsync(() -> {
+            try {
+                return cluster.send(id, "POST", "/join", join);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+}

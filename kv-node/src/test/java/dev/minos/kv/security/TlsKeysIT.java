@@ -1,0 +1,59 @@
+package dev.minos.kv.security;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.minos.kv.client.KvClient;
+import dev.minos.kv.client.Level;
+import dev.minos.kv.internal.pem.PemFile;
+import dev.minos.kv.internal.pem.PemManagers;
+import dev.minos.kv.internal.pem.TestKeys;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import dev.minos.kv.fixture.TestCluster;
+
+/** Every form of key works for HTTPS and for Raft, also between nodes that have different ones. */
+@Timeout(240)
+final class TlsKeysIT {
+    @TempDir
+    Path directory;
+
+    @Test
+    void nodesWithPkcs1Sec1AndEd25519KeysFormACluster() throws Exception {
+        List<TestKeys> keys = List.of(TestKeys.of("RSA"), TestKeys.of("EC"), TestKeys.of("Ed25519"));
+        Path authorities = TestKeys.write(
+                directory.resolve("ca.pem"),
+                keys.stream().map(TestKeys::certificate).toArray());
+        try (TestCluster cluster = TestCluster.prepare(directory, keys.size())) {
+            for (int i = 0; i < keys.size(); i++) {
+                String both = TestKeys.write(
+                                directory.resolve(i + ".pem"),
+                                keys.get(i).certificate(),
+                                keys.get(i).pair().getPrivate())
+                        .toString();
+                cluster.launch(
+                        cluster.ids().get(i), "--tls-cert", both, "--tls-key", both, "--tls-ca", "" + authorities);
+            }
+            // Longer than a slice, a TLS record and the uncounted part of a request.
+            String value = new String(new byte[300_000], UTF_8);
+            for (String id : cluster.ids()) {
+                try (KvClient client = KvClient.builder("https://" + cluster.node(id).http)
+                        .tls(PemManagers.context(null, PemManagers.trusting(new PemFile("ca", authorities))))
+                        .deadline(Duration.ofSeconds(60))
+                        .build()) {
+                    client.put(id, value);
+                    cluster.await(
+                            id + " to have the log",
+                            () -> client.get(id, Level.STALE).isPresent());
+                    assertEquals(
+                            value.length(),
+                            client.get(id, Level.STALE).orElseThrow().value().size());
+                }
+            }
+        }
+    }
+}
