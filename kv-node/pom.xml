@@ -71,4 +71,13 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Long tests start several processes each. -->
+    <profile>
+      <id>long</id>
+      <activation><property><name>minos.long</name><value>true</value></property></activation>
+      <properties><it.threads>3</it.threads></properties>
+    </profile>
+  </profiles>
 </project>

@@ -12,6 +12,7 @@ import dev.minos.kv.client.Entry;
 import dev.minos.kv.client.KvClient;
 import dev.minos.kv.client.Level;
 import dev.minos.kv.client.Write;
+import dev.minos.kv.fixture.TestCluster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -29,7 +30,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.minos.kv.fixture.TestCluster;
 
 /** A backup under load, and the clusters that are restored from it. */
 final class BackupIT {

@@ -4,23 +4,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
+import dev.minos.kv.fixture.TestCluster;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.minos.kv.fixture.TestCluster;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Three nodes, broken and restarted. */
+@Execution(ExecutionMode.CONCURRENT)
 final class ClusterIT {
     private static final int KEYS = 10;
 
@@ -38,9 +36,9 @@ final class ClusterIT {
             List<String> seen = watchFromTheBeginning(cluster, first);
 
             cluster.kill(first);
-            
+
             cluster.put("k0", "after");
-            
+
             String second = cluster.leader();
             assertNotEquals(first, second);
             holdsEverything(cluster, second, once);
@@ -50,15 +48,14 @@ final class ClusterIT {
             cluster.awaitStale(first, "k0", "after");
             for (String id : cluster.ids()) {
                 cluster.kill(id);
-}
-// What matters now is what the killed processes left on disk.
-for (String id : cluster.ids()) {
-cluster.node(id).runEmbedded();
+            }
+            // What matters now is what the killed processes left on disk.
+            for (String id : cluster.ids()) {
+                cluster.node(id).runEmbedded();
                 cluster.launch(id);
             }
             String third = cluster.leader();
             holdsEverything(cluster, third, once);
-            
         }
     }
 
@@ -132,15 +129,15 @@ cluster.node(id).runEmbedded();
             cluster.awaitStale(behind, "early", "1");
             cluster.stop(behind);
 
- String leader = cluster.leader();
+            String leader = cluster.leader();
             String value = "x".repeat(1000);
             for (int i = 0; i < 120; i++) {
                 cluster.put("k" + i, value + i);
             }
             cluster.await("the log to be purged", () -> cluster.firstLogIndex(leader) > 40);
 
-cluster.node(behind).runAsProcess();
-cluster.launch(behind);
+            cluster.node(behind).runAsProcess();
+            cluster.launch(behind);
             cluster.awaitStale(behind, "k119", value + "119");
             cluster.awaitStale(behind, "k0", value + "0");
             cluster.awaitStale(behind, "early", "1");
@@ -150,8 +147,8 @@ cluster.launch(behind);
 
             // What came by snapshot is there after a restart, too.
             cluster.kill(behind);
-cluster.node(behind).runEmbedded();
-cluster.launch(behind);
+            cluster.node(behind).runEmbedded();
+            cluster.launch(behind);
             cluster.awaitStale(behind, "k1", value + "1");
             cluster.put("late", "1");
             cluster.awaitStale(behind, "late", "1");

@@ -1,5 +1,6 @@
 package dev.minos.kv;
 
+import dev.minos.kv.fixture.NodeRun;
 import dev.minos.kv.internal.startup.ExitCode;
 import dev.minos.kv.raft.Ending;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import picocli.CommandLine;
-import dev.minos.kv.fixture.NodeRun;
 
 /**
  * One run of a node in the test's JVM, where its classes are already loaded and compiled. Flags, error messages and the exit
@@ -20,6 +20,13 @@ import dev.minos.kv.fixture.NodeRun;
 public final class EmbeddedNode implements NodeRun {
     /** Held because java.util.logging drops unreferenced loggers with their level. */
     private static final Logger GRPC = Logger.getLogger("org.apache.ratis.thirdparty");
+
+    static {
+        // As in a node's process. Idle HTTP workers would spin on cores that other nodes need.
+        GRPC.setLevel(Level.SEVERE);
+        System.setProperty("jboss.threads.eqe.park-spins", "0");
+        System.setProperty("jboss.threads.eqe.disable-mbean", "true");
+    }
 
     private final StringWriter errors = new StringWriter();
     private final CompletableFuture<ExitCode> ending = new CompletableFuture<>();
@@ -34,7 +41,7 @@ public final class EmbeddedNode implements NodeRun {
 
     /** Returns at once, like the start of a process. */
     public static EmbeddedNode launch(String id, List<String> arguments) {
-        GRPC.setLevel(Level.SEVERE);
+
         EmbeddedNode node = new EmbeddedNode(id, arguments);
         node.main.start();
         return node;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.fixture.DataFiles;
+import dev.minos.kv.fixture.TestCluster;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
 import java.nio.file.FileSystem;
@@ -16,8 +18,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.minos.kv.fixture.TestCluster;
-import dev.minos.kv.fixture.DataFiles;
 
 /**
  * Opens a data directory of format 1. Unlike {@link RollingUpgradeIT} it needs no old build: {@code format-1-data.zip} is
@@ -57,7 +57,8 @@ final class MigrationIT {
             cluster.acknowledged("POST", "/txn", "{\"success\":[{\"op\":\"put\",\"key\":\"txn\",\"value\":\"1\"}]}");
             String identity = cluster.clusterId("n1");
             assertFalse(identity.isEmpty());
-            assertTrue(Files.readAllLines(cluster.data("n1").resolve("node.properties")).contains("format=2"));
+            assertTrue(Files.readAllLines(cluster.data("n1").resolve("node.properties"))
+                    .contains("format=2"));
 
             cluster.kill("n1");
             cluster.node("n1").runEmbedded();
@@ -68,7 +69,8 @@ final class MigrationIT {
     }
 
     private static void holdsTheOldData(TestCluster cluster, String afterOldKeys) throws Exception {
-        cluster.await("the key to expire", () -> cluster.get("n1", "/key/expired").statusCode() == 404);
+        cluster.await(
+                "the key to expire", () -> cluster.get("n1", "/key/expired").statusCode() == 404);
         HttpResponse<String> again = cluster.acknowledged("PUT", "/key/once", "first", "Idempotency-Key", "old:1");
         assertEquals("{\"version\":2,\"created\":true}", again.body());
         assertEquals("true", again.headers().firstValue("Minos-Repeated").orElseThrow());

@@ -3,7 +3,7 @@ package dev.minos.kv;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
+import dev.minos.kv.fixture.TestCluster;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +17,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.minos.kv.fixture.TestCluster;
 
 /**
  * Every node is stopped and started again, one after the other, while clients count up: each write says what it expects
@@ -26,6 +25,9 @@ import dev.minos.kv.fixture.TestCluster;
  */
 final class RollingRestartIT {
     private static final int COUNTERS = 3;
+    /** Leaves processor time for the restarts. */
+    private static final long PACE_MILLIS = 20;
+
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @TempDir
@@ -84,6 +86,7 @@ final class RollingRestartIT {
             count++;
             write(cluster, counter, condition, count);
             written.incrementAndGet();
+            TimeUnit.MILLISECONDS.sleep(PACE_MILLIS);
         }
         return count;
     }
@@ -92,10 +95,16 @@ final class RollingRestartIT {
     private void write(TestCluster cluster, String counter, String condition, int value) {
         AtomicInteger attempt = new AtomicInteger();
         cluster.await("the write of " + counter + "=" + value, PATIENCE, () -> {
-            String id = cluster.ids().get(attempt.getAndIncrement() % cluster.ids().size());
+            String id =
+                    cluster.ids().get(attempt.getAndIncrement() % cluster.ids().size());
             sent.incrementAndGet();
             HttpResponse<String> reply = cluster.send(
-                    id, "PUT", "/key/" + counter + condition, String.valueOf(value), "Idempotency-Key", counter + ":" + value);
+                    id,
+                    "PUT",
+                    "/key/" + counter + condition,
+                    String.valueOf(value),
+                    "Idempotency-Key",
+                    counter + ":" + value);
             int status = reply.statusCode();
             assertTrue(status == 200 || status == 307 || status >= 500, id + ": " + reply.body());
             return status == 200;

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.minos.kv.fixture.FreePorts;
+import dev.minos.kv.fixture.TestCluster;
+import dev.minos.kv.fixture.TestNode;
 import dev.minos.testing.TakesLong;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,11 +17,11 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.minos.kv.fixture.TestCluster;
-import dev.minos.kv.fixture.TestNode;
-import dev.minos.kv.fixture.FreePorts;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Upgrades from the last build with format 1. */
+@Execution(ExecutionMode.CONCURRENT)
 final class RollingUpgradeIT {
     private static final String OLD = System.getProperty(
             "minos.old.classpath", Objects.requireNonNullElse(System.getenv("MINOS_OLD_CLASSPATH"), ""));

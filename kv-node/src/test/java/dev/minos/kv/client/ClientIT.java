@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.fixture.FreePorts;
+import dev.minos.kv.fixture.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,8 +17,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.minos.kv.fixture.TestCluster;
-import dev.minos.kv.fixture.FreePorts;
 
 /** The Java client against three nodes with two groups, whose leaders are killed under it. */
 final class ClientIT {
@@ -30,7 +30,9 @@ final class ClientIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = TestCluster.prepare(directory, 3, "--groups", "2").withProcesses("n3").start();
+        cluster = TestCluster.prepare(directory, 3, "--groups", "2")
+                .withProcesses("n3")
+                .start();
         client = KvClient.builder(
                         cluster.ids().stream().map(id -> cluster.node(id).http).toArray(String[]::new))
                 .deadline(PATIENCE)
@@ -87,15 +89,15 @@ final class ClientIT {
     @Test
     void writesAndWatchesOutliveTheLeader() throws Exception {
         int writes = 200;
-cluster.makeLeader("n3");
+        cluster.makeLeader("n3");
         try (Watch watch = client.watch("counted/")) {
             List<CompletableFuture<Long>> done = new ArrayList<>();
             for (int i = 0; i < writes; i++) {
                 if (i == writes / 2) {
                     cluster.makeLeader("n3");
-cluster.kill("n3");
-cluster.node("n3").runEmbedded();
-cluster.launch("n3");
+                    cluster.kill("n3");
+                    cluster.node("n3").runEmbedded();
+                    cluster.launch("n3");
                 }
                 done.add(client.async().put("counted/" + i, "v" + i));
                 if (i % 10 == 0) {
@@ -117,8 +119,8 @@ cluster.launch("n3");
                             .toList(),
                     seen.stream().sorted().toList());
         }
-cluster.awaitReady("n3");
-}
+        cluster.awaitReady("n3");
+    }
 
     @Test
     void aWatchTellsWhatIsWrittenNextAlthoughTheFirstNodeIsDown() throws Exception {

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.kv.client.internal.call.Endpoints;
+import dev.minos.kv.fixture.FreePorts;
+import dev.minos.testing.Await;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -16,12 +16,10 @@ import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import dev.minos.testing.Await;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What the client makes of answers, and of none, against nodes that say what they are told to. */
-@Execution(ExecutionMode.CONCURRENT) // Several tests wait for a deadline.
 final class KvClientTest {
     private static final Duration LONG = Duration.ofSeconds(30);
     private static final String DONE = "{\"version\":7,\"created\":true}";
@@ -34,10 +32,8 @@ final class KvClientTest {
         return KvClient.builder(endpoints).deadline(deadline).build();
     }
 
-    private static String nobody() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return "http://127.0.0.1:" + socket.getLocalPort();
-        }
+    private static String nobody() {
+        return "http://127.0.0.1:" + FreePorts.next();
     }
 
     @Test
@@ -68,6 +64,7 @@ final class KvClientTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT) // waits for a deadline
     void whoeverSaysYesToEverythingIsNoNode() throws IOException {
         try (FakeNode program = new FakeNode();
                 FakeNode node = new FakeNode()) {
@@ -152,6 +149,7 @@ final class KvClientTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT) // waits for a deadline
     void aWriteThatWasOnlyEverRefusedForAMomentHasCertainlyNotHappened() throws IOException {
         try (FakeNode node = new FakeNode();
                 KvClient client = client(Duration.ofSeconds(4), node.address())) {
@@ -188,6 +186,7 @@ final class KvClientTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT) // waits for a deadline
     void aLeaseThatNobodyRenewsIsLostWhenItsTimeIsOver() throws Exception {
         try (FakeNode node = new FakeNode();
                 KvClient client = client(LONG, node.address())) {

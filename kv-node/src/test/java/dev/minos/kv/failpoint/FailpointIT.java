@@ -5,18 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.fixture.TestCluster;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import dev.minos.kv.fixture.TestCluster;
 
 /** What each failpoint does, seen from outside. */
 @Timeout(240)
@@ -36,7 +35,7 @@ class FailpointIT {
         try (TestCluster cluster = TestCluster.prepare(
                 directory, 3, "--snapshot-every", "20", "--segment-bytes", "16384", "--election-timeout", "2s..4s")) {
             cluster.ids().forEach(id -> cluster.node(id).runWithFailpoints());
-cluster.start().put("k", "1");
+            cluster.start().put("k", "1");
             String leader = cluster.leader();
             String follower = cluster.follower();
             assertEquals(404, cluster.get(leader, "/failpoints").statusCode());

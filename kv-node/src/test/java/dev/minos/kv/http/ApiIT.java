@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.fixture.TestCluster;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -15,7 +16,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.minos.kv.fixture.TestCluster;
 
 /** The HTTP interface, against three nodes. */
 final class ApiIT {
@@ -261,7 +261,9 @@ final class ApiIT {
         assertEquals(200, send("PUT", "/key/long-lease?ttl=1h", "mine").statusCode());
         assertTrue(get("/key/long-lease").headers().firstValue("Minos-Expires").isPresent());
         for (String id : cluster.ids()) {
-            cluster.await("the key to go on " + id, () -> cluster.get(id, "/key/lease?level=stale").statusCode() == 404);
+            cluster.await(
+                    "the key to go on " + id,
+                    () -> cluster.get(id, "/key/lease?level=stale").statusCode() == 404);
         }
         assertError(400, "bad_request", send("PUT", "/key/lease?ttl=soon", "mine"));
         assertError(400, "bad_request", send("PUT", "/key/lease?ttl=0s", "mine"));

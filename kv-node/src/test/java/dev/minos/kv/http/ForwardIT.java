@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.fixture.TestCertificates;
+import dev.minos.kv.fixture.TestCluster;
 import dev.minos.kv.security.Tokens;
-import dev.minos.testing.TakesLong;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,17 +15,28 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.minos.kv.fixture.TestCluster;
-import dev.minos.kv.fixture.TestCertificates;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Followers that ask the leader in their clients' place. */
+@Execution(ExecutionMode.CONCURRENT)
 final class ForwardIT {
     @TempDir
     Path directory;
 
     @Test
     void aClientOfOneFollowerHasEverything() throws Exception {
-        try (TestCluster cluster = TestCluster.prepare(directory, 3, "--on-follower", "forward", "--election-timeout", "2s..4s", "--write-timeout", "2s").withProcesses("n1").start()) {
+        try (TestCluster cluster = TestCluster.prepare(
+                        directory,
+                        3,
+                        "--on-follower",
+                        "forward",
+                        "--election-timeout",
+                        "2s..4s",
+                        "--write-timeout",
+                        "2s")
+                .withProcesses("n1")
+                .start()) {
             String leader = "n1";
             String follower = "n2";
             cluster.makeLeader(leader);
@@ -97,7 +109,9 @@ final class ForwardIT {
         cluster.kill(leader);
 
         // Until the next leader is known: refused for certain, or done; never done and refused.
-        cluster.await("a forwarded write", () -> cluster.send(follower, "PUT", "/key/later", "1").statusCode() == 200);
+        cluster.await(
+                "a forwarded write",
+                () -> cluster.send(follower, "PUT", "/key/later", "1").statusCode() == 200);
         assertEquals("{\"later\":\"1\"}", cluster.read(follower, "/key/later").body());
     }
 
@@ -116,8 +130,9 @@ final class ForwardIT {
         flags.addAll(List.of("--tokens", tokens.toString(), "--node-token", secret.toString()));
         flags.addAll(List.of("--on-follower", "forward", "--election-timeout", "2s..4s"));
         flags.addAll(List.of("--consistent-reads", "ratis"));
-        try (TestCluster cluster =
-                TestCluster.prepareSecured(directory, 2, certificates, operator, flags.toArray(String[]::new)).start()) {
+        try (TestCluster cluster = TestCluster.prepareSecured(
+                        directory, 2, certificates, operator, flags.toArray(String[]::new))
+                .start()) {
             String follower = cluster.follower();
             String[] authorization = {"Authorization", "Bearer " + app};
             assertEquals(

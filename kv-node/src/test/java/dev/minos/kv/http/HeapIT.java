@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.fixture.TestCluster;
 import dev.minos.testing.TakesLong;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
@@ -18,7 +19,9 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -33,9 +36,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import java.util.Set;
-import java.util.HashSet;
-import dev.minos.kv.fixture.TestCluster;
 
 /**
  * Many clients at once with the worst bytes, at nodes with the heap of {@code minos node}. A zero byte takes six bytes
@@ -48,14 +48,14 @@ final class HeapIT {
     private static final String ESCAPED = "\\u0000".repeat(ZEROS.length);
     private static final String AS_JSON = summary(200, "{\"zeros\":\"" + ESCAPED + "\"}");
     private static final byte[] NONE = new byte[0];
-private static final Set<String> STARTED = new HashSet<>();
+    private static final Set<String> STARTED = new HashSet<>();
 
     @TempDir
     static Path directory;
 
     static TestCluster cluster;
     static String leader;
-    
+
     static long version;
 
     @BeforeAll
@@ -85,7 +85,7 @@ private static final Set<String> STARTED = new HashSet<>();
     @AfterEach
     void nodesAreAlive() {
         for (String id : STARTED) {
- assertTrue(cluster.alive(id), cluster.log(id));
+            assertTrue(cluster.alive(id), cluster.log(id));
             assertFalse(cluster.log(id).contains("level=error"), cluster.log(id));
         }
     }
@@ -112,7 +112,7 @@ private static final Set<String> STARTED = new HashSet<>();
     @Test
     @TakesLong
     void everyReaderGetsItsValueThroughAFollower() throws Exception {
-String follower = launch("n2");
+        String follower = launch("n2");
         assertAll(AS_JSON, CLIENTS, i -> () -> ask(follower, "GET /key/zeros", NONE));
     }
 
@@ -120,7 +120,7 @@ String follower = launch("n2");
     @Test
     @TakesLong
     void consistentReadsAtAFollowerAreConfirmedOrCalledOverload() throws Exception {
-String follower = launch("n2");
+        String follower = launch("n2");
         List<String> responses = all(3 * CLIENTS, i -> () -> ask(follower, "GET /key/zeros?level=consistent", NONE));
         assertTrue(responses.contains(AS_JSON));
         for (String response : responses) {

@@ -6,28 +6,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.kv.fixture.TestCluster;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import java.net.http.HttpResponse;
-import dev.minos.kv.fixture.TestCluster;
 
 /** What caches, browsers and careless clients see. n1 is the only voter; n2 redirects and n3 forwards. */
-
 final class HttpSemanticsIT {
     @TempDir
     static Path directory;
@@ -217,11 +213,14 @@ final class HttpSemanticsIT {
     void withoutALeaderAnEventSourceIsNeverGivenAnErrorStatus(@TempDir Path own) throws Exception {
         try (TestCluster pair = TestCluster.embedded(own, 2, "--listeners", "n2")) {
             pair.stop("n1");
-            pair.await("n2 to miss the leader", () -> pair.send("n2", "HEAD", "/watch", null).statusCode() == 503);
+            pair.await(
+                    "n2 to miss the leader",
+                    () -> pair.send("n2", "HEAD", "/watch", null).statusCode() == 503);
             HttpResponse<String> response =
                     pair.send("n2", "GET", "/watch", null, "Accept", "text/event-stream", "Last-Event-ID", "1");
             assertEquals(200, response.statusCode());
-            assertTrue(response.headers().firstValue("Content-Type").orElseThrow().startsWith("text/event-stream"));
+            assertTrue(
+                    response.headers().firstValue("Content-Type").orElseThrow().startsWith("text/event-stream"));
             assertEquals(List.of("no_leader"), response.headers().allValues("Minos-Unavailable"));
             assertEquals("", response.body());
             assertEquals(503, pair.get("n2", "/watch").statusCode());

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.client.Event;
+import dev.minos.kv.client.KvClient;
+import dev.minos.kv.client.Watch;
+import dev.minos.kv.fixture.TestCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,13 +18,14 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import dev.minos.kv.fixture.TestCluster;
 
 /** Requests that no client library sends, over bare sockets. */
 final class RawRequestsIT {
@@ -185,6 +190,19 @@ final class RawRequestsIT {
         assertEquals(status, reply.statusCode(), reply.body());
         assertTrue(reply.body().contains(sentence), reply.body());
         assertTrue(reply.body().contains("\"definite\":true"), reply.body());
+    }
+
+    /** With the small heap of this process the HTTP server has buffers of 1 KiB, and one event fills its buffer exactly. */
+    @Test
+    void noSizeOfAnEventSilencesAWatch() throws Exception {
+        try (KvClient client = KvClient.connect(cluster.node("n1").http);
+                Watch watch = client.watch("k")) {
+            for (int size = 880; size < 1024; size++) {
+                client.put("k", "x".repeat(size));
+                Event event = watch.next(Duration.ofSeconds(30)).orElseThrow();
+                assertEquals(size, Objects.requireNonNull(event.value()).size());
+            }
+        }
     }
 
     @Test

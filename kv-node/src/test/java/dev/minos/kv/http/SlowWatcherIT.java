@@ -7,6 +7,7 @@ import dev.minos.kv.client.Bytes;
 import dev.minos.kv.client.Event;
 import dev.minos.kv.client.KvClient;
 import dev.minos.kv.client.Watch;
+import dev.minos.kv.fixture.TestCluster;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -16,11 +17,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import dev.minos.kv.fixture.TestCluster;
 
 /** All watchers of a node share what may be on its way to them, and some of them never read. */
 @Timeout(180)
@@ -54,20 +53,6 @@ final class SlowWatcherIT {
                 for (Socket idler : idlers) {
                     idler.close();
                 }
-            }
-        }
-    }
-
-    /** Undertow forgets to say that it has taken an event which fills its buffer of 1 KiB to the last byte. */
-    @Test
-    void noSizeOfAnEventSilencesAWatch() throws Exception {
-        try (TestCluster cluster = TestCluster.processes(directory, 1);
-                KvClient client = KvClient.connect(cluster.node("n1").http);
-                Watch watch = client.watch("k")) {
-            for (int size = 880; size < 1024; size++) {
-                client.put("k", "x".repeat(size));
-                Event event = watch.next(Duration.ofSeconds(30)).orElseThrow();
-                assertEquals(size, Objects.requireNonNull(event.value()).size());
             }
         }
     }

@@ -20,7 +20,9 @@ import dev.minos.kv.client.Txn;
 import dev.minos.kv.client.TxnResult;
 import dev.minos.kv.client.Watch;
 import dev.minos.kv.client.Write;
+import dev.minos.kv.fixture.TestCluster;
 import dev.minos.kv.security.Tokens;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -42,8 +44,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import dev.minos.testing.TakesLong;
-import dev.minos.kv.fixture.TestCluster;
 
 /** Transactions, prefix deletes, leases, elections and the quota, at one node with two Raft groups and tokens. */
 final class TransactionsIT {
@@ -62,7 +62,7 @@ final class TransactionsIT {
                 List.of(line("operator", OPERATOR, "read,write,admin"), line("app", APP, "write {t}app/")));
         cluster = TestCluster.prepare(directory, 1, "--groups", "2", "--quota", "8MiB", "--tokens", tokens.toString());
         cluster.withProcesses("n1").launch("n1");
-cluster.awaitHealthy("n1");
+        cluster.awaitHealthy("n1");
         kv = client(OPERATOR);
     }
 

@@ -4,22 +4,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.fixture.DataFiles;
+import dev.minos.kv.fixture.TestCluster;
+import dev.minos.kv.fixture.TestNode;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.minos.kv.fixture.TestCluster;
-import dev.minos.kv.fixture.TestNode;
-import dev.minos.kv.fixture.DataFiles;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** An id belongs to one disk. */
+@Execution(ExecutionMode.CONCURRENT)
 final class IdentityIT {
     @TempDir
     Path directory;
@@ -106,7 +105,7 @@ final class IdentityIT {
     @Test
     @TakesLong
     void anEmptyDiskDoesNotBringAClusterWithDataBackToLife() throws Exception {
- try (TestCluster cluster = TestCluster.prepare(directory, 3).withProcesses("n1", "n2", "n3")) {
+        try (TestCluster cluster = TestCluster.prepare(directory, 3).withProcesses("n1", "n2", "n3")) {
             cluster.launch("n1");
             cluster.launch("n2");
             cluster.put("k", "1");
@@ -146,7 +145,8 @@ final class IdentityIT {
             cluster.stop("n2");
             cluster.join("n2", "n1");
             assertEquals(65, cluster.awaitExit("n2"), cluster.output("n2"));
-            assertTrue(cluster.output("n2").contains("--join: n2 is a cluster of its own already"), cluster.output("n2"));
+            assertTrue(
+                    cluster.output("n2").contains("--join: n2 is a cluster of its own already"), cluster.output("n2"));
             assertEquals("{\"k\":\"n1\"}", cluster.read("n1", "/key/k").body());
         }
     }

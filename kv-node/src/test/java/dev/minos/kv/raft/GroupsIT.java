@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.kv.fixture.DataFiles;
+import dev.minos.kv.fixture.TestCluster;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -24,10 +26,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.minos.kv.fixture.TestCluster;
-import dev.minos.kv.fixture.DataFiles;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Several Raft groups on the same nodes. */
+@Execution(ExecutionMode.CONCURRENT)
 final class GroupsIT {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -108,7 +111,8 @@ final class GroupsIT {
                 }
             }
         }
-        try (Stream<Path> snapshots = Files.find(raft, 3, (path, attributes) -> path.resolveSibling("").endsWith("sm"))) {
+        try (Stream<Path> snapshots = Files.find(
+                raft, 3, (path, attributes) -> path.resolveSibling("").endsWith("sm"))) {
             for (Path snapshot : snapshots.toList()) {
                 DataFiles.delete(snapshot);
             }
@@ -234,13 +238,15 @@ final class GroupsIT {
     /** Members are removed from one group after the other, and a group without a leader may take its time. */
     @Test
     void whoWasRemovedFromSomeGroupsSaysSo() throws Exception {
- try (TestCluster cluster = TestCluster.prepare(directory, 3, "--groups", "2").withProcesses("n3").start()) {
+        try (TestCluster cluster = TestCluster.prepare(directory, 3, "--groups", "2")
+                .withProcesses("n3")
+                .start()) {
             for (int i = 0; i < 10; i++) {
                 put(cluster, "k" + i, "v");
             }
             String removed = "n3";
-cluster.change("/transfer", "{\"to\":\"n1\"}");
-cluster.change("/remove?group=0", "{\"id\":\"" + removed + "\"}");
+            cluster.change("/transfer", "{\"to\":\"n1\"}");
+            cluster.change("/remove?group=0", "{\"id\":\"" + removed + "\"}");
             cluster.await(
                     "its part to close",
                     () -> json(cluster.status(removed))

@@ -3,13 +3,13 @@ package dev.minos.kv.raft;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.fixture.TestCluster;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.minos.kv.fixture.TestCluster;
 
 /**
  * A member that was down catches up by the log, entries of a megabyte each, with a heap of 128 MB. By default little, so
@@ -44,12 +44,8 @@ final class LargeEntriesIT {
         }
     }
 
-    private static String read(TestCluster cluster, String id, int number) {
-        try {
-            return cluster.get(id, "/key/big/" + number + "?level=stale").body();
-        } catch (IOException e) {
-            return "";
-        }
+    private static String read(TestCluster cluster, String id, int number) throws IOException {
+        return cluster.get(id, "/key/big/" + number + "?level=stale").body();
     }
 
     private static String value(int number) {

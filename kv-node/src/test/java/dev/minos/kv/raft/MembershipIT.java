@@ -5,20 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.fixture.CounterReads;
+import dev.minos.kv.fixture.TestCluster;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.minos.kv.fixture.TestCluster;
-import dev.minos.kv.fixture.CounterReads;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Members come and go while the cluster serves. */
+@Execution(ExecutionMode.CONCURRENT)
 final class MembershipIT {
     @TempDir
     Path directory;
@@ -33,10 +32,10 @@ final class MembershipIT {
                 cluster.stop(dead);
                 cluster.change("/remove", "{\"id\":\"" + dead + "\"}");
                 cluster.add("n4").runAsProcess();
-cluster.join("n4", cluster.leader());
+                cluster.join("n4", cluster.leader());
                 cluster.awaitReady("n4");
-cluster.awaitJoined("n4");
- reads.awaitReads(20);
+                cluster.awaitJoined("n4");
+                reads.awaitReads(20);
             }
             cluster.awaitStale("n4", "k", "1");
             assertFalse(cluster.status("n4").contains("\"" + dead + "\""), cluster.status("n4"));
@@ -98,9 +97,9 @@ cluster.awaitJoined("n4");
             cluster.join("n3", "n1");
             cluster.awaitReady("n2");
             cluster.awaitJoined("n2");
-cluster.awaitJoined("n3");
-cluster.awaitReady("n3");
- theBodyOfRaftdbIsUnderstood(cluster);
+            cluster.awaitJoined("n3");
+            cluster.awaitReady("n3");
+            theBodyOfRaftdbIsUnderstood(cluster);
             cluster.awaitStale("n3", "k", "1");
             everyMemberAnswersConsistentReads(cluster, "1");
 
@@ -113,7 +112,8 @@ cluster.awaitReady("n3");
             String follower = cluster.follower();
             cluster.await(
                     "the lag of " + follower,
-                    () -> cluster.get(leader, "/metrics").body()
+                    () -> cluster.get(leader, "/metrics")
+                            .body()
                             .contains("\nminos_follower_lag{follower=\"" + follower + "\"} 0.0\n"));
             assertTrue(
                     metrics.contains(
@@ -140,10 +140,10 @@ cluster.awaitReady("n3");
 
             // A change of the members forgets no listener.
             String follower = "n3";
-cluster.makeLeader("n1");
+            cluster.makeLeader("n1");
             cluster.change("/remove", "{\"id\":\"" + follower + "\"}");
             assertEquals(0, cluster.awaitExit(follower), cluster.output(follower));
-            
+
             cluster.put("k", "2");
             everyMemberAnswersConsistentReads(cluster, "2");
 

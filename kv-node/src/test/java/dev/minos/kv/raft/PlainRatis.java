@@ -1,8 +1,7 @@
 package dev.minos.kv.raft;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
-
 import dev.minos.kv.fixture.FreePorts;
+import dev.minos.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,9 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.ratis.RaftConfigKeys;
@@ -32,7 +29,6 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.util.TimeDuration;
-import dev.minos.testing.Await;
 
 /**
  * Servers of Ratis in this JVM, with none of the settings and guards of Minos' nodes. The one named {@value #FIRST} is

@@ -3,6 +3,8 @@ package dev.minos.kv.raft;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.fixture.TestCluster;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -17,8 +19,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.minos.testing.TakesLong;
-import dev.minos.kv.fixture.TestCluster;
 
 /**
  * Followers that are too far behind for the log, or empty, are sent a snapshot while clients go on writing. What hangs on
@@ -36,10 +36,12 @@ final class SnapshotInstallIT {
 
     @Test
     void underLoadAFollowerGetsASnapshotAndLosesNoChange() throws Exception {
-        try (TestCluster cluster =
-                TestCluster.prepare(directory, 3, "--snapshot-every", "50", "--segment-bytes", "16384").withProcesses("n3").start()) {
-String leader = "n1";
-cluster.makeLeader(leader);
+        try (TestCluster cluster = TestCluster.prepare(
+                        directory, 3, "--snapshot-every", "50", "--segment-bytes", "16384")
+                .withProcesses("n3")
+                .start()) {
+            String leader = "n1";
+            cluster.makeLeader(leader);
             HttpResponse<String> once = cluster.acknowledged("PUT", "/key/once", "1", "Idempotency-Key", "c:1");
             String behind = "n3";
             CompletableFuture<Integer> load = CompletableFuture.supplyAsync(() -> write(cluster, leader));
@@ -94,8 +96,7 @@ cluster.makeLeader(leader);
                 TestCluster.processes(directory, 3, "--snapshot-every", "10", "--election-timeout", "3s..5s")) {
             String deposed = cluster.leader();
             cluster.put("before", "1");
-            List<String> others =
-                    cluster.allBut(deposed);
+            List<String> others = cluster.allBut(deposed);
             for (String id : others) {
                 cluster.kill(id);
             }
@@ -117,8 +118,8 @@ cluster.makeLeader(leader);
             cluster.await("entries that nobody else has", () -> lastLogIndex(cluster, deposed) >= common + 30);
             cluster.kill(deposed);
             for (String id : others) {
-cluster.node(id).runEmbedded();
- cluster.launch(id);
+                cluster.node(id).runEmbedded();
+                cluster.launch(id);
             }
             String leader = cluster.leader();
             for (int i = 0; i < 12; i++) {

@@ -3,6 +3,7 @@ package dev.minos.kv.raft;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +17,6 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
-import dev.minos.testing.TakesLong;
 
 /** Why chunks of a snapshot have little time. Should this fail with a newer Ratis, {@code RatisKeys} can give them more. */
 final class SnapshotStreamTest {

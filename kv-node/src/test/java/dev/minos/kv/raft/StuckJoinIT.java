@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.fixture.TestCluster;
+import dev.minos.kv.fixture.TestNode;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
@@ -12,11 +15,11 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.minos.testing.TakesLong;
-import dev.minos.kv.fixture.TestCluster;
-import dev.minos.kv.fixture.TestNode;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A join that cannot finish blocks nothing for long. */
+@Execution(ExecutionMode.CONCURRENT)
 final class StuckJoinIT {
     @TempDir
     Path directory;
@@ -54,6 +57,8 @@ final class StuckJoinIT {
                     cluster.read("n3", "/key/k").body());
             String removed = cluster.change("/remove", "{\"id\":\"n3\"}");
             assertTrue(removed.contains("\"changed\":true"), removed);
+            assertEquals(0, cluster.awaitExit("n3"), cluster.log("n3"));
+            assertTrue(cluster.log("n3").contains("this node was removed from its cluster, and stops"));
             assertDefinite(400, "Did you mean 'addr'?", cluster.send(leader, "POST", "/join", "{\"adr\":\"x\"}"));
         }
     }
@@ -74,7 +79,7 @@ final class StuckJoinIT {
             assertFalse(cluster.status(leader).contains("\"n3\""), cluster.status(leader));
             assertTrue(cluster.log(leader).contains("n3 was not added: it stopped catching up"), cluster.log(leader));
 
-cluster.rules("n3", "DELETE", "/deaf", null);
+            cluster.rules("n3", "DELETE", "/deaf", null);
             cluster.change("/join", join);
             assertEquals("{\"k\":\"1\"}", cluster.read("n3", "/key/k").body());
         }
@@ -94,7 +99,7 @@ cluster.rules("n3", "DELETE", "/deaf", null);
         try (TestCluster cluster = TestCluster.embedded(directory, 1)) {
             cluster.join("n2", "n1", "--listeners", "n2");
             cluster.awaitJoined("n2");
-cluster.stop("n2");
+            cluster.stop("n2");
 
             TestNode joiner = cluster.add("n3");
             cluster.launchAmong("n3", cluster.node("n1"), joiner);
@@ -102,7 +107,7 @@ cluster.stop("n2");
             cluster.change("/join", "{\"id\":\"n3\",\"addr\":\"" + joiner.raft + "\"}");
             cluster.put("k", "1");
             String metrics = cluster.get("n1", "/metrics").body();
-assertTrue(metrics.contains("follower=\"n2\""), metrics);
+            assertTrue(metrics.contains("follower=\"n2\""), metrics);
 
             cluster.join("n2", "n1", "--listeners", "n2");
             assertEquals("{\"k\":\"1\"}", cluster.read("n2", "/key/k").body());

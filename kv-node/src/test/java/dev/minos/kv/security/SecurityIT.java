@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.kv.fixture.TestCertificates;
-import dev.minos.kv.fixture.TestCluster;
 import dev.minos.kv.client.KvClient;
 import dev.minos.kv.client.RequestRefusedException;
 import dev.minos.kv.client.UnavailableException;
 import dev.minos.kv.client.Watch;
+import dev.minos.kv.fixture.TestCertificates;
+import dev.minos.kv.fixture.TestCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -64,7 +64,8 @@ final class SecurityIT {
         List<String> flags = new ArrayList<>(ours.flags());
         flags.addAll(List.of("--tokens", tokens.toString(), "--node-token", secret.toString()));
         flags.addAll(List.of("--election-timeout", "5s..10s"));
-        cluster = TestCluster.prepareSecured(directory, 2, ours, OPERATOR, flags.toArray(String[]::new)).withProcesses("n1", "n2");
+        cluster = TestCluster.prepareSecured(directory, 2, ours, OPERATOR, flags.toArray(String[]::new))
+                .withProcesses("n1", "n2");
         cluster.launchAlone("n1");
         cluster.join("n2", "n1");
         cluster.awaitJoined("n2");
@@ -266,7 +267,9 @@ final class SecurityIT {
         cluster.awaitJoined("n3");
         cluster.awaitReady("n3");
         assertEquals(200, cluster.get("n3", "/key?prefix=app/&level=consistent").statusCode());
-        cluster.await("n3 to be removed", () -> as(ADMIN, "POST", "/remove", "{\"id\":\"n3\"}").statusCode() == 200);
+        cluster.await(
+                "n3 to be removed",
+                () -> as(ADMIN, "POST", "/remove", "{\"id\":\"n3\"}").statusCode() == 200);
         cluster.awaitExit("n3");
     }
 
@@ -302,7 +305,7 @@ final class SecurityIT {
     static void noSecretIsInAnyLog() throws Exception {
         String key = Files.readString(ours.key).lines().skip(1).findFirst().orElseThrow();
         for (String id : List.of("n1", "n2")) {
- for (String secret : new String[] {OPERATOR, APP, READER, PROMETHEUS, ADMIN, SECRET, key}) {
+            for (String secret : new String[] {OPERATOR, APP, READER, PROMETHEUS, ADMIN, SECRET, key}) {
                 assertFalse(cluster.log(id).contains(secret), cluster.log(id));
             }
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.kv.client.KvClient;
 import dev.minos.kv.client.Level;
+import dev.minos.kv.fixture.TestCluster;
 import dev.minos.kv.internal.pem.PemFile;
 import dev.minos.kv.internal.pem.PemManagers;
 import dev.minos.kv.internal.pem.TestKeys;
@@ -14,7 +15,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import dev.minos.kv.fixture.TestCluster;
 
 /** Every form of key works for HTTPS and for Raft, also between nodes that have different ones. */
 @Timeout(240)

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.minos.kv.fixture.TestCluster;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -16,7 +17,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.minos.kv.fixture.TestCluster;
 
 /**
  * By hand, because it takes minutes and disk: a store that is many times larger than the memory of its node. {@code mvn
@@ -57,7 +57,7 @@ final class BigStoreIT {
 
             begun = System.nanoTime();
             cluster.add("n2").runAsProcess();
-cluster.join("n2", "n1");
+            cluster.join("n2", "n1");
             cluster.await(
                     "n2 to have it all",
                     Duration.ofMinutes(30),
@@ -69,16 +69,12 @@ cluster.join("n2", "n1");
         }
     }
 
-    private static boolean write(TestCluster cluster, String body) {
-        try {
-            HttpResponse<String> answer = cluster.send("n1", "POST", "/key", body);
-            if (answer.statusCode() != 200) {
-                System.out.println("not loaded at once: " + answer.statusCode() + " " + answer.body());
-            }
-            return answer.statusCode() == 200;
-        } catch (IOException e) {
-            return false;
+    private static boolean write(TestCluster cluster, String body) throws IOException {
+        HttpResponse<String> answer = cluster.send("n1", "POST", "/key", body);
+        if (answer.statusCode() != 200) {
+            System.out.println("not loaded at once: " + answer.statusCode() + " " + answer.body());
         }
+        return answer.statusCode() == 200;
     }
 
     private static String batch(int batch) {

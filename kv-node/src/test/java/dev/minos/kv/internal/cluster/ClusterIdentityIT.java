@@ -5,16 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.fixture.FreePorts;
+import dev.minos.kv.fixture.TestCluster;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.minos.kv.fixture.TestCluster;
-import dev.minos.kv.fixture.FreePorts;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Two clusters cannot be mixed. */
+@Execution(ExecutionMode.CONCURRENT)
 final class ClusterIdentityIT {
     @TempDir
     Path directory;
@@ -65,7 +68,9 @@ final class ClusterIdentityIT {
     void aMemberOfTheSameNameInAnotherClusterIsNeitherCountedNorOverwritten() throws Exception {
         Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
         try (TestCluster ours = TestCluster.embedded(directory, 2, "--groups", "2");
-                TestCluster theirs = TestCluster.prepare(elsewhere, 2, "--groups", "2").withProcesses("n2").start()) {
+                TestCluster theirs = TestCluster.prepare(elsewhere, 2, "--groups", "2")
+                        .withProcesses("n2")
+                        .start()) {
             ours.put("k", "ours");
             theirs.put("k", "theirs");
             theirs.read("n2", "/key/k");
@@ -96,10 +101,10 @@ final class ClusterIdentityIT {
             assertFalse(identity.isEmpty());
 
             cluster.withProcesses("n3").launch("n3");
- assertEquals("{\"k\":\"1\"}", cluster.read("n3", "/key/k").body());
+            assertEquals("{\"k\":\"1\"}", cluster.read("n3", "/key/k").body());
             cluster.kill("n3");
-cluster.stop(cluster.allBut("n3"));
-cluster.node("n3").runEmbedded();
+            cluster.stop(cluster.allBut("n3"));
+            cluster.node("n3").runEmbedded();
             cluster.launch("n3");
             cluster.await(
                     "n3 to know it without a leader",

@@ -6,12 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.kv.raft.WriteFailedException;
 import dev.minos.kv.raft.Failure;
+import dev.minos.kv.raft.WriteFailedException;
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Command;
 import dev.minos.kv.store.Result;
 import dev.minos.kv.store.Session;
+import dev.minos.testing.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -27,7 +28,6 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import dev.minos.testing.Await;
 
 final class WriteBatcherProperties {
     private static final Duration LONG = Duration.ofMinutes(1);

@@ -4,26 +4,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.fixture.DataFiles;
+import dev.minos.kv.fixture.TestCluster;
+import dev.minos.kv.fixture.TestNode;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import java.util.function.Consumer;
-import org.junit.jupiter.api.BeforeAll;
-import dev.minos.kv.fixture.TestCluster;
-import dev.minos.kv.fixture.TestNode;
-import dev.minos.kv.fixture.DataFiles;
 
 /**
  * A node is killed; something happens to its files; it is started again. It has every acknowledged write, or it ends with
@@ -47,7 +42,8 @@ final class DamagedDataIT {
     static void writeAndKill(@TempDir Path shared) throws Exception {
         try (TestCluster cluster = TestCluster.processes(shared, 1, FLAGS)) {
             for (int i = 0; i < KEYS; i++) {
-                assertEquals(200, cluster.send("n1", "PUT", "/key/k" + i, VALUE + i).statusCode());
+                assertEquals(
+                        200, cluster.send("n1", "PUT", "/key/k" + i, VALUE + i).statusCode());
             }
             intact = cluster.data("n1");
             cluster.await("two snapshots", () -> snapshots(group(intact)) == 2);
@@ -87,7 +83,10 @@ final class DamagedDataIT {
 
     private static void holdsEverything(TestCluster cluster, String what) throws Exception {
         for (int i = 0; i < KEYS; i++) {
-            assertEquals("{\"k" + i + "\":\"" + VALUE + i + "\"}", cluster.get("n1", "/key/k" + i).body(), what);
+            assertEquals(
+                    "{\"k" + i + "\":\"" + VALUE + i + "\"}",
+                    cluster.get("n1", "/key/k" + i).body(),
+                    what);
         }
         assertEquals(200, cluster.send("n1", "PUT", "/key/new", "v").statusCode(), what);
     }

@@ -3,8 +3,8 @@ package dev.minos.kv.raft.internal.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.kv.raft.NoCall;
+import dev.minos.testing.Await;
 import java.lang.reflect.Proxy;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -17,7 +17,6 @@ import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.Test;
-import dev.minos.testing.Await;
 
 final class FlushBeforeAckTest {
     private volatile long flushed;

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.kv.raft.PlainRatis;
+import dev.minos.testing.Await;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,8 +34,6 @@ import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import dev.minos.testing.Await;
-import dev.minos.testing.TakesLong;
 
 /**
  * Entries of docs/track-record.md that no scenario shows, since Minos' nodes keep away from them or they are too rare. Each test asserts what is
