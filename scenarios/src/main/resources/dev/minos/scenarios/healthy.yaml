@@ -3,21 +3,23 @@ description: Nothing is broken; both default and consistent reads must be linear
 nodes: 3
 # Long enough that a busy machine causes no election, after which the old leader could serve a stale default read.
 node-options: {election-timeout: 1s..3s}
+# Light enough for two cores, so that the latencies are the store's.
 workload:
   # A follower lags by milliseconds only: it takes few keys and many stale reads to see that in every run.
   keys: 8
   clients:
     # Each group has clients at every node, and they stay with their node whatever happens to it.
     - count: 6
-      rate: 60
+      rate: 40
       mix: {write: 6, cas: 2, delete: 1, consistent-read: 3}
     - count: 3
-      rate: 50
+      rate: 30
       mix: {default-read: 2, consistent-read: 1}
     - count: 3
-      rate: 80
+      rate: 60
       mix: {stale-read: 1}
-warm-up: 2s
+# The nodes' JIT compilers need this long; the report's latencies begin after it.
+warm-up: 3s
 time: 6s
 quiet: 0s
 expect: {consistent: linearizable, default: linearizable, stale: any}

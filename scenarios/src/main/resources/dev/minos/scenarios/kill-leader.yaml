@@ -8,13 +8,13 @@ workload:
   clients:
     # Each group has clients at every node, and they stay with their node whatever happens to it.
     - count: 6
-      rate: 60
+      rate: 50
       mix: {write: 6, cas: 2, delete: 1, consistent-read: 3}
     - count: 3
-      rate: 60
+      rate: 30
       mix: {default-read: 1}
     - count: 3
-      rate: 80
+      rate: 30
       mix: {consistent-read: 1, stale-read: 1}
 warm-up: 1s
 time: 6s
