@@ -93,14 +93,17 @@ public final class NativeLibrary {
         return Environment.getJniLibraryFileName("rocksdbjni");
     }
 
-    /** In a user namespace whoever runs this is root, and root's home is not theirs: {@code HOME} still is. */
+    /**
+     * In a user namespace the user is root, and only {@code HOME} names their own home. Relative paths are ignored: a
+     * user without an account has the home {@code ?}.
+     */
     private static List<Path> caches() {
         String configured = System.getenv("XDG_CACHE_HOME");
-        if (configured != null && !configured.isEmpty()) {
+        if (configured != null && Path.of(configured).isAbsolute()) {
             return List.of(Path.of(configured, "minos"));
         }
         return Stream.of(System.getProperty("user.home"), System.getenv("HOME"))
-                .filter(home -> home != null && !home.isEmpty())
+                .filter(home -> home != null && Path.of(home).isAbsolute())
                 .map(home -> Path.of(home, ".cache", "minos"))
                 .toList();
     }
