@@ -20,7 +20,7 @@ final class CommitNotices {
 
     /** Also to be called after each reply. At most one heartbeat is sent for a request. */
     void sendIfDue(LogAppender appender) {
-        Long index = awaited.get(appender.getFollowerId());
+        Long index = awaited.isEmpty() ? null : awaited.get(appender.getFollowerId());
         if (index == null) {
             return;
         }

@@ -3,7 +3,6 @@ package dev.minos.kv.raft.internal.transport;
 import dev.minos.kv.internal.cluster.ClusterIdentity;
 import dev.minos.kv.internal.cluster.Envelopes;
 import dev.minos.kv.internal.cluster.StampingRpc;
-import dev.minos.kv.raft.ObservedGrpc;
 import java.lang.reflect.Method;
 import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
@@ -58,8 +57,8 @@ public final class NodeAppender extends GrpcLogAppender {
                 observers.isFirst(division.getMemberId().getGroupId())
                         ? reply -> observers.gate().replied(follower.getId().toString(), term, reply)
                         : reply -> {};
-        NodeAppender appender = new NodeAppender(
-                division, new ObservedGrpc.Observed(leader, group.reads(), replies), follower, observers);
+        NodeAppender appender =
+                new NodeAppender(division, new ObservedLeader(leader, group.reads(), replies), follower, observers);
         group.reads().appending(leader, appender);
         if (division.getRaftConf().getPeer(follower.getId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER) == null) {
             group.joining().add(new Appenders.Staged(leader, appender, appender.chunks));

@@ -1,4 +1,4 @@
-package dev.minos.kv.raft;
+package dev.minos.kv.raft.internal.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -14,7 +14,7 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.junit.jupiter.api.Test;
 
-final class ObservedGrpcTest {
+final class ObservedLeaderTest {
     private final List<String> noted = new ArrayList<>();
     private long match = -1;
 
@@ -35,7 +35,7 @@ final class ObservedGrpcTest {
     }
 
     private void reply(AppendResult result, long committed) {
-        new ObservedGrpc.Observed(leader, new ReadIndex())
+        new ObservedLeader(leader, new ReadIndex())
                 .onAppendEntriesReply(
                         appender,
                         AppendEntriesReplyProto.newBuilder()
