@@ -89,6 +89,14 @@ final class BenchIT {
     }
 
     @Test
+    void aRestartUnderLoadIsComparedWithTheStartOfALoneNode() throws IOException {
+        String said = bench(List.of("testbed", "--parts", "restart"));
+        String row =
+                "\\| kill-leader: slowest restart \\| [\\d.]+ s \\| start of a lone node: [\\d.]+ s \\| [\\d.]+ \\|.*";
+        assertTrue(said.lines().anyMatch(line -> line.matches(row)), said);
+    }
+
+    @Test
     void etcdIsMeasuredInBothItsLanguages() throws IOException {
         assumeTrue(
                 Stream.of(System.getenv("PATH").split(":")).anyMatch(bin -> Files.isExecutable(Path.of(bin, "etcd"))),

@@ -2,6 +2,7 @@ package dev.minos.cli.bench.internal;
 
 import dev.minos.kv.NodeJvm;
 import dev.minos.kv.NodeMain;
+import dev.minos.system.Build;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -14,10 +15,27 @@ import org.jspecify.annotations.Nullable;
 /** Our own nodes with their default settings. */
 final class MinosCluster extends BenchCluster {
     private final byte[] value;
+    private final List<String> program;
 
+    /** Nodes with the JVM flags for long service. */
     MinosCluster(int size, Path directory, byte[] value) throws IOException {
+        this(size, directory, value, servingProgram());
+    }
+
+    /** @param program the command that starts a node, without its settings */
+    MinosCluster(int size, Path directory, byte[] value, List<String> program) throws IOException {
         super(size, directory);
         this.value = value.clone();
+        this.program = List.copyOf(program);
+    }
+
+    private static List<String> servingProgram() {
+        Build build = Build.own();
+        List<String> words = new ArrayList<>();
+        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        words.addAll(NodeJvm.servingFlags(build.archive()));
+        words.addAll(List.of("-cp", build.classPath(), NodeMain.class.getName()));
+        return words;
     }
 
     @Override
@@ -42,10 +60,7 @@ final class MinosCluster extends BenchCluster {
 
     @Override
     List<String> command(String node, Path data) {
-        List<String> words = new ArrayList<>();
-        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        words.addAll(NodeJvm.servingFlags(Path.of(System.getProperty("minos.node.archive", "no-archive.jsa"))));
-        words.addAll(List.of("-cp", System.getProperty("java.class.path"), NodeMain.class.getName()));
+        List<String> words = new ArrayList<>(program);
         words.addAll(List.of("--id", node, "--http", text(httpOf(node)), "--raft", text(peerOf(node))));
         words.add("--peers");
         words.add(nodes().stream()

@@ -2,20 +2,21 @@ package dev.minos.cli.bench.internal;
 
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
+import dev.minos.cli.bench.internal.targets.Launcher;
+import dev.minos.cli.bench.internal.targets.RunComparison;
 import dev.minos.scenario.RecordedLoad;
-import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.Workload;
-import dev.minos.system.MinosSystem;
+import dev.minos.system.Build;
+import dev.minos.system.internal.minos.NodeCommandLine;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -25,13 +26,29 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "testbed",
         mixinStandardHelpOptions = true,
-        description = "Measures the testbed itself: operations a second with recording, beside those of a bare load"
-                + " generator at the same cluster, and how long judging takes.")
+        description =
+                "Measures the testbed itself: the scenario 'healthy' beside etcd, the suite 'quick' beside another"
+                        + " build, a restart beside the start of a lone node, and recording beside a bare load generator.")
 public final class TestbedBenchCommand implements Callable<Integer> {
-    private static final int READS_PER_WRITE = 3;
-    private static final int KEYS = 1000;
+    private static final List<String> PARTS = List.of("healthy", "quick", "restart", "recording");
+    private static final List<String> RECORDING_OPTIONS = List.of("--clients", "--time", "--warm-up");
+    private static final int LONE_STARTS = 3;
     private static final int MOST_CLIENTS = 1000;
-    private static final long SEED = 1;
+
+    @Option(
+            names = "--parts",
+            paramLabel = "healthy,quick,restart,recording",
+            split = ",",
+            hideParamSyntax = true,
+            description = "Parts to measure. Default: all; only recording if --clients, --time or --warm-up is given"
+                    + " without --against.")
+    private List<String> parts = List.of();
+
+    @Option(
+            names = "--against",
+            paramLabel = "DIR",
+            description = "Source tree or unpacked distribution of the build to compare 'quick' with.")
+    private @Nullable Path against;
 
     @Option(
             names = "--clients",
@@ -39,27 +56,27 @@ public final class TestbedBenchCommand implements Callable<Integer> {
             split = ",",
             hideParamSyntax = true,
             defaultValue = "16,64",
-            description = "Numbers of clients in closed loops (${DEFAULT-VALUE}).")
+            description = "Numbers of closed-loop clients for recording. Default: ${DEFAULT-VALUE}.")
     private List<Integer> clients = List.of(16, 64);
 
     @Option(
             names = "--time",
             paramLabel = "10s",
             defaultValue = "10s",
-            description = "Measured time of each figure (${DEFAULT-VALUE}).")
+            description = "Measured time of each recording figure. Default: ${DEFAULT-VALUE}.")
     private String time = "10s";
 
     @Option(
             names = "--warm-up",
             paramLabel = "5s",
             defaultValue = "5s",
-            description = "Before each figure (${DEFAULT-VALUE}).")
+            description = "Warm-up before each recording figure. Default: ${DEFAULT-VALUE}.")
     private String warmUp = "5s";
 
     @Option(
             names = "--below",
             paramLabel = "DIR",
-            description = "Where the nodes' data are meanwhile (this directory).")
+            description = "Directory for the nodes' temporary data. Default: the current one.")
     private Path below = Path.of(".");
 
     @Spec
@@ -74,62 +91,70 @@ public final class TestbedBenchCommand implements Callable<Integer> {
         if (!Files.isDirectory(below)) {
             throw new UsageException("There is no directory " + below + ".");
         }
-        for (int number : clients) {
-            // A cluster of its own: what is judged must be all that was ever written under its keys.
-            try (BenchDirectory directory = BenchDirectory.below(below);
-                    MinosSystem system = new MinosSystem(3, directory.path(), Map.of(), SEED)) {
-                system.start(Duration.ofSeconds(60));
-                measure(system, number, times, directory.path());
+        List<String> chosen = chosenParts();
+        if (against != null && !chosen.contains("quick")) {
+            throw new UsageException("--against is for the part quick, which --parts leaves out.");
+        }
+        Launcher other = against == null ? null : Launcher.in(against);
+        if (chosen.stream().anyMatch(part -> !part.equals("recording"))) {
+            compareRuns(chosen, other);
+        }
+        if (chosen.contains("recording")) {
+            RecordingBench recording =
+                    new RecordingBench(below, times, spec.commandLine().getOut());
+            for (int number : clients) {
+                recording.measure(number);
             }
         }
         return ExitCode.AS_EXPECTED;
     }
 
-    /** Bare before and after: a cluster that has run longer is faster. */
-    private void measure(MinosSystem system, int number, RecordedLoad.Times times, Path directory)
-            throws IOException, InterruptedException {
-        String leader = system.leader();
-        if (leader == null) {
-            throw new IOException("The cluster has lost its leader: " + system.states());
+    private List<String> chosenParts() {
+        if (!PARTS.containsAll(parts)) {
+            throw new UsageException(
+                    "--parts is '" + String.join(",", parts) + "', expected some of " + String.join(",", PARTS) + ".");
         }
-        double before = bare(system, leader, number, times);
-        RecordedLoad.Figures recorded = RecordedLoad.measure(
-                system, leader, workload(number), times, directory.resolve("history-" + number + ".jsonl"), SEED);
-        double bare = (before + bare(system, leader, number, times)) / 2;
+        if (!parts.isEmpty()) {
+            return parts;
+        }
+        boolean onlyRecording = against == null
+                && RECORDING_OPTIONS.stream().anyMatch(spec.commandLine().getParseResult()::hasMatchedOption);
+        return onlyRecording ? List.of("recording") : PARTS;
+    }
+
+    private void compareRuns(List<String> chosen, @Nullable Launcher other) throws IOException, InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
-        out.printf(
-                Locale.ROOT,
-                "%3d clients: %.0f op/s recorded, %.0f op/s by the bare generator (%.0f %%)%n",
-                number,
-                recorded.operationsPerSecond(),
-                bare,
-                100 * recorded.operationsPerSecond() / bare);
-        out.printf(
-                Locale.ROOT,
-                "             judging %d operations took %.2f s, %.1f %% of the %.1f s in which they were recorded (%s)%n",
-                recorded.operations(),
-                seconds(recorded.checking()),
-                100 * seconds(recorded.checking()) / seconds(recorded.recording()),
-                seconds(recorded.recording()),
-                String.join(", ", recorded.verdicts()));
-        out.flush();
+        PrintWriter err = spec.commandLine().getErr();
+        Launcher own = Launcher.own(spec.root().userObject().getClass().getName());
+        try (BenchDirectory directory = BenchDirectory.below(below)) {
+            RunComparison comparison = new RunComparison(own, directory.path(), step -> {
+                err.println(step);
+                err.flush();
+            });
+            if (chosen.contains("healthy")) {
+                comparison.healthy();
+            }
+            if (chosen.contains("quick")) {
+                comparison.quick(other);
+            }
+            if (chosen.contains("restart")) {
+                comparison.restart(loneStarts(directory.path()));
+            }
+            comparison.lines().forEach(out::println);
+            out.flush();
+        }
     }
 
-    private static double bare(MinosSystem system, String leader, int number, RecordedLoad.Times times)
-            throws IOException, InterruptedException {
-        return new BareLoad(system.httpOf(leader)).measure(number, READS_PER_WRITE, times.warmUp(), times.measured());
-    }
-
-    private static Workload workload(int number) {
-        return ScenarioFile.workload("bench", """
-                keys: %d
-                timeout: 10s
-                clients: [{count: %d, mix: {write: 1, consistent-read: %d}}]
-                """.formatted(KEYS, number, READS_PER_WRITE));
-    }
-
-    private static double seconds(Duration duration) {
-        return duration.toNanos() / 1e9;
+    /** Seconds from the launch of a node without peers, with the JVM flags of a run's nodes, until it is ready. */
+    private static List<Double> loneStarts(Path directory) throws IOException, InterruptedException {
+        List<Double> seconds = new ArrayList<>();
+        for (int i = 0; i < LONE_STARTS; i++) {
+            Path home = directory.resolve("lone-" + i).toAbsolutePath();
+            try (MinosCluster lone = new MinosCluster(1, home, new byte[0], NodeCommandLine.jvm(Build.own()))) {
+                seconds.add(lone.start().toNanos() / 1e9);
+            }
+        }
+        return seconds;
     }
 
     private static Duration duration(String option, String text) {

@@ -1,0 +1,101 @@
+package dev.minos.cli.bench.internal.targets;
+
+import dev.minos.cli.UsageException;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Starts the {@code minos} command of some build as a process of its own, so that each run starts cold, as a user's does. */
+public record Launcher(List<String> command) {
+    private static final Duration TIMEOUT = Duration.ofMinutes(20);
+    private static final Duration CLEAN_UP = Duration.ofSeconds(15);
+    /** Higher exit codes mean that there is no verdict. */
+    private static final int LAST_VERDICT = 2;
+
+    private static final int TOLD_LINES = 5;
+
+    /** How a command ended. */
+    record Exit(int code, Duration wallTime) {}
+
+    public Launcher {
+        command = List.copyOf(command);
+    }
+
+    /** This build, with the JVM options of this process. */
+    public static Launcher own(String mainClass) {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass));
+        return new Launcher(command);
+    }
+
+    /** @param directory a source tree or an unpacked distribution */
+    public static Launcher in(Path directory) {
+        return Stream.of(directory.resolve("minos"), directory.resolve("bin/minos"))
+                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+                .map(file -> new Launcher(List.of(file.toAbsolutePath().toString())))
+                .findFirst()
+                .orElseThrow(() -> new UsageException("--against: " + directory
+                        + " has neither minos nor bin/minos. Name a source tree or an unpacked distribution."));
+    }
+
+    /** @throws IOException when the command ends without a verdict, with the end of its output */
+    Exit run(List<String> arguments, Path log) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(command);
+        words.addAll(arguments);
+        long began = System.nanoTime();
+        Process process = new ProcessBuilder(words)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        Thread hook = new Thread(() -> stop(process), "minos-bench-child");
+        Runtime.getRuntime().addShutdownHook(hook);
+        String name = "'minos " + String.join(" ", arguments) + "'";
+        try {
+            if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+                throw new IOException(name + " did not end within " + TIMEOUT.toMinutes() + " minutes.");
+            }
+        } finally {
+            stop(process);
+            remove(hook);
+        }
+        if (process.exitValue() > LAST_VERDICT) {
+            throw new IOException(name + " ended with exit code " + process.exitValue() + ":\n" + tail(log));
+        }
+        return new Exit(process.exitValue(), Duration.ofNanos(System.nanoTime() - began));
+    }
+
+    /** A run that is terminated stops its nodes. */
+    private static void stop(Process process) {
+        process.destroy();
+        try {
+            process.waitFor(CLEAN_UP.toSeconds(), TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        process.destroyForcibly();
+    }
+
+    private static void remove(Thread hook) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException shuttingDown) {
+            // The hook is running.
+        }
+    }
+
+    private static String tail(Path log) throws IOException {
+        List<String> lines = new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
+                .lines()
+                .toList();
+        return String.join("\n", lines.subList(Math.max(0, lines.size() - TOLD_LINES), lines.size()));
+    }
+}

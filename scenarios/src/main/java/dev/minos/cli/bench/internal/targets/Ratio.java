@@ -1,0 +1,45 @@
+package dev.minos.cli.bench.internal.targets;
+
+import java.util.Locale;
+
+/**
+ * One row of the comparison: a figure of this build, the figure that it is compared with, and the target for their ratio.
+ *
+ * @param format of one figure with its unit
+ * @param reference NaN when it was not measured
+ */
+record Ratio(String name, String format, double measured, String referenceName, double reference, Target target) {
+    static final String HEADER = "| figure | this build | compared with | ratio | target |\n|---|---|---|---|---|";
+
+    /** The range in which a ratio should lie. */
+    record Target(String text, double least, double most) {
+        static final Target NONE = new Target("", 0, Double.POSITIVE_INFINITY);
+
+        static Target atLeast(double least) {
+            return new Target("at least " + least, least, Double.POSITIVE_INFINITY);
+        }
+
+        static Target atMost(double most) {
+            return new Target("at most " + most, 0, most);
+        }
+    }
+
+    String row() {
+        double ratio = measured / reference;
+        String verdict = ratio >= target.least && ratio <= target.most ? ": met" : ": missed";
+        return String.join(
+                " | ",
+                "| " + name,
+                figure(measured),
+                referenceName + ": " + figure(reference),
+                Double.isFinite(ratio) ? String.format(Locale.ROOT, "%.2f", ratio) : "",
+                target.text + (Double.isNaN(ratio) || target.text.isEmpty() ? "" : verdict) + " |");
+    }
+
+    private String figure(double value) {
+        if (Double.isNaN(value)) {
+            return "not measured";
+        }
+        return Double.isInfinite(value) ? "not within the run" : String.format(Locale.ROOT, format, value);
+    }
+}

@@ -1,0 +1,119 @@
+package dev.minos.cli.bench.internal.targets;
+
+import static dev.minos.cli.bench.internal.targets.RunFigures.median;
+
+import dev.minos.cli.bench.internal.targets.Ratio.Target;
+import dev.minos.fault.Tools;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Runs built-in scenarios one after the other, and compares their figures with those of etcd or another build. One thread. */
+public final class RunComparison {
+    private static final String SEED = "1";
+
+    private final Launcher own;
+    private final Path directory;
+    private final Consumer<String> progress;
+    private final List<Ratio> ratios = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private @Nullable Run ownQuick;
+
+    private record Run(RunFigures figures, double seconds) {
+        double writes() {
+            return figures.writeMillis().size();
+        }
+    }
+
+    /** @param directory gets the runs */
+    public RunComparison(Launcher own, Path directory, Consumer<String> progress) {
+        this.own = own;
+        this.directory = directory;
+        this.progress = progress;
+    }
+
+    /** The same scenario, so the same number of nodes and the same writers, on our nodes and on etcd. */
+    public void healthy() throws IOException, InterruptedException {
+        Run ours = run(own, "this build", "healthy");
+        Run etcd = null;
+        if (Tools.find("etcd").isPresent()) {
+            etcd = run(own, "etcd", "healthy", "--system", "etcd");
+        } else {
+            notes.add("There is no etcd on the PATH to compare 'healthy' with.");
+        }
+        Pair pair = new Pair(ours, "etcd", etcd);
+        ratios.add(pair.ratio("healthy: acknowledged writes", "%,.0f", Run::writes, Target.atLeast(0.5)));
+        ratios.add(pair.ratio(
+                "healthy: median write", "%.1f ms", run -> median(run.figures.writeMillis()), Target.atMost(2)));
+        ratios.add(pair.ratio(
+                "healthy: median consistent read", "%.1f ms", run -> median(run.figures.readMillis()), Target.NONE));
+    }
+
+    /** Each build runs its own version of the suite. */
+    public void quick(@Nullable Launcher other) throws IOException, InterruptedException {
+        Run theirs = null;
+        if (other == null) {
+            notes.add("Name another build with --against to compare 'quick' with.");
+        } else {
+            // A source tree is built at its first start, which is not to be timed.
+            other.run(List.of("--version"), directory.resolve("version.log"));
+            theirs = run(other, "the other build", "quick");
+        }
+        ownQuick = run(own, "this build", "quick");
+        Pair pair = new Pair(ownQuick, "other build", theirs);
+        ratios.add(pair.ratio("quick: wall time", "%.1f s", Run::seconds, Target.atMost(0.5)));
+        ratios.add(pair.ratio("quick: acknowledged writes", "%,.0f", Run::writes, Target.atLeast(3)));
+    }
+
+    /**
+     * The slowest restart under load in {@code kill-leader}, taken from {@link #quick} if that has run.
+     *
+     * @param loneSeconds of several starts of a single node
+     */
+    public void restart(List<Double> loneSeconds) throws IOException, InterruptedException {
+        Run run = ownQuick == null ? run(own, "this build", "kill-leader") : ownQuick;
+        double slowest =
+                run.figures.restartSeconds().stream().max(Double::compare).orElse(Double.NaN);
+        ratios.add(new Ratio(
+                "kill-leader: slowest restart",
+                "%.2f s",
+                slowest,
+                "start of a lone node",
+                median(loneSeconds),
+                Target.atMost(3)));
+    }
+
+    /** A Markdown table, followed by what a reader must know about it. */
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>(Ratio.HEADER.lines().toList());
+        ratios.forEach(ratio -> lines.add(ratio.row()));
+        lines.addAll(notes);
+        return lines;
+    }
+
+    private Run run(Launcher launcher, String subject, String scenario, String... more)
+            throws IOException, InterruptedException {
+        progress.accept("running " + scenario + " with " + subject);
+        Path out = Files.createTempDirectory(directory, scenario).toAbsolutePath();
+        List<String> arguments = new ArrayList<>(List.of("run", scenario, "--seed", SEED, "--out", out.toString()));
+        arguments.addAll(List.of(more));
+        Launcher.Exit exit = launcher.run(arguments, out.resolve("output.log"));
+        if (exit.code() != 0) {
+            notes.add(
+                    "'" + scenario + "' with " + subject + " did not end as expected (exit code " + exit.code() + ").");
+        }
+        return new Run(RunFigures.below(out), exit.wallTime().toNanos() / 1e9);
+    }
+
+    private record Pair(Run ours, String name, @Nullable Run reference) {
+        Ratio ratio(String figure, String format, ToDoubleFunction<Run> of, Target target) {
+            double theirs = reference == null ? Double.NaN : of.applyAsDouble(reference);
+            return new Ratio(figure, format, of.applyAsDouble(ours), name, theirs, target);
+        }
+    }
+}
