@@ -1,6 +1,7 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.process.Cgroup;
+import dev.minos.fault.internal.process.Cgroup.Place;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,26 +24,12 @@ public final class Cgroups {
         String text() {
             return name().toLowerCase(Locale.ROOT);
         }
-
-        public String limitFile(int version) {
-            return switch (this) {
-                case CPU -> version == 2 ? "cpu.max" : "cpu.cfs_quota_us";
-                case MEMORY -> version == 2 ? "memory.max" : "memory.limit_in_bytes";
-            };
-        }
     }
 
     /** Sees to it that an empty directory is removed if the testbed dies before it does so itself. */
     public interface Remover {
         void removeAtEnd(Path directory) throws IOException;
     }
-
-    /**
-     * A directory in which groups with the controller may be made.
-     *
-     * @param home the group in which nodes are started, and to which they go back
-     */
-    public record Place(Path parent, Path home, int version) {}
 
     /** By which the groups of one testbed are known. */
     private static final String MARK = "minos-" + ProcessHandle.current().pid() + "-";
@@ -71,7 +58,7 @@ public final class Cgroups {
             Path trial = candidate.parent().resolve(MARK + UUID.randomUUID());
             try {
                 Files.createDirectory(trial);
-                boolean controlled = Files.exists(trial.resolve(controller.limitFile(candidate.version())));
+                boolean controlled = Files.exists(trial.resolve(Cgroup.limitFile(controller, candidate.version())));
                 Files.delete(trial);
                 if (controlled) {
                     return candidate;

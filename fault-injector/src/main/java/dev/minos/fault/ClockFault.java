@@ -28,6 +28,6 @@ public record ClockFault(Target target, Warp warp) implements Fault {
 
     @Override
     public Effect on(Cluster cluster) throws CannotInjectException {
-        return new ClockEffect(cluster, warp, target.resolve(Scope.of(cluster)));
+        return new ClockEffect(cluster, warp, target.resolve(Scope.of(cluster)), FakeClock::control);
     }
 }

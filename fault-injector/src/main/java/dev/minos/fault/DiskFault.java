@@ -95,11 +95,6 @@ public record DiskFault(
         }
     }
 
-    /** What decides which file of a node and which bytes of it, so that nodes differ. */
-    public static long seedAt(String node, @Nullable Long seed) {
-        return (seed == null ? 0 : seed) * 31 + node.hashCode();
-    }
-
     private static Long seed(String text) {
         try {
             return Long.valueOf(text);

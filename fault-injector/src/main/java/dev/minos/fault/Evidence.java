@@ -11,11 +11,4 @@ public record Evidence(boolean proven, SortedMap<String, String> facts) {
     public Evidence {
         facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
     }
-
-    /** Both; what two say of the same is joined. */
-    public Evidence and(Evidence other) {
-        SortedMap<String, String> all = new TreeMap<>(facts);
-        other.facts().forEach((where, fact) -> all.merge(where, fact, (one, more) -> one + "; " + more));
-        return new Evidence(proven && other.proven(), all);
-    }
 }

@@ -1,10 +1,10 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.clock.ClockControl;
 import dev.minos.fault.internal.process.LocalClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -37,21 +37,6 @@ public final class FakeClock {
 
     /** What a process under this clock reads, in milliseconds since 1970, between two looks at the true clock. */
     public record Reading(long before, long seen, long after) {
-        public boolean isCertainlyAhead() {
-            return seen > after;
-        }
-
-        public boolean isCertainlyAheadByLessThan(Duration step) {
-            return seen - before < step.toMillis();
-        }
-
-        public boolean isCertainlyBehind() {
-            return seen < before;
-        }
-
-        public boolean mayBeAheadBy(Duration offset) {
-            return before + offset.toMillis() - 1 <= seen && seen <= after + offset.toMillis() + 1;
-        }
 
         @Override
         public String toString() {
@@ -59,11 +44,10 @@ public final class FakeClock {
         }
     }
 
-    private final Machine machine;
-    private @Nullable Object owner;
+    private final ClockControl control;
 
     private FakeClock(Machine machine) {
-        this.machine = machine;
+        this.control = new ClockControl(machine);
     }
 
     /** A clock of this machine that is right, set through the file; its directory must exist. */
@@ -74,7 +58,7 @@ public final class FakeClock {
     /** A clock that is right. */
     public static FakeClock on(Machine machine) throws IOException {
         FakeClock clock = new FakeClock(machine);
-        clock.set(Duration.ZERO);
+        clock.control.set(Duration.ZERO);
         return clock;
     }
 
@@ -83,47 +67,12 @@ public final class FakeClock {
         return LocalClock.obstacle();
     }
 
-    /**
-     * What to add to the environment of the node's process. The "monotonic fix" is for C libraries older than 2.30; with a
-     * newer one it makes every timed wait of a JVM return at once, and an idle JVM burns two CPUs.
-     */
+    /** What to add to the environment of the node's process. */
     public Map<String, String> environment() {
-        return Map.of(
-                "LD_PRELOAD",
-                machine.library(),
-                "FAKETIME_TIMESTAMP_FILE",
-                machine.file(),
-                "FAKETIME_NO_CACHE",
-                "1",
-                "FAKETIME_DONT_FAKE_MONOTONIC",
-                "1",
-                "FAKETIME_FORCE_MONOTONIC_FIX",
-                "0");
+        return control.environment();
     }
 
-    /** Whether the clock is now the caller's alone to set. */
-    public synchronized boolean take(Object newOwner) {
-        if (owner != null && owner != newOwner) {
-            return false;
-        }
-        owner = newOwner;
-        return true;
-    }
-
-    public synchronized void release() {
-        owner = null;
-    }
-
-    public void set(Duration ahead) throws IOException {
-        machine.set(String.format(Locale.ROOT, "%+.6f", ahead.toNanos() / 1e9));
-    }
-
-    public Reading read() throws IOException {
-        return machine.read(environment());
-    }
-
-    /** Whether the node's process has loaded the library. */
-    public boolean rules(long pid) throws IOException {
-        return machine.rules(pid);
+    ClockControl control() {
+        return control;
     }
 }

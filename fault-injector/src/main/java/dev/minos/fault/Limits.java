@@ -18,7 +18,7 @@ public final class Limits {
             throw new CannotInjectException(obstacle);
         }
         if (scarcity instanceof Scarcity.Nice nice) {
-            return new NiceLimit(process, nice.level());
+            return new NiceLimit(process::threads, nice.level());
         }
         if (scarcity instanceof Scarcity.Cpu cpu && cpuQuotaObstacle() != null) {
             return new StrobeLimit(process, cpu.percent());

@@ -59,7 +59,7 @@ public final class LocalProcess implements NodeProcess {
     }
 
     /** All threads of the family. */
-    public List<Integer> threads() {
+    List<Integer> threads() {
         return family().stream().flatMap(pid -> Proc.threads(pid).stream()).toList();
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.fault.internal.support.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,14 +46,14 @@ class DiskFaultIT {
     @Test
     void damageIsDoneToOneMatchingFileOfAKilledNodeWhichIsStartedAgain() throws IOException {
         for (String verb : List.of("flip-bit", "truncate", "tear", "copy-chunk", "lose-file")) {
-            SortedMap<String, Long> before = Trees.checksums(data);
+            SortedMap<String, Long> before = Directories.checksums(data);
             long pid = cluster.process("n1").pid();
             Injection injection = injector.inject(Fault.parse(verb + " n1 raft/**/log_*"));
             assertTrue(injection.isInstalled(), injection.entry().toString());
             assertFalse(cluster.process("n1").isAlive());
             assertTrue(cluster.process("n2").isAlive());
             assertTrue(injection.entry().evidence().facts().containsKey("n1/raft/current/log_1"));
-            SortedMap<String, Long> after = Trees.checksums(data);
+            SortedMap<String, Long> after = Directories.checksums(data);
             assertNotEquals(before.remove("raft/current/log_1"), after.remove("raft/current/log_1"), verb);
             assertEquals(before, after);
             injection.close();
@@ -67,17 +68,17 @@ class DiskFaultIT {
         Injection first = injector.inject(Fault.parse("flip-bit n1"));
         assertTrue(first.isInstalled(), first.entry().toString());
         first.close();
-        SortedMap<String, Long> damaged = Trees.checksums(data);
+        SortedMap<String, Long> damaged = Directories.checksums(data);
         Trees.copy(directory.resolve("original"), data);
         Injection second = injector.inject(Fault.parse(first.fault()));
         second.close();
-        assertEquals(damaged, Trees.checksums(data));
+        assertEquals(damaged, Directories.checksums(data));
         assertEquals(first.entry().evidence(), second.entry().evidence());
     }
 
     @Test
     void anOldCopyIsRestored() throws IOException {
-        SortedMap<String, Long> old = Trees.checksums(data);
+        SortedMap<String, Long> old = Directories.checksums(data);
         long pid = cluster.process("n1").pid();
         injector.inject(Fault.parse("save n1")).close();
         assertEquals(pid, cluster.process("n1").pid());
@@ -86,7 +87,7 @@ class DiskFaultIT {
         Files.writeString(data.resolve("new"), "x");
         Injection restore = injector.inject(Fault.parse("restore n1"));
         assertTrue(restore.isInstalled(), restore.entry().toString());
-        assertEquals(old, Trees.checksums(data));
+        assertEquals(old, Directories.checksums(data));
         restore.close();
         assertTrue(cluster.isUp("n1"));
     }
@@ -111,11 +112,11 @@ class DiskFaultIT {
 
     @Test
     void whoRefusesDamagedFilesHasThemBackAsTheyWere() throws IOException {
-        SortedMap<String, Long> before = Trees.checksums(data);
+        SortedMap<String, Long> before = Directories.checksums(data);
         Injection injection = injector.inject(Fault.parse("lose-file n1 raft/meta"));
         cluster.refuseWithout("n1", data.resolve("raft/meta"));
         injection.close();
         assertTrue(cluster.isUp("n1"));
-        assertEquals(before, Trees.checksums(data));
+        assertEquals(before, Directories.checksums(data));
     }
 }

@@ -71,7 +71,7 @@ public final class RemoteNetwork implements Network {
         return network;
     }
 
-    public SshConnection host(String node) {
+    private SshConnection host(String node) {
         SshConnection ssh = hosts.get(node);
         if (ssh == null) {
             throw new IllegalArgumentException("there is no node " + node + " in this network");
@@ -79,7 +79,7 @@ public final class RemoteNetwork implements Network {
         return ssh;
     }
 
-    public Firewall firewall(String node) {
+    Firewall firewall(String node) {
         Firewall firewall = firewalls.get(node);
         if (firewall == null) {
             throw new IllegalArgumentException("there is no node " + node + " in this network");
@@ -96,7 +96,7 @@ public final class RemoteNetwork implements Network {
     }
 
     /** The place of a node in every host's list of peers. */
-    public int number(String node) {
+    int number(String node) {
         return new ArrayList<>(hosts.keySet()).indexOf(node);
     }
 
@@ -170,8 +170,13 @@ public final class RemoteNetwork implements Network {
         }
     }
 
-    public Filtering filtering(Link link) {
+    private Filtering filtering(Link link) {
         return filterings.getOrDefault(link, Filtering.NONE);
+    }
+
+    private HostProbes probes() {
+        return new HostProbes(
+                this, node -> new HostProbes.Host(host(node), firewall(node), number(node)), this::filtering);
     }
 
     @Override
@@ -181,12 +186,12 @@ public final class RemoteNetwork implements Network {
 
     @Override
     public Map<Link, Probe> probe(Set<Link> links, Duration patience) throws IOException {
-        return new HostProbes(this).probe(links, patience);
+        return probes().probe(links, patience);
     }
 
     @Override
     public Map<Link, Sample> sample(Set<Link> links, int datagrams, Duration patience) throws IOException {
-        return new HostProbes(this).sample(links, datagrams, patience);
+        return probes().sample(links, datagrams, patience);
     }
 
     @Override
@@ -196,13 +201,13 @@ public final class RemoteNetwork implements Network {
 
     @Override
     public Map<Link, Burst> burst(Set<Link> links, int bytes, Duration patience) throws IOException {
-        return new HostProbes(this).burst(links, bytes, patience);
+        return probes().burst(links, bytes, patience);
     }
 
     @Override
     public Traffic traffic(Link link) {
         try {
-            return new Traffic(link, new HostProbes(this).passed(link));
+            return new Traffic(link, probes().passed(link));
         } catch (IOException hostIsGone) {
             return new Traffic(link, 0);
         }

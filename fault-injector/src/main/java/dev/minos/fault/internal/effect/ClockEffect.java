@@ -7,6 +7,7 @@ import dev.minos.fault.Evidence;
 import dev.minos.fault.FakeClock;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Warp;
+import dev.minos.fault.internal.clock.ClockControl;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,14 +28,17 @@ public final class ClockEffect implements Effect {
     private final Cluster cluster;
     private final Warp warp;
     private final List<String> aimedAt;
-    private final SortedMap<String, FakeClock> clocks = new TreeMap<>();
+    private final Function<FakeClock, ClockControl> controls;
+    private final SortedMap<String, ClockControl> clocks = new TreeMap<>();
     private volatile boolean inForce = true;
     private volatile @Nullable IOException failure;
     private @Nullable Thread setter;
 
-    public ClockEffect(Cluster cluster, Warp warp, List<String> nodes) throws CannotInjectException {
+    public ClockEffect(Cluster cluster, Warp warp, List<String> nodes, Function<FakeClock, ClockControl> controls)
+            throws CannotInjectException {
         this.cluster = cluster;
         this.warp = warp;
+        this.controls = controls;
         this.aimedAt = List.copyOf(nodes);
         for (String node : nodes) {
             if (cluster.clock(node) == null) {
@@ -50,9 +55,10 @@ public final class ClockEffect implements Effect {
     @Override
     public void install() throws IOException, CannotInjectException {
         for (String node : aimedAt) {
-            FakeClock clock = cluster.clock(node);
+            FakeClock fake = cluster.clock(node);
+            ClockControl clock = fake == null ? null : controls.apply(fake);
             if (clock == null || !clock.take(this)) {
-                clocks.values().forEach(FakeClock::release);
+                clocks.values().forEach(ClockControl::release);
                 clocks.clear();
                 throw new CannotInjectException("the clock of " + node + " is wrong already");
             }
@@ -80,7 +86,7 @@ public final class ClockEffect implements Effect {
     }
 
     private void setAll(Duration ahead) throws IOException {
-        for (FakeClock clock : clocks.values()) {
+        for (ClockControl clock : clocks.values()) {
             clock.set(ahead);
         }
     }
@@ -102,7 +108,7 @@ public final class ClockEffect implements Effect {
             }
         }
         setAll(Duration.ZERO);
-        clocks.values().forEach(FakeClock::release);
+        clocks.values().forEach(ClockControl::release);
     }
 
     @Override
@@ -113,7 +119,7 @@ public final class ClockEffect implements Effect {
 
     @Override
     public Evidence undone() throws IOException {
-        return look(readings -> readings.get(readings.size() - 1).mayBeAheadBy(Duration.ZERO), false);
+        return look(readings -> mayBeAheadBy(readings.get(readings.size() - 1), Duration.ZERO), false);
     }
 
     private interface Look {
@@ -122,14 +128,25 @@ public final class ClockEffect implements Effect {
 
     private boolean shows(List<FakeClock.Reading> readings) {
         if (warp instanceof Warp.Jump jump) {
-            return readings.get(readings.size() - 1).mayBeAheadBy(jump.offset());
+            return mayBeAheadBy(readings.get(readings.size() - 1), jump.offset());
         }
         if (warp instanceof Warp.Strobing strobing) {
-            return readings.stream().anyMatch(FakeClock.Reading::isCertainlyAhead)
-                    && readings.stream().anyMatch(reading -> reading.isCertainlyAheadByLessThan(strobing.step()));
+            return readings.stream().anyMatch(ClockEffect::isCertainlyAhead)
+                    && readings.stream()
+                            .anyMatch(reading -> reading.seen() - reading.before()
+                                    < strobing.step().toMillis());
         }
         FakeClock.Reading last = readings.get(readings.size() - 1);
-        return warp.ahead(Duration.ofDays(1)).isNegative() ? last.isCertainlyBehind() : last.isCertainlyAhead();
+        return warp.ahead(Duration.ofDays(1)).isNegative() ? last.seen() < last.before() : isCertainlyAhead(last);
+    }
+
+    private static boolean isCertainlyAhead(FakeClock.Reading reading) {
+        return reading.seen() > reading.after();
+    }
+
+    private static boolean mayBeAheadBy(FakeClock.Reading reading, Duration offset) {
+        long corrected = reading.seen() - offset.toMillis();
+        return reading.before() - 1 <= corrected && corrected <= reading.after() + 1;
     }
 
     /** Reads each clock until it proves what it should, or patience is over. */
@@ -138,7 +155,7 @@ public final class ClockEffect implements Effect {
         SortedMap<String, String> facts = new TreeMap<>();
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         for (String node : clocks.keySet()) {
-            FakeClock clock = clocks.get(node);
+            ClockControl clock = clocks.get(node);
             List<FakeClock.Reading> readings = new ArrayList<>();
             boolean shown = false;
             while (clock != null && !shown && System.nanoTime() - deadline < 0) {

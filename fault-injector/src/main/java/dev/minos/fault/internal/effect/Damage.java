@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Damage to one file: done, described, and looked for again. Logs are often laid out in advance, with zeros up to
@@ -129,5 +130,10 @@ public final class Damage {
             int ignored = open.write(left, offset + left.position());
         }
         open.force(true);
+    }
+
+    /** What decides which file of a node and which bytes of it, so that nodes differ. */
+    static long seedAt(String node, @Nullable Long seed) {
+        return (seed == null ? 0 : seed) * 31 + node.hashCode();
     }
 }

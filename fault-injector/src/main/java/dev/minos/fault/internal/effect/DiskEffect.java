@@ -10,6 +10,7 @@ import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Renewal;
 import dev.minos.fault.Trees;
 import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.support.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +82,7 @@ public final class DiskEffect implements Effect {
         }
         try {
             Trees.copy(cluster.directory(node), saved(node));
-            expected.put(node, Trees.checksums(cluster.directory(node)));
+            expected.put(node, Directories.checksums(cluster.directory(node)));
         } finally {
             if (stopForIt) {
                 process.resume();
@@ -103,7 +104,7 @@ public final class DiskEffect implements Effect {
         cluster.process(node).damaged(true);
         Trees.copy(saved(node), cluster.directory(node));
         sync(node);
-        expected.put(node, Trees.checksums(saved(node)));
+        expected.put(node, Directories.checksums(saved(node)));
     }
 
     /** What was copied has been there for long: a power failure must not take it. */
@@ -116,7 +117,7 @@ public final class DiskEffect implements Effect {
 
     private void damage(String node) throws IOException {
         Path directory = cluster.directory(node);
-        if (Trees.files(directory, fault.glob()).isEmpty()) {
+        if (Directories.files(directory, fault.glob()).isEmpty()) {
             notes.put(node, "no file matches " + fault.glob());
             return;
         }
@@ -127,8 +128,8 @@ public final class DiskEffect implements Effect {
         killed.kill(node);
         keep(node);
         cluster.process(node).damaged(true);
-        List<Path> files = Trees.files(directory, fault.glob());
-        Random random = new Random(DiskFault.seedAt(node, fault.seed()));
+        List<Path> files = Directories.files(directory, fault.glob());
+        Random random = new Random(Damage.seedAt(node, fault.seed()));
         Path file = files.get(random.nextInt(files.size()));
         damages.put(node + "/" + directory.relativize(file), Damage.to(file, fault.verb(), random));
     }
@@ -164,7 +165,7 @@ public final class DiskEffect implements Effect {
         for (var entry : expected.entrySet()) {
             Path compared =
                     fault.verb() == DiskFault.Verb.SAVE ? saved(entry.getKey()) : cluster.directory(entry.getKey());
-            boolean same = Trees.checksums(compared).equals(entry.getValue());
+            boolean same = Directories.checksums(compared).equals(entry.getValue());
             proven &= same;
             String what = entry.getValue().size() + " files as they were when the copy was taken";
             facts.put(entry.getKey(), (same ? "" : "not as expected: ") + what);

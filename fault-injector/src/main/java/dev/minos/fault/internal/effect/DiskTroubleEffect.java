@@ -94,8 +94,9 @@ public final class DiskTroubleEffect implements Effect {
 
     @Override
     public Evidence undone() throws IOException {
-        return look(MOST_LOOKS_AFTERWARDS, (disk, look) -> !disk.troubles().isEmpty() || !shows(disk, look), false)
-                .and(ended.told());
+        Evidence disks =
+                look(MOST_LOOKS_AFTERWARDS, (disk, look) -> !disk.troubles().isEmpty() || !shows(disk, look), false);
+        return JointEvidence.of(disks, ended.told());
     }
 
     @Override

@@ -58,7 +58,7 @@ public final class LinkEffect implements Effect {
     public Evidence installed() throws IOException {
         Evidence probed = look();
         ThrottleEvidence burst = new ThrottleEvidence(network, rule);
-        return probed.proven() && burst.isWorthIt() ? probed.and(burst.look()) : probed;
+        return probed.proven() && burst.isWorthIt() ? JointEvidence.of(probed, burst.look()) : probed;
     }
 
     @Override

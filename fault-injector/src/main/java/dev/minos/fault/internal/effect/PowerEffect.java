@@ -3,7 +3,6 @@ package dev.minos.fault.internal.effect;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Disk;
-import dev.minos.fault.DiskFault;
 import dev.minos.fault.Effect;
 import dev.minos.fault.Evidence;
 import dev.minos.fault.PowerFault;
@@ -53,7 +52,7 @@ public final class PowerEffect implements Effect {
         killed.killAtOnce(aimedAt);
         for (String node : aimedAt) {
             Disk disk = DiskTroubleEffect.Disks.of(cluster, node);
-            long seed = DiskFault.seedAt(node, fault.seed());
+            long seed = Damage.seedAt(node, fault.seed());
             losses.put(
                     node,
                     fault.verb() == PowerFault.Verb.TORN_WRITE ? disk.tornPowerFailure(seed) : disk.powerFailure());

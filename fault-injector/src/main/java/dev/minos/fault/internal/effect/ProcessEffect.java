@@ -10,9 +10,9 @@ import dev.minos.fault.NodeProcess;
 import dev.minos.fault.ProcessFault;
 import dev.minos.fault.RaftControl;
 import dev.minos.fault.Renewal;
-import dev.minos.fault.Trees;
 import dev.minos.fault.Trouble;
 import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.support.Directories;
 import dev.minos.fault.internal.support.ForEach;
 import java.io.IOException;
 import java.time.Duration;
@@ -62,13 +62,13 @@ public final class ProcessEffect implements Effect {
             NodeProcess process = cluster.process(node);
             if (!startsItself() && !process.isAlive()) {
                 notes.put(node, "left alone, was down already");
-            } else if (startsItself() && !process.isAlive() && Trees.isEmpty(cluster.directory(node))) {
+            } else if (startsItself() && !process.isAlive() && Directories.isEmpty(cluster.directory(node))) {
                 notes.put(node, "left alone, has lost everything and is to join first");
             } else if (verb == ProcessFault.Verb.PAUSE && (process.isPaused() || process.isStrobed())) {
                 notes.put(node, "left alone, was paused already");
             } else {
                 pidBefore.put(node, process.isAlive() ? process.pid() : -1);
-                if (verb != ProcessFault.Verb.WIPE && !Trees.isEmpty(cluster.directory(node))) {
+                if (verb != ProcessFault.Verb.WIPE && !Directories.isEmpty(cluster.directory(node))) {
                     hadData.add(node);
                 }
                 hit.add(node);
@@ -106,7 +106,7 @@ public final class ProcessEffect implements Effect {
         NodeProcess process = cluster.process(node);
         do {
             process.kill();
-            Trees.empty(cluster.directory(node));
+            Directories.empty(cluster.directory(node));
         } while (process.isAlive());
         process.damaged(false);
     }
@@ -118,7 +118,7 @@ public final class ProcessEffect implements Effect {
             return switch (verb) {
                 case KILL, STOP -> !process.isAlive();
                 case PAUSE -> isOvertaken(process, node) || process.isStopped();
-                case WIPE -> !process.isAlive() && Trees.isEmpty(cluster.directory(node));
+                case WIPE -> !process.isAlive() && Directories.isEmpty(cluster.directory(node));
                 case RESTART, ROLL -> isOvertaken(process, node) && cameUp.contains(node);
             };
         });
@@ -143,7 +143,7 @@ public final class ProcessEffect implements Effect {
 
     /** It is another fault's to bring back who has lost everything. */
     private boolean wasEmptiedMeanwhile(String node) throws IOException {
-        return hadData.contains(node) && Trees.isEmpty(cluster.directory(node));
+        return hadData.contains(node) && Directories.isEmpty(cluster.directory(node));
     }
 
     /** Members of a Raft group that have lost everything are no members any more, whatever the others think. */

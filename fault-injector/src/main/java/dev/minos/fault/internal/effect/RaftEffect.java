@@ -7,8 +7,8 @@ import dev.minos.fault.Evidence;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.RaftControl;
 import dev.minos.fault.RaftFault;
-import dev.minos.fault.Trees;
 import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.support.Directories;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -140,7 +140,7 @@ public final class RaftEffect implements Effect {
     public static void join(Cluster cluster, RaftControl raft, String node) throws IOException {
         NodeProcess process = cluster.process(node);
         if (!process.isAlive()) {
-            Trees.empty(cluster.directory(node));
+            Directories.empty(cluster.directory(node));
             process.damaged(false);
             raft.joinAtNextStart(node);
             process.start();
@@ -174,7 +174,7 @@ public final class RaftEffect implements Effect {
                 leave(node);
             }
             NodeProcess process = cluster.process(node);
-            if (!process.isAlive() && !Trees.isEmpty(cluster.directory(node)) && isIn(raft, node)) {
+            if (!process.isAlive() && !Directories.isEmpty(cluster.directory(node)) && isIn(raft, node)) {
                 // Another fault's end has let it join, and yet another fault has ended it.
                 process.start();
             } else {

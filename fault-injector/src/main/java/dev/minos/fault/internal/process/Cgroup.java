@@ -10,14 +10,29 @@ import java.util.List;
 
 /** A control group for one process and what it has started. One thread at a time uses it. */
 public final class Cgroup {
+    /**
+     * A directory in which groups with the controller may be made.
+     *
+     * @param home the group in which nodes are started, and to which they go back
+     */
+    public record Place(Path parent, Path home, int version) {}
+
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    private final Cgroups.Place place;
+    private final Place place;
     private final Path directory;
 
-    public Cgroup(Cgroups.Place place, Path directory) {
+    public Cgroup(Place place, Path directory) {
         this.place = place;
         this.directory = directory;
+    }
+
+    /** The file that sets the limit of a controller in that version of control groups. */
+    public static String limitFile(Cgroups.Controller controller, int version) {
+        return switch (controller) {
+            case CPU -> version == 2 ? "cpu.max" : "cpu.cfs_quota_us";
+            case MEMORY -> version == 2 ? "memory.max" : "memory.limit_in_bytes";
+        };
     }
 
     /** At most so much CPU time in each tenth of a second. */
@@ -34,7 +49,7 @@ public final class Cgroup {
 
     /** At most so much memory that is taken from now on. */
     public void limitMemory(long bytes) throws IOException {
-        set(Cgroups.Controller.MEMORY.limitFile(place.version()), String.valueOf(bytes));
+        set(limitFile(Cgroups.Controller.MEMORY, place.version()), String.valueOf(bytes));
     }
 
     private void set(String file, String value) throws IOException {
@@ -50,7 +65,7 @@ public final class Cgroup {
     }
 
     public String describe(Cgroups.Controller controller) throws IOException {
-        String file = controller.limitFile(place.version());
+        String file = limitFile(controller, place.version());
         return "control group of version " + place.version() + ", " + file + " "
                 + Files.readString(directory.resolve(file)).strip();
     }

@@ -1,23 +1,24 @@
 package dev.minos.fault.internal.process;
 
 import dev.minos.fault.Limit;
-import dev.minos.fault.LocalProcess;
 import dev.minos.fault.linux.Priority;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Every thread of a process, and of what it has started, is nice; threads that these start are, too. */
 public final class NiceLimit implements Limit {
     private static final int MOST_ROUNDS = 10;
 
-    private final LocalProcess process;
+    private final Supplier<List<Integer>> threads;
     private final int level;
     private final Map<Integer, Integer> before = new TreeMap<>();
 
-    public NiceLimit(LocalProcess process, int level) {
-        this.process = process;
+    public NiceLimit(Supplier<List<Integer>> threads, int level) {
+        this.threads = threads;
         this.level = level;
     }
 
@@ -35,7 +36,7 @@ public final class NiceLimit implements Limit {
 
     @Override
     public void impose() throws IOException {
-        for (int thread : process.threads()) {
+        for (int thread : threads.get()) {
             int now = Priority.of(thread);
             if (now != Priority.GONE) {
                 before.put(thread, now);
@@ -51,7 +52,7 @@ public final class NiceLimit implements Limit {
         boolean isNews = true;
         for (int i = 0; i < MOST_ROUNDS && isNews; i++) {
             isNews = false;
-            for (int thread : process.threads()) {
+            for (int thread : threads.get()) {
                 int wanted = before.getOrDefault(thread, usual);
                 int now = Priority.of(thread);
                 if (now != wanted && now != Priority.GONE) {
@@ -65,7 +66,7 @@ public final class NiceLimit implements Limit {
     @Override
     public boolean isInForce() throws IOException {
         boolean any = false;
-        for (int thread : process.threads()) {
+        for (int thread : threads.get()) {
             int now = Priority.of(thread);
             if (now != level && now != Priority.GONE) {
                 return false;
@@ -77,9 +78,9 @@ public final class NiceLimit implements Limit {
 
     @Override
     public String describe() throws IOException {
-        int all = process.threads().size();
+        int all = threads.get().size();
         int nice = 0;
-        for (int thread : process.threads()) {
+        for (int thread : threads.get()) {
             nice += Priority.of(thread) == level ? 1 : 0;
         }
         return nice + " of " + all + " threads are nice by " + level;

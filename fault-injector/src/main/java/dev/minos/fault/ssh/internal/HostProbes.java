@@ -6,7 +6,6 @@ import dev.minos.fault.Network.Burst;
 import dev.minos.fault.Network.Probe;
 import dev.minos.fault.Network.Reach;
 import dev.minos.fault.Network.Sample;
-import dev.minos.fault.ssh.RemoteNetwork;
 import dev.minos.fault.ssh.SshConnection;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,6 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 
 /**
  * What gets from one host to another: shells send, and the receiver's packet filter counts what it lets through. The nodes go
@@ -32,10 +32,17 @@ public final class HostProbes {
     /** An sshd lets a connection have ten channels at a time by default. */
     private static final int PROBES_AT_A_TIME = 4;
 
-    private final RemoteNetwork network;
+    /** @param number its place in every host's list of peers */
+    public record Host(SshConnection ssh, Firewall firewall, int number) {}
 
-    public HostProbes(RemoteNetwork network) {
+    private final Network network;
+    private final Function<String, Host> hosts;
+    private final Function<Link, Filtering> filterings;
+
+    public HostProbes(Network network, Function<String, Host> hosts, Function<Link, Filtering> filterings) {
         this.network = network;
+        this.hosts = hosts;
+        this.filterings = filterings;
     }
 
     public Map<Link, Probe> probe(Set<Link> links, Duration patience) throws IOException {
@@ -63,7 +70,7 @@ public final class HostProbes {
 
     private Probe probe(Link link, Duration patience) throws IOException {
         long begin = System.nanoTime();
-        if (network.filtering(link).kind() == Filtering.Kind.RESET && isReset(link)) {
+        if (filterings.apply(link).kind() == Filtering.Kind.RESET && isReset(link)) {
             return new Probe(link, Reach.RESET, since(begin));
         }
         long before = probed(link);
@@ -80,9 +87,11 @@ public final class HostProbes {
 
     /** Tries a connection: the receiver counts those that it resets as a fault. */
     private boolean isReset(Link link) throws IOException {
-        String reset = network.firewall(link.to()).reset(network.number(link.from()));
+        String reset =
+                hosts.apply(link.to()).firewall().reset(hosts.apply(link.from()).number());
         long before = count(link, reset)[0];
-        SshConnection.Output refused = network.host(link.from())
+        SshConnection.Output refused = hosts.apply(link.from())
+                .ssh()
                 .execute("timeout 2 bash -c 'exec 3<>/dev/tcp/" + address(link.to()) + "/" + Firewall.DISCARD_PORT
                         + "'");
         return refused.code() != 0 && count(link, reset)[0] > before;
@@ -93,14 +102,16 @@ public final class HostProbes {
      * nobody listens refuses the next datagram.
      */
     private void send(Link link, int datagrams, int bytes) throws IOException {
-        String ignored = network.host(link.from())
+        String ignored = hosts.apply(link.from())
+                .ssh()
                 .run("bash -c 'printf -v data \"%" + bytes + "s\"; for ((i = 0; i < " + datagrams
                         + "; i++)); do printf %s \"$data\" >" + discard(link) + "; done 2>/dev/null; :'");
     }
 
     /** A datagram of one byte and one of two, from the same socket, over and over. */
     private void sendPairs(Link link, int pairs) throws IOException {
-        String ignored = network.host(link.from())
+        String ignored = hosts.apply(link.from())
+                .ssh()
                 .run("bash -c 'for ((i = 0; i < " + pairs + "; i++)); do { printf 1; printf 22 || printf 22; } >"
                         + discard(link) + "; done 2>/dev/null; :'");
     }
@@ -110,7 +121,7 @@ public final class HostProbes {
     }
 
     private String address(String node) {
-        return network.host(node).host().address().getHostAddress();
+        return hosts.apply(node).ssh().host().address().getHostAddress();
     }
 
     /** One link after the other. A datagram that has been damaged gets past the filter, and no further. */
@@ -172,12 +183,12 @@ public final class HostProbes {
      * Measured only where something holds it back. The stream leads to the node, or to its host's sshd.
      */
     private Duration end(Link link, Duration patience) throws IOException {
-        if (network.filtering(link).lateEnd().isZero()) {
+        if (filterings.apply(link).lateEnd().isZero()) {
             return Duration.ZERO;
         }
         String to = "/dev/tcp/" + address(link.to()) + "/";
         int node = network.address(link.from(), link.to()).getPort();
-        int daemon = network.host(link.to()).host().ssh().port();
+        int daemon = hosts.apply(link.to()).ssh().host().ssh().port();
         String script = "{ exec 3<>" + to + node + " || exec 3<>" + to + daemon + " || exit 1; } 2>/dev/null; "
                 + "inode=$(readlink /proc/$$/fd/3); inode=${inode//[^0-9]/}; "
                 + "line=$(grep -h \" $inode \" /proc/net/tcp /proc/net/tcp6 | head -n 1); set -- $line; "
@@ -185,7 +196,8 @@ public final class HostProbes {
                 + "read -r -t 1 <&3; TIMEFORMAT=%3R; time { exec 3>&-; "
                 + "for ((i = 0; i < " + patience.toMillis() / 20 + "; i++)); do "
                 + "grep -qE \" $2 $3 0[4B] \" /proc/net/tcp /proc/net/tcp6 || break; sleep 0.02; done; }";
-        String seconds = network.host(link.from())
+        String seconds = hosts.apply(link.from())
+                .ssh()
                 .execute("bash -c " + SshConnection.quote(script))
                 .text();
         return seconds.matches("\\d{1,6}[.,]\\d{3}")
@@ -195,15 +207,25 @@ public final class HostProbes {
 
     /** How many bytes the peer's packets had that were let through. */
     public long passed(Link link) throws IOException {
-        return count(link, network.firewall(link.to()).passed(network.number(link.from())))[1];
+        return count(
+                link,
+                hosts.apply(link.to())
+                        .firewall()
+                        .passed(hosts.apply(link.from()).number()))[1];
     }
 
     private long probed(Link link) throws IOException {
-        return count(link, network.firewall(link.to()).probed(network.number(link.from())))[0];
+        return count(
+                link,
+                hosts.apply(link.to())
+                        .firewall()
+                        .probed(hosts.apply(link.from()).number()))[0];
     }
 
     private long late(Link link) throws IOException {
-        return count(link, network.firewall(link.to()).late(network.number(link.from())))[0];
+        return count(
+                link,
+                hosts.apply(link.to()).firewall().late(hosts.apply(link.from()).number()))[0];
     }
 
     /** Datagrams with a wrong checksum, whoever sent them: the kernel's own count, of IPv4 and IPv6. */
@@ -220,7 +242,7 @@ public final class HostProbes {
         String said = "";
         // While rules are changed on the host the list of them is sometimes refused.
         for (int i = 0; i < COUNT_TRIES; i++) {
-            said = network.host(link.to()).run(command);
+            said = hosts.apply(link.to()).ssh().run(command);
             String[] numbers = said.split("\\s+", -1);
             if (numbers.length == 2) {
                 return new long[] {Long.parseLong(numbers[0]), Long.parseLong(numbers[1])};
