@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.disk.VolatileDisk;
+import dev.minos.testing.Await;
+import dev.minos.testing.TakesLong;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,8 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Testbeds that are ended at random moments, while they start or while faults are in force, leave nothing behind: no
  * process, mount, control group, shared memory or temporary file; a namespace ends with its last process. Every second one
- * runs in namespaces, with a packet switch and disks of its own. {@code -Dminos.rounds=100} for many of them, {@code
- * -Dminos.seed=1} for others.
+ * runs in namespaces, with a packet switch and disks of its own. {@code -Dminos.rounds=100} makes the long test end many
+ * of them, {@code -Dminos.seed=1} others.
  */
 class CleanlinessIT {
     /** A few seconds are promised; tests share their machine. */
@@ -43,34 +45,48 @@ class CleanlinessIT {
     /** What libfaketime leaves bears the number of a process. */
     private static final Pattern CLOCK = Pattern.compile("faketime_[a-z]+_(\\d+)$");
 
-    private static final int ROUNDS = Integer.getInteger("minos.rounds", 4);
+    private static final int ROUNDS = Integer.getInteger("minos.rounds", 6);
     private static final long SEED = Long.getLong("minos.seed", 17);
 
     @TempDir
     Path directory;
 
-    /** Two at a time: most of a round is waiting. */
     @Test
+    @Timeout(600)
+    void aTestbedEndedAmidFaultsLeavesNothing() throws Exception {
+        endTestbeds(0, 2, Moment.AMID_FAULTS);
+    }
+
+    @Test
+    @TakesLong
     @Timeout(3_600)
     void aTestbedEndedAtAnyMomentLeavesNothing() throws Exception {
+        endTestbeds(2, ROUNDS, Moment.ANY);
+    }
+
+    private enum Moment {
+        AMID_FAULTS,
+        ANY
+    }
+
+    /** Two at a time: most of a round is waiting. */
+    private void endTestbeds(int first, int count, Moment moment) throws Exception {
         List<Callable<Boolean>> rounds = new ArrayList<>();
-        for (int i = 0; i < ROUNDS; i++) {
+        for (int i = first; i < first + count; i++) {
             int round = i;
-            rounds.add(() -> wasEndedAmidFaults(round));
+            rounds.add(() -> wasEndedAmidFaults(round, moment));
         }
         ExecutorService hands = Executors.newFixedThreadPool(2);
         try {
-            int amidFaults = 0;
             for (Future<Boolean> round : hands.invokeAll(rounds)) {
-                amidFaults += round.get() ? 1 : 0;
+                assertTrue(round.get() || moment == Moment.ANY, "a testbed was not ended amid faults");
             }
-            assertTrue(amidFaults > 0, "no testbed was ended amid faults");
         } finally {
             hands.shutdownNow();
         }
     }
 
-    private boolean wasEndedAmidFaults(int round) throws Exception {
+    private boolean wasEndedAmidFaults(int round, Moment moment) throws Exception {
         // Not a Random: the first draws of neighbouring seeds are alike.
         SplittableRandom random = new SplittableRandom(SEED * 1_000 + round);
         Path root = Files.createDirectories(directory.resolve("round" + round));
@@ -80,8 +96,11 @@ class CleanlinessIT {
         String where = "round " + round + " of " + main.getSimpleName();
         Process testbed = testbed(main, root, temporary, SEED * 1_000 + round);
         try {
-            if (random.nextInt(4) > 0) {
+            if (random.nextInt(4) > 0 || moment == Moment.AMID_FAULTS) {
                 awaitUp(testbed);
+            }
+            if (moment == Moment.AMID_FAULTS) {
+                Await.until("the first fault of " + where, () -> hasFaults(root));
             }
             LockSupport.parkNanos(random.nextInt(1_500) * 1_000_000L);
             assertTrue(testbed.isAlive(), where + ": the testbed ended by itself");
@@ -90,11 +109,20 @@ class CleanlinessIT {
         } finally {
             testbed.destroyForcibly();
         }
-        assertTrue(
-                Waiting.until(() -> Survivors.of(root).isEmpty(), PROMISED), () -> where + ": " + Survivors.of(root));
+        Await.until(
+                () -> "the end of " + Survivors.of(root) + " in " + where,
+                PROMISED,
+                () -> Survivors.of(root).isEmpty());
         assertEquals(List.of(), entries(temporary), where);
         long pid = testbed.pid();
-        assertTrue(Waiting.until(() -> leftovers(pid).isEmpty(), PROMISED), () -> where + ": " + leftovers(pid));
+        Await.until(
+                () -> "the removal of " + leftovers(pid) + " in " + where,
+                PROMISED,
+                () -> leftovers(pid).isEmpty());
+        return hasFaults(root);
+    }
+
+    private static boolean hasFaults(Path root) throws IOException {
         Path faults = root.resolve("faults.jsonl");
         return Files.exists(faults) && Files.size(faults) > 0;
     }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.fault.internal.effect.ThrottleEvidence;
+import dev.minos.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -171,7 +172,7 @@ class InjectorIT {
         Injection flaky = injector.inject(Fault.parse("flaky n1>n2 60ms 60ms"));
         assertTrue(flaky.isInstalled(), flaky.entry().toString());
         for (Network.Reach wanted : List.of(Network.Reach.OPEN, Network.Reach.SILENT, Network.Reach.OPEN)) {
-            assertTrue(Waiting.until(() -> glance("n1>n2") == wanted, Duration.ofSeconds(10)), wanted.toString());
+            Await.until("the link to be " + wanted, Duration.ofSeconds(10), () -> glance("n1>n2") == wanted);
         }
         assertEquals(Network.Reach.OPEN, reach("n2>n1", Duration.ofSeconds(10)));
         flaky.close();
@@ -240,7 +241,7 @@ class InjectorIT {
         assertFalse(cluster.process("n1").isAlive());
         kill.close();
         // It is still cut off, so nobody has waited until it takes part.
-        assertTrue(Waiting.until(() -> cluster.isUp("n1"), Duration.ofSeconds(20)));
+        Await.until("n1 to be up", Duration.ofSeconds(20), () -> cluster.isUp("n1"));
         one.close();
         assertEquals(Network.Reach.SILENT, reach("n1>n2"));
         injector.healAll();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ class NodeProcessIT {
         guard = ProcessGuard.start();
         node = node(COUNTING);
         node.start();
-        assertTrue(Waiting.until(this::counts, PATIENCE));
+        awaitCounting();
     }
 
     @AfterEach
@@ -53,11 +54,11 @@ class NodeProcessIT {
         long first = node.pid();
         node.kill();
         assertEquals('-', Proc.state(first));
-        assertTrue(Waiting.until(() -> exits.size() == 1, PATIENCE));
+        Await.until("the exit", PATIENCE, () -> exits.size() == 1);
         assertEquals(new NodeProcess.Exit("n1", first, 137, true), exits.get(0));
         node.start();
         assertNotEquals(first, node.pid());
-        assertTrue(Waiting.until(this::counts, PATIENCE));
+        awaitCounting();
         assertThrows(IllegalStateException.class, node::start);
     }
 
@@ -69,7 +70,7 @@ class NodeProcessIT {
         assertFalse(Waiting.until(() -> !count().equals(count), Duration.ofMillis(200)));
         assertTrue(node.describe().endsWith("is stopped"), node.describe());
         node.resume();
-        assertTrue(Waiting.until(this::counts, PATIENCE));
+        awaitCounting();
         assertTrue(node.describe().endsWith("runs"), node.describe());
     }
 
@@ -79,7 +80,7 @@ class NodeProcessIT {
         node.kill();
         assertFalse(node.isAlive());
         node.start();
-        assertTrue(Waiting.until(this::counts, PATIENCE));
+        awaitCounting();
         node.pause();
         assertEquals(3, node.stop(PATIENCE));
     }
@@ -95,11 +96,11 @@ class NodeProcessIT {
         node.close();
         node = node("trap 'exit 0' TERM; (trap '' TERM; while :; do sleep 0.01; done) & echo ready > count; wait");
         node.start();
-        assertTrue(Waiting.until(() -> count().equals("ready"), PATIENCE));
+        Await.until("the script to be ready", PATIENCE, () -> count().equals("ready"));
         List<Long> family = node.family();
         assertTrue(family.size() > 1, family.toString());
         assertEquals(0, node.stop(Duration.ofSeconds(3)));
-        assertTrue(Waiting.until(() -> family.stream().allMatch(pid -> Proc.state(pid) == '-'), PATIENCE));
+        Await.until("the children to end", PATIENCE, () -> family.stream().allMatch(pid -> Proc.state(pid) == '-'));
     }
 
     @Test
@@ -107,24 +108,24 @@ class NodeProcessIT {
         node.close();
         node = node("trap '' TERM; echo ready > count; while :; do sleep 0.01; done");
         node.start();
-        assertTrue(Waiting.until(() -> Proc.state(node.pid()) != '-' && count().equals("ready"), PATIENCE));
+        Await.until("the script to be ready", PATIENCE, () -> Proc.state(node.pid()) != '-' && count().equals("ready"));
         assertEquals(137, node.stop(Duration.ofMillis(300)));
     }
 
     @Test
     void restartsAppendToTheLog() throws IOException {
         node.restart();
-        assertTrue(Waiting.until(this::counts, PATIENCE));
+        awaitCounting();
         assertEquals(List.of("hello", "hello"), Files.readAllLines(node.log()));
     }
 
     @Test
     void anExitByItselfIsToldAsNotAskedFor() throws IOException {
         node.close();
-        assertTrue(Waiting.until(() -> exits.size() == 1, PATIENCE));
+        Await.until("the first exit", PATIENCE, () -> exits.size() == 1);
         node = node("exit 7");
         node.start();
-        assertTrue(Waiting.until(() -> exits.size() == 2, PATIENCE));
+        Await.until("the second exit", PATIENCE, () -> exits.size() == 2);
         assertEquals(7, exits.get(1).code());
         assertFalse(exits.get(1).asked());
     }
@@ -145,9 +146,12 @@ class NodeProcessIT {
                 exits::add);
     }
 
-    private boolean counts() {
+    private void awaitCounting() {
         String before = count();
-        return Waiting.until(() -> !count().isEmpty() && !count().equals(before), Duration.ofMillis(500));
+        Await.until("the node to count", PATIENCE, () -> {
+            String now = count();
+            return !now.isEmpty() && !now.equals(before);
+        });
     }
 
     private String count() {

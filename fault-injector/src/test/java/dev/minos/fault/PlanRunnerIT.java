@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -93,6 +94,7 @@ class PlanRunnerIT {
 
     /** With kills among them, of a node that other faults cut off: none is injected or healed in vain. */
     @Test
+    @TakesLong
     void aDrawnSwarmIsReplayedStepByStep() throws IOException {
         List<Fault> faults = Stream.of("kill n1", "pause n2", "isolate n3", "partition halves", "cut n2>n1")
                 .map(Fault::parse)
@@ -125,6 +127,7 @@ class PlanRunnerIT {
     }
 
     @Test
+    @TakesLong
     void aSwizzleCutsOneByOneAndHealsInAnotherOrder() {
         List<Fault> cuts = Stream.of("cut n1>n2", "cut n2>n3", "cut n3>n1")
                 .map(Fault::parse)

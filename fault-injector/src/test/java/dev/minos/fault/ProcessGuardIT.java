@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.testing.Await;
+import dev.minos.testing.TakesLong;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,15 +33,23 @@ class ProcessGuardIT {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"KILL", "TERM", "INT", "HUP"})
+    @ValueSource(strings = {"INT", "HUP"})
+    @TakesLong
+    void noNodeOutlivesATestbedEndedFromItsTerminal(String signal) throws Exception {
+        noNodeOutlivesTheTestbed(signal);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"KILL", "TERM"})
     void noNodeOutlivesTheTestbed(String signal) throws Exception {
         Process testbed = testbed();
         try {
             List<Long> pids = pidsOf(testbed);
-            assertTrue(Waiting.until(() -> marked().size() >= 5, Duration.ofSeconds(20)), "all nodes up: " + marked());
+            Await.until(
+                    () -> "five processes; there are " + marked(), Duration.ofSeconds(20), () -> marked().size() >= 5);
             Tools.run(List.of("/bin/sh", "-c", "kill -" + signal + " " + testbed.pid()));
             assertTrue(testbed.waitFor(10, TimeUnit.SECONDS), "the testbed ends");
-            assertTrue(Waiting.until(() -> noneAlive(pids) && marked().isEmpty(), PROMISED), "left: " + marked());
+            Await.until(() -> "the end of " + marked(), PROMISED, () -> noneAlive(pids) && marked().isEmpty());
         } finally {
             testbed.destroyForcibly();
         }
@@ -53,13 +63,13 @@ class ProcessGuardIT {
         try (ProcessGuard guard = ProcessGuard.start()) {
             long first = guard.pid();
             ProcessHandle.of(first).ifPresent(ProcessHandle::destroyForcibly);
-            assertTrue(Waiting.until(() -> Proc.state(first) == '-', PROMISED));
+            Await.until("the first process to end", PROMISED, () -> Proc.state(first) == '-');
             NodeProcess node = new LocalProcess(spec, guard);
             node.start();
             assertTrue(guard.pid() != first && Proc.state(guard.pid()) != '-', "another guard is there");
             long pid = node.pid();
             guard.close();
-            assertTrue(Waiting.until(() -> Proc.state(pid) == '-', PROMISED));
+            Await.until("the second process to end", PROMISED, () -> Proc.state(pid) == '-');
         }
     }
 
@@ -103,7 +113,10 @@ class ProcessGuardIT {
                 NodeProcess node =
                         new LocalProcess(new NodeProcess.Spec("n1", command, Map.of(), directory, log), guard)) {
             node.start();
-            assertTrue(Waiting.until(() -> read(log).contains("done"), Duration.ofSeconds(10)));
+            Await.until(
+                    "the list of descriptors",
+                    Duration.ofSeconds(10),
+                    () -> read(log).contains("done"));
             List<String> descriptors =
                     read(log).lines().filter(line -> line.contains("->")).toList();
             assertEquals(

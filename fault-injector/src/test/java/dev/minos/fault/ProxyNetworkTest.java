@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -65,8 +66,12 @@ class ProxyNetworkTest {
             assertEquals("hello", echo(socket, "hello"));
         }
         // They are counted a moment after they have arrived.
-        assertTrue(Waiting.until(() -> network.traffic(THERE).bytes() >= 5, PATIENCE));
-        assertTrue(Waiting.until(() -> network.traffic(BACK).bytes() >= 5, PATIENCE));
+        Await.until(
+                "the bytes to be counted",
+                PATIENCE,
+                () -> network.traffic(THERE).bytes() >= 5);
+        Await.until(
+                "the reply to be counted", PATIENCE, () -> network.traffic(BACK).bytes() >= 5);
         assertEquals(network.address("n2", "n2"), server("n2").address());
     }
 
@@ -116,7 +121,8 @@ class ProxyNetworkTest {
             reader.start();
             for (int i = 1; i <= 20; i++) {
                 long next = i * 300_000L;
-                assertTrue(Waiting.until(() -> network.traffic(THERE).bytes() > next, PATIENCE));
+                Await.until(
+                        "more traffic", PATIENCE, () -> network.traffic(THERE).bytes() > next);
                 Network.Rule cut = rule(new Trouble.Cut(), i % 2 == 0 ? THERE : BACK);
                 network.impose(cut);
                 network.lift(cut);
@@ -147,7 +153,8 @@ class ProxyNetworkTest {
             echo(socket, "before");
             network.impose(rule(new Trouble.Cut(), BACK));
             send(socket, "during");
-            assertTrue(Waiting.until(() -> server("n2").received().equals("beforeduring"), PATIENCE));
+            Await.until(
+                    "the held bytes", PATIENCE, () -> server("n2").received().equals("beforeduring"));
             assertSilent(socket);
         }
     }
@@ -194,7 +201,7 @@ class ProxyNetworkTest {
         }
         assertSilentFor(() -> server("n2").ended() == 0);
         network.lift(cut);
-        assertTrue(Waiting.until(() -> server("n2").ended() == 1, PATIENCE));
+        Await.until("the end of the stream", PATIENCE, () -> server("n2").ended() == 1);
     }
 
     @Test
@@ -266,7 +273,7 @@ class ProxyNetworkTest {
         int before = server("n2").connections();
         try (Socket socket = connect("n1", "n2")) {
             send(socket, "hello");
-            assertTrue(Waiting.until(() -> server("n2").connections() == before + 1, PATIENCE));
+            Await.until("one more connection", PATIENCE, () -> server("n2").connections() == before + 1);
             assertSilent(socket);
             network.lift(stall);
             assertEquals("hello", receive(socket, 5));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.minos.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,12 +48,12 @@ class ScarcityIT {
             assertTrue(nice.isInstalled(), nice.entry().toString());
             long nicesBefore = cluster.ticks("n1");
             long othersBefore = cluster.ticks("n2");
-            assertTrue(Waiting.until(() -> cluster.ticks("n2") - othersBefore >= 50, PATIENCE));
+            Await.until("n2 to use CPU time", PATIENCE, () -> cluster.ticks("n2") - othersBefore >= 50);
             long nices = cluster.ticks("n1") - nicesBefore;
             assertTrue(nices < 25, "the nice one got " + nices + " ticks while the other got 50");
         }
         long both = cluster.ticks("n1");
-        assertTrue(Waiting.until(() -> cluster.ticks("n1") - both >= 20, PATIENCE), "goes on as before");
+        Await.until("n1 to use CPU time again", PATIENCE, () -> cluster.ticks("n1") - both >= 20);
     }
 
     @Test
@@ -73,14 +74,14 @@ class ScarcityIT {
         assertTrue(limit.isInForce(), limit.describe());
         long start = System.nanoTime();
         long before = cluster.ticks("n1");
-        assertTrue(Waiting.until(() -> cluster.ticks("n1") - before >= 30, PATIENCE));
+        Await.until("n1 to use CPU time", PATIENCE, () -> cluster.ticks("n1") - before >= 30);
         double seconds = (System.nanoTime() - start) / 1e9;
         // 30 ticks are 0.3 s of CPU time, which a fifth of a CPU takes 1.5 s to give; a whole one takes 0.3 s.
         assertTrue(seconds > 0.8, "0.3 s of CPU time within " + seconds + " s");
         limit.lift();
         assertFalse(limit.isInForce());
         long after = cluster.ticks("n1");
-        assertTrue(Waiting.until(() -> cluster.ticks("n1") - after >= 10, PATIENCE), "goes on");
+        Await.until("n1 to use CPU time again", PATIENCE, () -> cluster.ticks("n1") - after >= 10);
     }
 
     @Test
@@ -95,11 +96,12 @@ class ScarcityIT {
                 Injection memory = injector.inject(Fault.parse("memory n1 32MB"))) {
             assertTrue(memory.isInstalled(), memory.entry().toString());
             Files.createFile(home.resolve("go"));
-            assertTrue(Waiting.until(
+            Await.until(
+                    "the allocation to end",
+                    PATIENCE,
                     () -> Files.exists(home.resolve("starved"))
                             || Files.exists(home.resolve("fed"))
-                            || !cluster.process("n1").isAlive(),
-                    PATIENCE));
+                            || !cluster.process("n1").isAlive());
             assertFalse(Files.exists(home.resolve("fed")));
         }
         assertTrue(cluster.process("n1").isAlive());
@@ -111,7 +113,7 @@ class ScarcityIT {
         try (ProcessGuard guard = ProcessGuard.start()) {
             guard.removeAtEnd(left);
         }
-        assertTrue(Waiting.until(() -> !Files.exists(left), PATIENCE));
+        Await.until("the control group to be removed", PATIENCE, () -> !Files.exists(left));
     }
 
     private static String onOneCpu(String script) throws IOException {

@@ -13,12 +13,13 @@ import dev.minos.fault.Injection;
 import dev.minos.fault.Injector;
 import dev.minos.fault.Tools;
 import dev.minos.fault.namespace.Inside;
+import dev.minos.testing.Await;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,7 +50,8 @@ class VolatileDiskIT {
             try (OneNode node = new OneNode(synced + ";" + direct + ";" + names + "; touch ready; exec sleep 600");
                     Injector injector = new Injector(node, FaultLog.unwritten(System::nanoTime), 1)) {
                 node.process("n1").start();
-                await(() -> Files.exists(node.data().resolve("ready")));
+                Await.until(
+                        "the node to be ready", () -> Files.exists(node.data().resolve("ready")));
                 assertEquals("first\nsecond\n", Files.readString(node.data().resolve("old")));
                 Injection failure = injector.inject(Fault.parse("unsync-drop n1"));
                 assertTrue(failure.isInstalled(), failure.entry().toString());
@@ -78,6 +80,7 @@ class VolatileDiskIT {
     }
 
     @Test
+    @TakesLong
     void whatWasWrittenThroughAMappingIsDurableOnceForced() throws Exception {
         assumePossible();
         Inside.run(Mapped.class);
@@ -91,7 +94,8 @@ class VolatileDiskIT {
             try (OneNode node = new OneNode("exec " + java);
                     Injector injector = new Injector(node, FaultLog.unwritten(System::nanoTime), 1)) {
                 node.process("n1").start();
-                await(() -> Files.exists(node.data().resolve("ready")));
+                Await.until(
+                        "the node to be ready", () -> Files.exists(node.data().resolve("ready")));
                 byte[] seen = Files.readAllBytes(node.data().resolve("mapped"));
                 assertArrayEquals(new byte[] {1, 2}, new byte[] {seen[0], seen[4096]});
                 Injection failure = injector.inject(Fault.parse("unsync-drop n1"));
@@ -117,7 +121,7 @@ class VolatileDiskIT {
             try (OneNode node = new OneNode(script);
                     Injector injector = new Injector(node, FaultLog.unwritten(System::nanoTime), 1)) {
                 node.process("n1").start();
-                await(() -> Files.exists(node.data().resolve("round")));
+                Await.until("the first round", () -> Files.exists(node.data().resolve("round")));
                 Injection failure = injector.inject(Fault.parse("torn-write n1 *log seed 5"));
                 assertTrue(failure.isInstalled(), failure.entry().toString());
                 assertFalse(node.process("n1").isAlive());
@@ -133,7 +137,7 @@ class VolatileDiskIT {
                 assertFalse(node.disk.holdFsync("nothing-like-this", Duration.ofMillis(100)));
                 node.disk.releaseFsync();
                 long rounds = modified(node.data().resolve("round"));
-                await(() -> modified(node.data().resolve("round")) > rounds);
+                Await.until("another round", () -> modified(node.data().resolve("round")) > rounds);
             }
         }
     }
@@ -239,14 +243,6 @@ class VolatileDiskIT {
             return Files.getLastModifiedTime(file).toMillis();
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
-        }
-    }
-
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < deadline, "does not happen");
-            Thread.sleep(10);
         }
     }
 }

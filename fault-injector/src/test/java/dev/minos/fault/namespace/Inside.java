@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.lang.reflect.Constructor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -47,11 +48,10 @@ public final class Inside {
     }
 
     public static void main(String[] arguments) throws Exception {
-        Class.forName(arguments[0])
-                .asSubclass(Body.class)
-                .getDeclaredConstructor()
-                .newInstance()
-                .run();
+        Constructor<? extends Body> body =
+                Class.forName(arguments[0]).asSubclass(Body.class).getDeclaredConstructor();
+        body.setAccessible(true); // Tests of other packages have bodies too.
+        body.newInstance().run();
         System.exit(0);
     }
 }

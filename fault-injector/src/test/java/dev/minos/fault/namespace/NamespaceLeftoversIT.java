@@ -2,6 +2,8 @@ package dev.minos.fault.namespace;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.minos.testing.Await;
+import dev.minos.testing.TakesLong;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -37,12 +39,14 @@ class NamespaceLeftoversIT {
     }
 
     @Test
+    @TakesLong
     void nothingIsLeftAfterSigkillOfTheInnerProgram() throws Exception {
         Inside.assumePossible(Carrier.BRIDGE);
         assertNothingLeft(Carrier.BRIDGE, outer -> inner(outer).destroyForcibly());
     }
 
     @Test
+    @TakesLong
     void nothingIsLeftAfterSigtermOfTheOuterProgram() throws Exception {
         Inside.assumePossible(Carrier.SWITCH);
         assertNothingLeft(Carrier.SWITCH, Process::destroy);
@@ -56,10 +60,12 @@ class NamespaceLeftoversIT {
         Process outer = victim(carrier);
         Set<String> namespaces = namespaces(outer);
         assertEquals(4, namespaces.size());
-        NamespaceNetworkIT.await(() -> holders(namespaces).size() >= 3, "the nodes run in their namespaces");
+        Await.until(
+                "the nodes to run in their namespaces",
+                () -> holders(namespaces).size() >= 3);
         end.of(outer);
-        NamespaceNetworkIT.await(() -> holders(namespaces).isEmpty(), "no process is in the namespaces any more");
-        NamespaceNetworkIT.await(() -> !outer.isAlive(), "the outer program ends");
+        Await.until("the namespaces to be empty", () -> holders(namespaces).isEmpty());
+        Await.until("the outer program to end", () -> !outer.isAlive());
         assertEquals(List.of(), temporaryFiles());
     }
 

@@ -14,6 +14,8 @@ import dev.minos.fault.ProcessGuard;
 import dev.minos.fault.Tools;
 import dev.minos.fault.Trouble;
 import dev.minos.fault.namespace.internal.PacketSwitchIT;
+import dev.minos.testing.Await;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -58,6 +60,7 @@ public class NamespaceNetworkIT {
     }
 
     @Test
+    @TakesLong
     void aSecondNetworkFollowsTheFirst() throws Exception {
         Inside.assumePossible(Carrier.SWITCH, Carrier.BRIDGE);
         Inside.run(OneAfterTheOther.class);
@@ -143,15 +146,15 @@ public class NamespaceNetworkIT {
                     NodeProcess node = node(network, guard, directory)) {
                 InetSocketAddress address = network.address("n2", "n1");
                 node.start();
-                await(() -> EchoNode.answers(address, 1000), "the testbed reaches n1");
-                await(() -> asks(network, "n2", address), "n2 reaches n1");
+                Await.until("the testbed to reach n1", () -> EchoNode.answers(address, 1000));
+                Await.until("n2 to reach n1", () -> asks(network, "n2", address));
                 Rule rule = new Rule(Set.of(new Link("n2", "n1")), new Trouble.Cut());
                 network.impose(rule);
                 assertFalse(asks(network, "n2", address), "n2 is cut off");
-                await(() -> asks(network, "n3", address), "n3 is not");
+                Await.until("n3 to reach n1", () -> asks(network, "n3", address));
                 assertTrue(EchoNode.answers(address, 5000), "nor is the testbed");
                 network.lift(rule);
-                await(() -> asks(network, "n2", address), "n2 reaches n1 again");
+                Await.until("n2 to reach n1 again", () -> asks(network, "n2", address));
                 node.kill();
                 assertFalse(EchoNode.answers(address, 500));
             } finally {
@@ -196,17 +199,6 @@ public class NamespaceNetworkIT {
                     }
                 }
             }
-        }
-    }
-
-    interface Condition {
-        boolean holds() throws Exception;
-    }
-
-    static void await(Condition condition, String what) throws Exception {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!condition.holds()) {
-            assertTrue(System.nanoTime() - deadline < 0, "within 10 s: " + what);
         }
     }
 }

@@ -12,13 +12,13 @@ import dev.minos.fault.FaultLog;
 import dev.minos.fault.Injection;
 import dev.minos.fault.Injector;
 import dev.minos.fault.NodeProcess;
+import dev.minos.testing.Await;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +69,7 @@ class HostDiskIT {
     }
 
     @Test
+    @TakesLong
     void aHostsDiskForgetsAndFailsAndIsGoneWithTheConnection() throws Exception {
         String none = Hosts.obstacle();
         assumeTrue(none == null, String.valueOf(none));
@@ -80,7 +81,7 @@ class HostDiskIT {
             OneHost host = new OneHost(ssh, root);
             Path data = host.directory("n1");
             host.process.start();
-            await(() -> Files.exists(data.resolve("ready")));
+            Await.until("the node to be ready", () -> Files.exists(data.resolve("ready")));
             assertEquals("kept\nmore\n", Files.readString(data.resolve("kept")));
             try (Injector injector = new Injector(host, FaultLog.unwritten(System::nanoTime), 1)) {
                 try (Injection failure = injector.inject(Fault.parse("unsync-drop n1"))) {
@@ -99,7 +100,7 @@ class HostDiskIT {
             }
             assertTrue(isMounted(root));
             hosts.sever(1);
-            await(() -> !isMounted(root) && !Files.exists(root));
+            Await.until("the disk to be gone", () -> !isMounted(root) && !Files.exists(root));
         }
     }
 
@@ -109,14 +110,6 @@ class HostDiskIT {
             return Files.readString(Path.of("/proc/self/mounts")).contains(" " + root + "/data ");
         } catch (IOException e) {
             throw new IllegalStateException(e);
-        }
-    }
-
-    private static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + 30_000_000_000L;
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < deadline, "waited in vain");
-            LockSupport.parkNanos(20_000_000);
         }
     }
 }

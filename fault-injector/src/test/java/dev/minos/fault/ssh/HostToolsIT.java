@@ -12,6 +12,7 @@ import dev.minos.fault.Tools;
 import dev.minos.fault.Trouble;
 import dev.minos.fault.internal.clock.ClockReader;
 import dev.minos.fault.ssh.internal.Shaper;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set by start
+@TakesLong
 class HostToolsIT {
     private static final Trouble DUPLICATE = new Trouble.Packets(Trouble.Mishap.DUPLICATE, 2_000);
     private static final Trouble LOSE = new Trouble.Packets(Trouble.Mishap.LOSE, 2_000);

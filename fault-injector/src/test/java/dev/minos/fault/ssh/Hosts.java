@@ -2,6 +2,7 @@ package dev.minos.fault.ssh;
 
 import dev.minos.fault.Tools;
 import dev.minos.fault.Trees;
+import dev.minos.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Hosts for tests: a network namespace each, joined by a bridge, with a real sshd inside. Needs root. */
@@ -20,7 +20,9 @@ public final class Hosts implements AutoCloseable {
 
     private final Path directory;
     private final long mark = ProcessHandle.current().pid() % 10_000;
-    private final int subnet = (int) (mark % 250);
+    /** One of 8,192 networks of six addresses, so that test JVMs that run side by side do not share one. */
+    private final int subnet = (int) (mark % 8_192);
+
     private final String bridge = "mn" + mark;
     private final List<String> namespaces = new ArrayList<>();
     private final List<Process> daemons = new ArrayList<>();
@@ -51,7 +53,7 @@ public final class Hosts implements AutoCloseable {
         Hosts hosts = new Hosts(directory);
         try {
             hosts.keys();
-            hosts.sh("ip link add " + hosts.bridge + " type bridge && ip addr add " + hosts.address(0) + "/24 dev "
+            hosts.sh("ip link add " + hosts.bridge + " type bridge && ip addr add " + hosts.address(0) + "/29 dev "
                     + hosts.bridge + " && ip link set " + hosts.bridge + " up");
             for (int i = 1; i <= number; i++) {
                 hosts.add(i);
@@ -95,7 +97,7 @@ public final class Hosts implements AutoCloseable {
         namespaces.add(namespace);
         sh("ip link add " + end + " type veth peer name eth0 netns " + namespace + " && ip link set " + end + " master "
                 + bridge + " up");
-        inside(number, "ip addr add " + address(number) + "/24 dev eth0 && ip link set eth0 up && ip link set lo up");
+        inside(number, "ip addr add " + address(number) + "/29 dev eth0 && ip link set eth0 up && ip link set lo up");
         // Its own network and nothing else: 'ip netns exec' would hide the machine's control groups.
         daemons.add(new ProcessBuilder(
                         "nsenter",
@@ -115,9 +117,7 @@ public final class Hosts implements AutoCloseable {
                                 ? Files.readString(directory.resolve("known_hosts"))
                                 : "")
                         + known);
-        for (int i = 0; i < 200 && !reaches(number, number); i++) {
-            LockSupport.parkNanos(50_000_000);
-        }
+        Await.until("the sshd of host " + number, () -> reaches(number, number));
     }
 
     /** Puts a shell script before the program of this name on every host; it finds the real one with {@code real}. */
@@ -132,7 +132,7 @@ public final class Hosts implements AutoCloseable {
     }
 
     public String address(int number) {
-        return "10.213." + subnet + "." + (number + 1);
+        return "10.213." + subnet / 32 + "." + (subnet % 32 * 8 + number + 1);
     }
 
     RemoteHost host(int number) throws IOException {

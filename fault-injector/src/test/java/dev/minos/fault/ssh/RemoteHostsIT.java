@@ -20,6 +20,7 @@ import dev.minos.fault.Network;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Trouble;
 import dev.minos.fault.ssh.internal.Firewall;
+import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,8 +33,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -157,8 +156,8 @@ class RemoteHostsIT {
                 long pid = cluster.process("n3").pid();
                 injector.inject(Fault.parse("isolate n3"));
                 hosts.sever(3);
-                await(() -> !runs(pid));
-                await(() -> hosts.hasNoRules(3));
+                Await.until("the process to end", () -> !runs(pid));
+                Await.until("the rules to be removed", () -> hosts.hasNoRules(3));
                 assertTrue(runs(cluster.process("n1").pid()));
             }
             assertEquals("", hosts.inside(1, "nft list tables"));
@@ -188,12 +187,12 @@ class RemoteHostsIT {
             assertNull(ssh.loss());
 
             hosts.cable(1, "down");
-            await(() -> !runs(pid));
-            await(() -> hosts.hasNoRules(1));
-            await(() -> !Files.exists(directory.resolve("lonely")));
+            Await.until("the process to end", () -> !runs(pid));
+            Await.until("the rules to be removed", () -> hosts.hasNoRules(1));
+            Await.until("the directory to be removed", () -> !Files.exists(directory.resolve("lonely")));
 
             hosts.cable(1, "up");
-            await(() -> ssh.loss() != null);
+            Await.until("the loss to be noticed", () -> ssh.loss() != null);
             assertTrue(process.isAlive(), "what cannot be asked is not said to have ended by itself");
         }
     }
@@ -265,13 +264,13 @@ class RemoteHostsIT {
         String connected = "exec 3<>/dev/tcp/" + hosts.address(2) + "/" + Hosts.PORT + "; read -r greeting <&3; echo >"
                 + idle + "; cat <&3; rm " + idle;
         String ignored = hosts.inside(1, "bash -c '" + connected + "' >/dev/null 2>&1 &");
-        await(() -> Files.exists(idle));
+        Await.until("the connection to be idle", () -> Files.exists(idle));
         try (Injection reset = injector.inject(Fault.parse("reset n1>n2"))) {
             assertTrue(reset.isInstalled(), String.valueOf(reset.entry()));
             assertEquals(Hosts.Talk.REFUSED, hosts.talk(1, 2));
             assertEquals(Hosts.Talk.REFUSED, hosts.talk(2, 1));
             assertEquals(Hosts.Talk.GREETED, hosts.talk(1, 3));
-            await(() -> !Files.exists(idle));
+            Await.until("the idle connection to end", () -> !Files.exists(idle));
         }
         assertEquals(Hosts.Talk.GREETED, hosts.talk(1, 2));
 
@@ -281,7 +280,7 @@ class RemoteHostsIT {
             long ended = System.nanoTime();
             String open = "ss -Htn state established dst " + hosts.address(1);
             assertFalse(hosts.inside(2, open).isEmpty(), "it has ended, and the other side does not know");
-            await(() -> isEmpty(hosts, open));
+            Await.until("the connection to be closed", () -> isEmpty(hosts, open));
             assertTrue(System.nanoTime() - ended > 800_000_000L);
         }
     }
@@ -317,13 +316,13 @@ class RemoteHostsIT {
             return;
         }
         Path now = directory.resolve("nodes/n2/now");
-        await(() -> Math.abs(ahead(now)) < 5_000);
+        Await.until("the true time", () -> Math.abs(ahead(now)) < 5_000);
         try (Injection wrong = injector.inject(Fault.parse("clock n2 +1h"))) {
             assertTrue(wrong.isInstalled(), String.valueOf(wrong.entry()));
-            await(() -> ahead(now) > 3_590_000 && ahead(now) < 3_601_000);
+            Await.until("the clock to be an hour ahead", () -> ahead(now) > 3_590_000 && ahead(now) < 3_601_000);
             assertTrue(Math.abs(ahead(directory.resolve("nodes/n1/now"))) < 60_000);
         }
-        await(() -> Math.abs(ahead(now)) < 5_000);
+        Await.until("the true time", () -> Math.abs(ahead(now)) < 5_000);
         injector.inject(Fault.parse("clock n2 drift +50%")).close();
         injector.inject(Fault.parse("clock n2 strobe 500ms 50ms")).close();
     }
@@ -345,7 +344,7 @@ class RemoteHostsIT {
             Files.createFile(busy);
             long before = node.cpuTicks();
             long begin = System.nanoTime();
-            await(() -> node.cpuTicks() - before >= 30);
+            Await.until("the node to use CPU time", () -> node.cpuTicks() - before >= 30);
             assertTrue(System.nanoTime() - begin > 800_000_000L, "0.3 s of CPU time are not given at once");
         }
         try (Injection nice = injector.inject(Fault.parse("nice n3 19"))) {
@@ -362,7 +361,7 @@ class RemoteHostsIT {
             return;
         }
         Path hungry = Files.createFile(directory.resolve("nodes/n3/hungry"));
-        await(() -> !Files.exists(hungry) || !runs(node.pid()));
+        Await.until("the allocation to end", () -> !Files.exists(hungry) || !runs(node.pid()));
         memory.close();
         assertFalse(Files.exists(directory.resolve("nodes/n3/fed")));
         Files.deleteIfExists(hungry);
@@ -444,14 +443,6 @@ class RemoteHostsIT {
             return stat.charAt(stat.lastIndexOf(')') + 2);
         } catch (IOException gone) {
             return '-';
-        }
-    }
-
-    private static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + 30_000_000_000L;
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < deadline, "waited in vain");
-            LockSupport.parkNanos(20_000_000);
         }
     }
 }

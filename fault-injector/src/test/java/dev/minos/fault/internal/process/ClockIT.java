@@ -15,7 +15,7 @@ import dev.minos.fault.LocalProcess;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.ProcessGuard;
 import dev.minos.fault.Tools;
-import dev.minos.fault.Waiting;
+import dev.minos.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ class ClockIT {
             awaitOffset(log, ahead -> Math.abs(ahead) < 2_000);
             Path shared = LocalClock.SHARED_MEMORY.resolve("faketime_shm_" + node.pid());
             node.kill();
-            assertTrue(Waiting.until(() -> !Files.exists(shared), Duration.ofSeconds(10)), shared + " is left");
+            Await.until("the removal of " + shared, Duration.ofSeconds(10), () -> !Files.exists(shared));
         }
     }
 
@@ -87,14 +87,13 @@ class ClockIT {
 
     /** Waits until the last time that the node has written is so far ahead of the true one. */
     private static void awaitOffset(Path log, LongPredicate wanted) throws IOException {
-        assertTrue(
-                Waiting.until(
-                        () -> {
-                            long seen = lastLine(log);
-                            return seen != 0 && wanted.test(seen - System.currentTimeMillis());
-                        },
-                        Duration.ofSeconds(20)),
-                () -> "the node's clock was last ahead by " + (lastLine(log) - System.currentTimeMillis()) + " ms");
+        Await.until(
+                () -> "the node's clock, last ahead by " + (lastLine(log) - System.currentTimeMillis()) + " ms",
+                Duration.ofSeconds(20),
+                () -> {
+                    long seen = lastLine(log);
+                    return seen != 0 && wanted.test(seen - System.currentTimeMillis());
+                });
     }
 
     private static long lastLine(Path log) {

@@ -14,11 +14,12 @@ import dev.minos.fault.Network;
 import dev.minos.fault.Network.Rule;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Trouble;
-import dev.minos.fault.Waiting;
 import dev.minos.fault.namespace.Carrier;
 import dev.minos.fault.namespace.Inside;
 import dev.minos.fault.namespace.NamespaceNetwork;
 import dev.minos.fault.namespace.NamespaceNetworkIT;
+import dev.minos.testing.Await;
+import dev.minos.testing.TakesLong;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -57,16 +58,19 @@ public class PacketSwitchIT {
     }
 
     @Test
+    @TakesLong
     void aThrottledLinkCarriesNoMoreThanItsRate() throws Exception {
         Inside.run(Throttled.class);
     }
 
     @Test
+    @TakesLong
     void aStalledLinkStillLetsConnectionsBeMade() throws Exception {
         Inside.run(Stalled.class);
     }
 
     @Test
+    @TakesLong
     void aProbeThatWaitsHoldsUpNoOther() throws Exception {
         Inside.run(TwoProbes.class);
     }
@@ -83,7 +87,8 @@ public class PacketSwitchIT {
                 network.impose(cut);
                 FutureTask<Network.Reach> first = new FutureTask<>(() -> reach(network, silent));
                 new Thread(first, "first-probe").start();
-                assertTrue(Waiting.until(() -> network.counters(silent).contains(" cut"), PATIENCE));
+                Await.until(
+                        "a cut packet", PATIENCE, () -> network.counters(silent).contains(" cut"));
                 assertEquals(Network.Reach.OPEN, reach(network, new Link("n1", "n3")));
                 network.lift(cut);
                 assertEquals(Network.Reach.OPEN, first.get());

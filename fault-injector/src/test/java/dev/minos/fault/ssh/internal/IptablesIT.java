@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minos.fault.Tools;
 import dev.minos.fault.ssh.Hosts;
+import dev.minos.testing.TakesLong;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +25,7 @@ final class IptablesIT {
     Path directory;
 
     @Test
+    @TakesLong
     void theOldPacketFilterDoesTheSame() throws Exception {
         String obstacle = Hosts.obstacle();
         assumeTrue(obstacle == null, String.valueOf(obstacle));
