@@ -22,7 +22,7 @@ public final class RecordedHistories {
 
         @Override
         public String toString() {
-            return DIRECTORY.relativize(file).toString();
+            return (file.startsWith(DIRECTORY) ? DIRECTORY.relativize(file) : file).toString();
         }
     }
 

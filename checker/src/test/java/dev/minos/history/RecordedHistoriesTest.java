@@ -1,17 +1,20 @@
 package dev.minos.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.RecordedHistories.Recorded;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every recorded history of other projects is read into the operations of its model. */
+/** Every recorded history is read into the operations of its model. */
 class RecordedHistoriesTest {
     @TempDir
     Path directory;
@@ -39,8 +42,21 @@ class RecordedHistoriesTest {
     }
 
     @Test
+    void ourOwnHistoriesSurviveOurFormatAndJepsens() throws IOException {
+        assertSurvive(OwnHistory.all().stream()
+                .map(own -> new Recorded(own.file(), Format.JSONL, "kv", false, own.linearizable()))
+                .toList());
+    }
+
+    @Test
+    @TakesLong
     void whatIsReadSurvivesOurOwnFormatsAndJepsens() throws IOException {
-        for (Recorded recorded : RecordedHistories.all()) {
+        assertSurvive(RecordedHistories.all());
+    }
+
+    private void assertSurvive(List<Recorded> histories) throws IOException {
+        assertFalse(histories.isEmpty());
+        for (Recorded recorded : histories) {
             History history = recorded.read();
             Path jsonl = directory.resolve("history.jsonl");
             Histories.writeJsonl(history, jsonl);
