@@ -20,20 +20,23 @@
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><scope>test</scope></dependency>
   </dependencies>
 
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <annotationProcessorPaths combine.children="append">
-            <path><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></path>
-          </annotationProcessorPaths>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
-
   <profiles>
+    <!-- Generates the JMH harness of the benchmarks, which the default build only compiles. -->
+    <profile>
+      <id>jmh</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <annotationProcessorPaths combine.children="append">
+                <path><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Mutation testing of the classes that decide, by hand; docs/benchmarks.md says how. -->
     <profile>
       <id>pitest</id>
@@ -49,11 +52,13 @@
             <configuration>
               <threads>1</threads>
               <!-- Plain loops of -Dminos.rounds histories; jqwik's properties would take hours. -->
-              <targetTests>
-                <param>dev.minos.checker.*Test</param>
-                <param>dev.minos.checker.online.*Test</param>
-              </targetTests>
-              <excludedTestClasses><param>dev.minos.checker.internal.search.ExhaustiveTest</param></excludedTestClasses>
+              <targetTests><param>dev.minos.checker.*Test</param></targetTests>
+              <!-- Too slow for every mutant, or run in a JVM that has none. A * also matches sub-packages. -->
+              <excludedTestClasses>
+                <param>dev.minos.checker.internal.search.ExhaustiveTest</param>
+                <param>dev.minos.checker.measure.EverySmallHistoryTest</param>
+                <param>dev.minos.checker.SearchMemoryTest</param>
+              </excludedTestClasses>
               <timeoutConstant>20000</timeoutConstant>
               <timestampedReports>false</timestampedReports>
               <outputFormats><format>HTML</format><format>CSV</format></outputFormats>

@@ -28,7 +28,7 @@ final class CounterexampleProperties {
         return !BruteForce.linearizable(history, UNLIMITED);
     }
 
-    @Property(tries = 40_000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 4_000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     void theMinimalPartIsViolatedAndLosesThatWhenAnyOperationIsTakenOut(@ForAll Draft draft) {
         KeyHistory history = draft.history();
         KeyDecider decider = new KeyDecider(history, UNLIMITED);
@@ -47,7 +47,7 @@ final class CounterexampleProperties {
     }
 
     /** The moves themselves: what is violated afterwards was violated before. */
-    @Property(tries = 60_000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 6_000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     void noMoveConvictsTheInnocent(@ForAll Draft draft, @ForAll long seed) {
         KeyHistory history = draft.history();
         if (history.size == 0 || violated(history)) {

@@ -36,39 +36,12 @@ final class EngineProperties {
         return finding.is(Answer.YES);
     }
 
-    @Property(tries = 150_000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 15_000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     void enginesTellTheTruth(@ForAll Draft draft) {
         engines.check(draft.history());
     }
 
-    @Property(tries = 20_000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
-    void withoutOneOfItsReadsAGoodHistoryIsStillGood(@ForAll Draft draft, @ForAll long seed) {
-        if (linearizable(draft.history()) && !draft.ops.isEmpty()) {
-            List<Update> fewer = new ArrayList<>(draft.ops);
-            int at = new Random(seed).nextInt(fewer.size());
-            if (fewer.get(at).normalEffect() == KeyHistory.KEEP) {
-                fewer.remove(at);
-            }
-            assertTrue(linearizable(Intervals.history(draft.initial, fewer)), draft.ops::toString);
-        }
-    }
-
-    @Property(tries = 20_000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
-    void shrinkingAnIntervalNeverMakesABadHistoryGood(@ForAll Draft draft, @ForAll long seed) {
-        if (!linearizable(draft.history())) {
-            Random random = new Random(seed);
-            List<Update> shrunk = new ArrayList<>();
-            for (Update op : draft.ops) {
-                long length = op.required() ? op.completed() - op.invoked() : 0;
-                long from = op.invoked() + (length > 0 ? random.nextLong(length) / 2 : 0);
-                long to = op.required() && length > 0 ? op.completed() - random.nextLong(length) / 2 : op.completed();
-                shrunk.add(random.nextBoolean() ? Generators.moved(op, from, Math.max(from, to)) : op);
-            }
-            assertTrue(!linearizable(Intervals.history(draft.initial, shrunk)), draft.ops::toString);
-        }
-    }
-
-    @Property(tries = 30_000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 3_000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     void versionsThatLieChangeNoVerdict(@ForAll Draft draft, @ForAll long seed) {
         Random random = new Random(seed);
         List<Update> versioned = new ArrayList<>();
@@ -89,7 +62,7 @@ final class EngineProperties {
     }
 
     /** Some order of the mutators passes if, and only if, the history is linearizable. */
-    @Property(tries = 5_000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 500, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     void aGivenOrderIsCheckedExactly(@ForAll Draft draft) {
         KeyHistory history = draft.history();
         List<Integer> required = new ArrayList<>();

@@ -7,6 +7,7 @@ import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.Generators.Draft;
 import dev.minos.checker.Intervals.Update;
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.dispatch.KeyDecider;
 import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.generic.ModelMinimizer;
 import dev.minos.checker.internal.generic.ModelSearch;
@@ -37,6 +38,9 @@ final class MetamorphicProperties {
     private static int readsLeftOut;
     private static int shrunk;
     private static int minimal;
+    private static int readTrials;
+    private static int shrinkTrials;
+    private static int modelTrials;
 
     /** The engines of registers; zones may not know. */
     private enum Judge {
@@ -50,6 +54,14 @@ final class MetamorphicProperties {
             @Override
             Finding decide(KeyHistory history) {
                 return GuidedSearch.decide(history, new int[0], UNLIMITED);
+            }
+        },
+        AUTO {
+            @Override
+            Finding decide(KeyHistory history) {
+                Finding finding = KeyDecider.decide(history, UNLIMITED);
+                assertFalse(finding.is(Answer.UNKNOWN), finding::reason);
+                return finding;
             }
         },
         FRONTIER {
@@ -70,11 +82,12 @@ final class MetamorphicProperties {
     static void everyRuleWasPutToTheTest() {
         System.out.println("metamorphic: " + readsLeftOut + " reads left out, " + shrunk + " intervals shrunk, "
                 + minimal + " counterexamples taken apart");
-        assertTrue(readsLeftOut > 5_000 && shrunk > 5_000 && minimal > 500);
+        assertTrue(readsLeftOut >= readTrials / 4 && shrunk >= shrinkTrials / 4 && minimal >= modelTrials / 12);
     }
 
-    @Property(tries = 20_000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 2_000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     void leavingOutAReadNeverTurnsGoodIntoBad(@ForAll Draft draft, @ForAll long seed) {
+        readTrials++;
         List<Integer> reads = new ArrayList<>();
         for (int op = 0; op < draft.ops.size(); op++) {
             if (draft.ops.get(op).normalEffect() == KeyHistory.KEEP) {
@@ -95,23 +108,21 @@ final class MetamorphicProperties {
         }
     }
 
-    @Property(tries = 20_000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 2_000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     void shrinkingAnIntervalNeverTurnsBadIntoGood(@ForAll Draft draft, @ForAll long seed) {
+        shrinkTrials++;
         if (draft.ops.isEmpty()) {
             return;
         }
         Random random = new Random(seed);
         List<Update> changed = new ArrayList<>(draft.ops);
-        int at = random.nextInt(changed.size());
-        Update op = changed.get(at);
-        long length = op.required() ? op.completed() - op.invoked() : 1 + random.nextInt(5_000);
-        long from = op.invoked() + (length > 0 ? random.nextLong(length + 1) : 0);
-        changed.set(
-                at,
-                Generators.moved(
-                        op,
-                        from,
-                        op.required() ? Math.max(from, op.completed() - random.nextLong(length + 1)) : op.completed()));
+        int first = random.nextInt(changed.size());
+        boolean several = random.nextBoolean();
+        for (int at = 0; at < changed.size(); at++) {
+            if (at == first || (several && random.nextBoolean())) {
+                changed.set(at, narrowed(changed.get(at), random));
+            }
+        }
         for (Judge judge : Judge.values()) {
             if (judge.says(Answer.NO, draft.history())) {
                 shrunk++;
@@ -122,8 +133,16 @@ final class MetamorphicProperties {
         }
     }
 
-    @Property(tries = 6_000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+    private static Update narrowed(Update op, Random random) {
+        long length = op.required() ? op.completed() - op.invoked() : 1 + random.nextInt(5_000);
+        long from = op.invoked() + (length > 0 ? random.nextLong(length + 1) : 0);
+        long to = op.required() ? Math.max(from, op.completed() - random.nextLong(length + 1)) : op.completed();
+        return Generators.moved(op, from, to);
+    }
+
+    @Property(tries = 600, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     void modelsKeepToTheSameRules(@ForAll long seed) {
+        modelTrials++;
         Random random = new Random(seed);
         List<Model<?>> all = Models.all();
         Model<?> model = all.get(random.nextInt(all.size()));

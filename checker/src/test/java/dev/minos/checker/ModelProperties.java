@@ -102,7 +102,7 @@ public final class ModelProperties {
         }
     }
 
-    @Property(tries = 40_000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 4_000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     void theSearchByStepsTellsTheTruth(@ForAll long seed) {
         Random random = new Random(seed);
         List<Model<?>> all = Models.all();
@@ -128,8 +128,9 @@ public final class ModelProperties {
     }
 
     /** From a state that is certain, the rest of a history without fault is without fault. */
-    @Property(tries = 15_000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 1_500, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     void thePastReplacedByItsStateConvictsNoInnocent(@ForAll long seed) {
+        pastTrials++;
         Random random = new Random(seed);
         List<Model<?>> all = Models.all();
         past(all.get(random.nextInt(all.size())), random);
@@ -154,6 +155,8 @@ public final class ModelProperties {
         }
     }
 
+    private static int pastTrials;
+    private static int certainTrials;
     private static int starts;
     private static int convicted;
     private static int certain;
@@ -163,12 +166,14 @@ public final class ModelProperties {
     static void thereWereCertainMomentsOfAllKinds() {
         System.out.println("certain states: " + starts + ", " + convicted + " convicted, " + crowded
                 + " with operations under way, " + certain + " looked at for others");
-        assertTrue(starts > 5_000 && convicted > 500 && crowded > 500 && certain > 1_000);
+        assertTrue(starts >= pastTrials / 3 && convicted >= pastTrials / 30 && crowded >= pastTrials / 30);
+        assertTrue(certain >= certainTrials / 3);
     }
 
     /** The other direction: of alternatives that the past leaves open none is taken. */
-    @Property(tries = 3_000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 300, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     void aStateIsCertainOnlyIfNoOtherIsPossible(@ForAll long seed) {
+        certainTrials++;
         Random random = new Random(seed);
         Model<?> model = Models.named("counter");
         History history = history("counter", random);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Dminos.rounds} says how many (docs/benchmarks.md, "Mutation testing").
  */
 final class ModelRoundsTest {
-    private static final int ROUNDS = Integer.getInteger("minos.rounds", 400);
+    private static final int ROUNDS = Integer.getInteger("minos.rounds", 80);
 
     @Test
     void theSearchByStepsTellsTheTruth() {

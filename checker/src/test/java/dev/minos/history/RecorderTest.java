@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -56,11 +56,7 @@ class RecorderTest {
         Path file = directory.resolve("history.jsonl");
         try (Recorder recorder = Recorder.create(file, clock::incrementAndGet)) {
             recorder.invoke(1, "write", "x", "v", null, null);
-            long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-            while (Files.size(file) == 0) {
-                assertTrue(System.nanoTime() < deadline, "nothing was written");
-                Thread.onSpinWait();
-            }
+            Await.until("the first line", () -> Files.size(file) > 0);
             assertTrue(Files.readString(file).endsWith("}\n"));
         }
     }

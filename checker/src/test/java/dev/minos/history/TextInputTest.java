@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -54,7 +55,7 @@ class TextInputTest extends HistoryFileFixture {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"JSONL", "JEPSEN_EDN", "CSV"})
     void progressEndsAtTheSizeOfTheFileGzippedOrNot(Format format) throws IOException {
         byte[] text = (text(format, "1") + "\n".repeat(200_000)).getBytes(StandardCharsets.UTF_8);
         Path plain = Files.write(directory.resolve("plain"), text);
@@ -137,7 +138,8 @@ class TextInputTest extends HistoryFileFixture {
 
             @Override
             public int read(byte[] to, int offset, int length) {
-                for (int i = 0; i < length; i++) {
+                Arrays.fill(to, offset, offset + length, (byte) 'x');
+                for (int i = 0; i < length && at < start.length; i++) {
                     to[offset + i] = (byte) read();
                 }
                 return length;

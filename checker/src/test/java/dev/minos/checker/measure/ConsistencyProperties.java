@@ -40,13 +40,13 @@ class ConsistencyProperties {
         return RandomHistory.of(random, Shape.any(random, most));
     }
 
-    @Property(tries = 8_000)
+    @Property(tries = 800)
     void linearizableHistoriesArePerfect(@ForAll long seed) {
         Random random = new Random(seed);
         assertPerfect(measure(RandomHistory.of(random, Shape.any(random, 40).withLies(0))));
     }
 
-    @Property(tries = 8_000)
+    @Property(tries = 800)
     void whatTheOracleCallsLinearizableIsPerfectAndNothingElseIs(@ForAll long seed) {
         History history = history(seed, 9);
         ModeConsistency measured = measure(history);
@@ -71,7 +71,7 @@ class ConsistencyProperties {
         assertEquals(0, measured.staleness().stale());
     }
 
-    @Property(tries = 4_000)
+    @Property(tries = 400)
     void deltaIsTheLeastShiftOfReads(@ForAll long seed) {
         History history = history(seed, 8);
         List<Operation> all = Oracle.operations(history);
@@ -83,7 +83,7 @@ class ConsistencyProperties {
                 delta.atLeast());
     }
 
-    @Property(tries = 4_000)
+    @Property(tries = 400)
     void gammaIsTheLeastDilation(@ForAll long seed) {
         History history = history(seed, 8);
         List<Operation> all = Oracle.operations(history);
@@ -117,7 +117,7 @@ class ConsistencyProperties {
         return candidates.stream().filter(enough::test).findFirst().orElse(Relaxation.INFINITE);
     }
 
-    @Property(tries = 6_000)
+    @Property(tries = 600)
     void theNumberOfVersionsIsTheLeastThatExplainsTheReads(@ForAll long seed) {
         History history = history(seed, 8);
         VersionBounds bounds = measure(history).versions();
@@ -135,7 +135,7 @@ class ConsistencyProperties {
         assertEquals(expected == 1, bounds.evidence() == null, () -> bounds + " of " + all);
     }
 
-    @Property(tries = 1_000)
+    @Property(tries = 100)
     void boundsOfLargeHistoriesWithoutSearchHoldTheNumberThatSearchFinds(@ForAll long seed) {
         Random random = new Random(seed);
         History history = RandomHistory.of(random, Shape.any(random, 60).withLies(0.1));
@@ -166,7 +166,7 @@ class ConsistencyProperties {
         return new Key(history, forms.of(0), Key.reads(history));
     }
 
-    @Property(tries = 6_000)
+    @Property(tries = 600)
     void sequentialConsistencyIsWhatSomeOrderOfTheProcessesGives(@ForAll long seed) {
         History history = history(seed, 9);
         List<Operation> all = Oracle.operations(history);

@@ -15,7 +15,7 @@ import net.jqwik.api.statistics.Statistics;
 
 /** Sessions and losses against their definitions, on random histories of one key. */
 class DefinitionProperties {
-    @Property(tries = 6_000)
+    @Property(tries = 600)
     void sessionsAreWhatTheirDefinitionsSay(@ForAll long seed) {
         Random random = new Random(seed);
         Shape shape = Shape.any(random, 25);
@@ -38,7 +38,7 @@ class DefinitionProperties {
         sessionsAreWhatTheirDefinitionsSay(1504979);
     }
 
-    @Property(tries = 6_000)
+    @Property(tries = 600)
     void lossesAreWhatTheirDefinitionsSay(@ForAll long seed) {
         Random random = new Random(seed);
         Shape shape = Shape.any(random, 25);

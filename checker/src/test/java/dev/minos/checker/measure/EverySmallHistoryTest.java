@@ -10,6 +10,7 @@ import dev.minos.checker.measure.SmallHistories.End;
 import dev.minos.checker.online.Replay;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
+import dev.minos.testing.TakesLong;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +42,7 @@ class EverySmallHistoryTest {
     }
 
     @Test
+    @TakesLong
     void fourReadsAndWrites() {
         assertEquals(5 * 5 * 5 * 5 * 105, SmallHistories.each(PLAIN, 4, this::agrees));
     }

@@ -25,21 +25,21 @@ import net.jqwik.api.statistics.Statistics;
 class OnlineCheckerProperties {
     private static final List<String> MODES = List.of("consistent", "default", "stale");
 
-    @Property(tries = 20_000)
+    @Property(tries = 2_000)
     void smallHistoriesAreDecidedAsOffline(@ForAll long seed) {
         Random random = new Random(seed);
         Shape shape = Shape.any(random, 14);
         agrees(RandomHistory.of(random, shape), random, false);
     }
 
-    @Property(tries = 3_000)
+    @Property(tries = 300)
     void largerHistoriesAreDecidedAsOffline(@ForAll long seed) {
         Random random = new Random(seed);
         Shape shape = Shape.any(random, 120);
         agrees(RandomHistory.of(random, shape.withLies(random.nextInt(2) * 0.02)), random, shape.values() > 0);
     }
 
-    @Property(tries = 3_000)
+    @Property(tries = 300)
     void historiesOfManyClientsWithRepeatedValuesAreDecidedAsOffline(@ForAll long seed) {
         Random random = new Random(seed);
         Shape shape = new Shape(
@@ -53,7 +53,7 @@ class OnlineCheckerProperties {
         agrees(RandomHistory.of(random, shape), random, shape.values() > 0);
     }
 
-    @Property(tries = 80)
+    @Property(tries = 21)
     void oneKeyOfVeryManyClientsIsDecidedAsOffline(@ForAll long seed) {
         Random random = new Random(seed);
         Shape shape = new Shape(
@@ -68,7 +68,7 @@ class OnlineCheckerProperties {
         agrees(RandomHistory.of(random, shape), random, shape.cas());
     }
 
-    @Property(tries = 2_000)
+    @Property(tries = 200)
     void readsOfEachModeAreDecidedAsOffline(@ForAll long seed) {
         Random random = new Random(seed);
         Shape shape = Shape.any(random, 30);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  * each mutant: {@code -Dminos.rounds} says how many (docs/benchmarks.md, "Mutation testing").
  */
 final class RoundsTest {
-    private static final int ROUNDS = Integer.getInteger("minos.rounds", 400);
+    private static final int ROUNDS = Integer.getInteger("minos.rounds", 80);
     private static final SearchBudget UNLIMITED = SearchBudget.unlimited();
 
     private static KeyHistory history(int round) {

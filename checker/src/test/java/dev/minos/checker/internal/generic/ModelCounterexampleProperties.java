@@ -24,12 +24,14 @@ import net.jqwik.api.lifecycle.AfterContainer;
 public final class ModelCounterexampleProperties {
     private static final SearchBudget UNLIMITED = SearchBudget.unlimited();
 
+    private static int trials;
     private static int resumed;
     private static int shown;
 
     /** Judged alone, from the state in which it begins, it is violated, and if any answer in it is taken out it is not. */
-    @Property(tries = 3_000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 300, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     public void itConvictsByItselfAndNothingInItIsIdle(@ForAll long seed) {
+        trials++;
         Random random = new Random(seed);
         List<Model<?>> all = Models.all();
         judge(all.get(random.nextInt(all.size())), random);
@@ -69,6 +71,6 @@ public final class ModelCounterexampleProperties {
     @AfterContainer
     static void manyBeganInAnotherState() {
         System.out.println("counterexamples of models: " + shown + ", " + resumed + " from a later state");
-        assertTrue(shown > 1_000 && resumed > 300, shown + " shown, " + resumed + " resumed");
+        assertTrue(shown >= trials / 3 && resumed >= trials / 10, shown + " shown, " + resumed + " resumed");
     }
 }

@@ -81,9 +81,19 @@ final class ExhaustiveTest {
     /** The same for larger ones, at random. */
     @Test
     void theOracleAgreesWithTheDefinitionOnSixOperations() {
+        compareOnSixOperations(2_000);
+    }
+
+    @Test
+    @TakesLong
+    void theOracleAgreesWithTheDefinitionOnManyHistoriesOfSixOperations() {
+        compareOnSixOperations(20_000);
+    }
+
+    private static void compareOnSixOperations(int histories) {
         Random random = new Random(20_261_123);
         int[] verdicts = new int[2];
-        while (verdicts[0] + verdicts[1] < 20_000) {
+        while (verdicts[0] + verdicts[1] < histories) {
             KeyHistory history = Drafts.any(random).history();
             if (history.size > 3 && history.size <= 6) {
                 boolean truth = someOrderHolds(history, new ArrayList<>());
@@ -92,7 +102,8 @@ final class ExhaustiveTest {
             }
         }
         assertTrue(
-                verdicts[0] > 2_000 && verdicts[1] > 2_000, () -> verdicts[0] + " violated, " + verdicts[1] + " not");
+                verdicts[0] > histories / 10 && verdicts[1] > histories / 10,
+                () -> verdicts[0] + " violated, " + verdicts[1] + " not");
     }
 
     private static boolean someOrderHolds(KeyHistory history, List<Integer> order) {

@@ -9,6 +9,7 @@ import dev.minos.checker.Generators;
 import dev.minos.checker.Intervals;
 import dev.minos.checker.Intervals.Update;
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.testing.TakesLong;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -195,12 +196,22 @@ final class SearchPartsTest {
     /** The survivors are exactly those that no other one covers, by the definition. */
     @Test
     void whatIsCoveredGoesAndNothingElse() {
+        pruneFrontiers(30);
+    }
+
+    @Test
+    @TakesLong
+    void whatIsCoveredGoesAndNothingElseInManyFrontiers() {
+        pruneFrontiers(300);
+    }
+
+    private void pruneFrontiers(int frontiers) {
         int dropped = 0;
-        for (int seed = 0; seed < 300; seed++) {
+        for (int seed = 0; seed < frontiers; seed++) {
             Random random = new Random(seed);
             dropped += prune(random, 1 + random.nextInt(2) * 69, seed % 3 == 0);
         }
-        assertTrue(dropped > 1_000, "too few were covered: " + dropped);
+        assertTrue(dropped > frontiers * 10 / 3, "too few were covered: " + dropped);
     }
 
     private static int prune(Random random, int width, boolean negatives) {

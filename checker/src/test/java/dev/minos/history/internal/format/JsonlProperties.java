@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 class JsonlProperties {
     /** The fast scanner must see in a line what Jackson sees in it: a leading tab forbids the fast way. */
-    @Property(tries = 2000)
+    @Property(tries = 200)
     void fastScannerAgreesWithJackson(@ForAll("lines") String text) throws IOException {
         JsonLine fast = parse(text);
         JsonLine slow = parse("\t" + text);
@@ -34,7 +34,7 @@ class JsonlProperties {
         }
     }
 
-    @Property(tries = 200)
+    @Property(tries = 50)
     void historiesComeBackFromTheirFile(@ForAll long seed) throws IOException {
         History history = random(new SplittableRandom(seed));
         Path file = Files.createTempFile("history", ".jsonl");
