@@ -1,10 +1,10 @@
 /**
- * Models, engines, verdicts and counterexamples. Start with {@link dev.minos.checker.Linearizability}, then {@link
- * dev.minos.checker.internal.zones.Zones} and {@link dev.minos.checker.internal.search.GuidedSearch}; docs/deciding.md has the theory.
+ * Models, engines, verdicts and counterexamples. Start with {@link dev.minos.checker.Linearizability}; the engines are
+ * in {@code internal.zones}, {@code internal.search} and {@code internal.generic}, and docs/deciding.md has the theory.
+ * Depends on {@code dev.minos.history} only.
  *
- * <p>Anybody may depend on it, and it depends on {@code dev.minos.history} only. Public for the sub-packages, and no part
- * of the library's interface, are {@code KeyHistory}, {@code KeyHistories}, {@code Intervals}, {@code Budget}, {@code Finding}, {@code KeyDecision} and {@code Workers}: nothing outside of {@code dev.minos.checker} may use them (a rule
- * of ArchitectureTest).
+ * <p>{@code KeyHistory}, {@code KeyHistories}, {@code Intervals}, {@code Budget}, {@code Finding}, {@code KeyDecision}
+ * and {@code Workers} expose the engines' normal form. No other module of Minos uses them (ArchitectureTest).
  */
 @NullMarked
 package dev.minos.checker;

@@ -1,4 +1,4 @@
-/** Checks of invariants that are weaker than linearizability and need no search: counter bounds and a set's final read. */
+/** Invariants that are weaker than linearizability and need no search: counter bounds, a set's final read. Not API. */
 @NullMarked
 package dev.minos.checker.internal.invariant;
 

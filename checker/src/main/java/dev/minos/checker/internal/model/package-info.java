@@ -1,4 +1,4 @@
-/** Parts of the built-in models: initial values, compact states and estimates of their size. */
+/** The built-in models, their initial values, compact states and estimates of their size. Not API. */
 @NullMarked
 package dev.minos.checker.internal.model;
 

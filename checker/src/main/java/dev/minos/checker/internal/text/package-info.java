@@ -1,4 +1,4 @@
-/** How explanations name values, keys and operations. */
+/** How explanations name values, keys and operations. Not API. */
 @NullMarked
 package dev.minos.checker.internal.text;
 

@@ -1,4 +1,4 @@
-/** Growable columns of primitives, in which a history is stored. Not API. */
+/** The columns and value tables that store a history, and the {@link HistoryDraft} that fills them. Not API. */
 @NullMarked
 package dev.minos.history.internal.column;
 
