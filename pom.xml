@@ -197,8 +197,13 @@
         <plugin>
           <artifactId>maven-javadoc-plugin</artifactId><version>3.12.0</version>
           <configuration>
-            <!-- Only a leading * matches more than one level. -->
-            <excludePackageNames>*.internal,*.internal.*,*.internal.*.*</excludePackageNames>
+            <sourceFileExcludes><exclude>**/internal/**</exclude></sourceFileExcludes>
+            <!-- Excluded types come from class files. JDK 17's javadoc crashes on an excluded source type nested in a record. -->
+            <disableSourcepathUsage>true</disableSourcepathUsage>
+            <additionalDependencies>
+              <additionalDependency><groupId>${project.groupId}</groupId><artifactId>${project.artifactId}</artifactId><version>${project.version}</version></additionalDependency>
+            </additionalDependencies>
+            <bottom>Licensed under the Apache License, Version 2.0.</bottom>
             <doclint>none</doclint>
             <quiet>true</quiet>
             <notimestamp>true</notimestamp>
