@@ -39,10 +39,19 @@
         <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>archive</id><phase>package</phase><goals><goal>java</goal></goals>
+            <id>archive</id><phase>package</phase><goals><goal>exec</goal></goals>
             <configuration>
-              <mainClass>dev.minos.packaging.internal.Distribution</mainClass>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
+                <!-- A JVM of its own: times in zip entries depend on the time zone, and picocli's order of options on the locale. -->
+                <argument>-Duser.timezone=UTC</argument>
+                <argument>-Duser.language=en</argument>
+                <argument>-Duser.country=US</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>dev.minos.packaging.internal.Distribution</argument>
                 <argument>${project.basedir}/..</argument>
                 <argument>${project.build.directory}</argument>
                 <argument>${project.version}</argument>
