@@ -1,5 +1,6 @@
 package dev.minos.kv;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,7 +11,15 @@ import java.util.List;
  * it is made once per build, with the class path that the nodes will have (jars only).
  */
 public final class NodeJvm {
-    private static final List<String> QUIET = List.of("-Xlog:disable", "-Xlog:all=error:stderr");
+    /**
+     * From Java 25 on the archive is an AOT cache (JEP 483, JEP 514), whose classes are already loaded and linked. The JVM
+     * accepts either kind as its {@code SharedArchiveFile}.
+     */
+    private static final boolean HAS_AOT_CACHE = Runtime.version().feature() >= 25;
+
+    /** A JVM that cannot use an AOT cache, as with a Java agent, logs that as an error and starts without it. */
+    private static final List<String> QUIET = List.of(
+            "-Xlog:disable", HAS_AOT_CACHE ? "-Xlog:all=error,aot*=off,cds*=off:stderr" : "-Xlog:all=error:stderr");
 
     /**
      * Nodes of a test live for less than the optimising compiler takes, and several share a few cores. They get the quick
@@ -28,6 +37,9 @@ public final class NodeJvm {
             "-XX:Tier3CompileThreshold=1000",
             "-XX:C1MaxInlineSize=12",
             "-XX:C1MaxInlineLevel=2");
+
+    /** Several JVMs that take turns on a core miss the TLB less often with their heap and code in huge pages. */
+    private static final String HUGE_PAGES = "-XX:+UseTransparentHugePages";
 
     private NodeJvm() {}
 
@@ -47,6 +59,7 @@ public final class NodeJvm {
     public static List<String> servingFlags(Path archive) {
         List<String> flags = new ArrayList<>(flags(archive));
         flags.removeAll(SHORT_LIVED);
+        flags.remove(HUGE_PAGES);
         flags.addAll(0, List.of("-Xms64m", "-Xmx256m"));
         return flags;
     }
@@ -54,7 +67,7 @@ public final class NodeJvm {
     /** Flags for {@code NodeMain --train DIR}, which writes the archive when it ends. */
     public static List<String> trainingFlags(Path archive) {
         List<String> flags = new ArrayList<>(base());
-        flags.add("-XX:ArchiveClassesAtExit=" + archive);
+        flags.add((HAS_AOT_CACHE ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=") + archive);
         flags.addAll(QUIET);
         return flags;
     }
@@ -63,6 +76,23 @@ public final class NodeJvm {
         List<String> flags = new ArrayList<>(SHORT_LIVED);
         flags.addAll(List.of(
                 "-XX:MaxDirectMemorySize=128m", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError"));
+        if (hasHugePages()) {
+            flags.add(HUGE_PAGES);
+        }
+        if (HAS_AOT_CACHE) {
+            // RocksDB and Netty would be warned about at every start. The cache needs the same flags in training and use.
+            flags.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
+        }
         return flags;
+    }
+
+    /** Where the kernel has none, the JVM would print a warning on standard output. */
+    private static boolean hasHugePages() {
+        try {
+            return !Files.readString(Path.of("/sys/kernel/mm/transparent_hugepage/enabled"))
+                    .contains("[never]");
+        } catch (IOException e) {
+            return false;
+        }
     }
 }
