@@ -94,7 +94,15 @@ public final class StateFile {
     public static StateFile ofUser() {
         String home = System.getenv(HOME);
         return new StateFile(
-                home != null && !home.isBlank() ? Path.of(home) : Path.of(System.getProperty("user.home"), ".minos"));
+                home != null && !home.isBlank() ? Path.of(home) : userHome().resolve(".minos"));
+    }
+
+    /** For a user without an entry in the password file, as in many containers, Java's {@code user.home} is "?". */
+    private static Path userHome() {
+        Path home = Path.of(System.getProperty("user.home"));
+        String variable = System.getenv("HOME");
+        boolean exists = home.isAbsolute() && Files.isDirectory(home);
+        return exists || variable == null || variable.isBlank() ? home : Path.of(variable);
     }
 
     private Path file() {
