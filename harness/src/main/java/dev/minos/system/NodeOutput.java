@@ -5,12 +5,10 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /**
  * What a node has printed.
@@ -37,23 +35,6 @@ public record NodeOutput(Path home) {
     /** Whatever bytes it has written, they are read as text. */
     public BufferedReader reader() throws IOException {
         return new BufferedReader(new InputStreamReader(bytes(), StandardCharsets.UTF_8));
-    }
-
-    /** Adds what a copy lacks, so that it keeps what it has when this log is lost meanwhile. A log that was begun anew replaces it. */
-    public void copyTo(NodeOutput copy) throws IOException {
-        if (!Files.isRegularFile(file())) {
-            return;
-        }
-        Files.createDirectories(copy.home);
-        if (copy.size() > Files.size(file())) {
-            Files.delete(copy.file());
-        }
-        try (InputStream in = bytes();
-                OutputStream out =
-                        Files.newOutputStream(copy.file(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-            in.skipNBytes(copy.size());
-            in.transferTo(out);
-        }
     }
 
     /** Its last line, which usually says why it ended; else why there is none. */

@@ -1,5 +1,6 @@
 package dev.minos.system;
 
+import dev.minos.system.internal.host.LogCopy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -40,7 +41,7 @@ final class NodeOutputTest {
     }
 
     private String copy() throws IOException {
-        new NodeOutput(host).copyTo(new NodeOutput(run.resolve("n1")));
+        LogCopy.update(new NodeOutput(host), new NodeOutput(run.resolve("n1")));
         return Files.readString(run.resolve("n1/node.log"));
     }
 }

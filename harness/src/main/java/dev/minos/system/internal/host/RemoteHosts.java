@@ -135,7 +135,7 @@ public final class RemoteHosts implements NodeHosts {
     @Override
     public void fetchLogs(Path directory) throws IOException {
         for (String node : connections.keySet()) {
-            new NodeOutput(home(node)).copyTo(new NodeOutput(directory.resolve(node)));
+            LogCopy.update(new NodeOutput(home(node)), new NodeOutput(directory.resolve(node)));
         }
     }
 
