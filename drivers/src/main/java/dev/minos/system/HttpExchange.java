@@ -1,5 +1,6 @@
 package dev.minos.system;
 
+import java.nio.charset.StandardCharsets;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -106,7 +107,7 @@ public final class HttpExchange implements AutoCloseable {
             }
             try (ClassicHttpResponse response = executor.execute(request, open, context)) {
                 HttpEntity entity = response.getEntity();
-                String body = entity == null ? "" : EntityUtils.toString(entity);
+                String body = entity == null ? "" : EntityUtils.toString(entity, StandardCharsets.UTF_8);
                 reusable = DefaultConnectionReuseStrategy.INSTANCE.keepAlive(request, response, context);
                 return new Answer(response.getCode(), body == null ? "" : body, headers(response));
             }

@@ -159,7 +159,7 @@ public final class DrivenSystem implements SystemUnderTest, Cluster, Network, Pr
             @Override
             public Reply execute(Request request) {
                 if (request.changes()) {
-                    written.add(request.key());
+                    written.addAll(request.keys());
                 }
                 return client.execute(request);
             }

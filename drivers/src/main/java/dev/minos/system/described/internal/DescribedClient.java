@@ -62,7 +62,7 @@ public final class DescribedClient implements SystemClient {
     public Reply execute(Request request) {
         RequestTemplate ask = ask(request);
         if (ask == null) {
-            return Reply.fail("not described", null);
+            return Reply.unsupported(request);
         }
         Attempt attempt = send(request, ask);
         String error = attempt.reply().error();

@@ -1,5 +1,7 @@
 package dev.minos.system.internal.minos;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -18,7 +20,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ContentType;
-import org.apache.hc.core5.http.io.entity.StringEntity;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,9 @@ public final class MinosClient implements SystemClient {
 
     @Override
     public Reply execute(Request request) {
+        if (!isKnown(request)) {
+            return Reply.unsupported(request);
+        }
         InetSocketAddress address = homeAddress;
         String path = path(request);
         for (int hop = 0; hop <= MOST_REDIRECTS; hop++) {
@@ -91,6 +96,17 @@ public final class MinosClient implements SystemClient {
             return Reply.mismatch(actual(answer), version, node);
         }
         return isDefinite(answer) ? Reply.fail(error(answer), node) : Reply.info(error(answer), node);
+    }
+
+    private static boolean isKnown(Request request) {
+        if (request instanceof Request.Once once) {
+            return isKnown(once.write());
+        }
+        return request instanceof Request.Read
+                || request instanceof Request.Page
+                || request instanceof Request.Write
+                || request instanceof Request.Delete
+                || isConditional(request);
     }
 
     private static boolean isConditional(Request request) {
@@ -172,22 +188,27 @@ public final class MinosClient implements SystemClient {
 
     private static String path(Request request) {
         if (request instanceof Request.Page page) {
-            String after = page.after() == null ? "" : "&after=" + page.after();
-            return "/key?prefix=" + page.key() + after + "&limit=" + page.limit() + "&level=" + page.mode();
+            String after = page.after() == null ? "" : "&after=" + encoded(page.after());
+            return "/key?prefix=" + encoded(page.key()) + after + "&limit=" + page.limit() + "&level=" + page.mode();
         }
         if (request instanceof Request.Once once) {
             return path(once.write());
         }
-        String path = "/key/" + request.key();
+        String path = "/key/" + encoded(request.key());
         if (request instanceof Request.Read read) {
             return path + "?level=" + read.mode();
         }
         if (request instanceof Request.Cas cas && cas.expected() != null) {
-            return path + "?prevValue=" + cas.expected();
+            return path + "?prevValue=" + encoded(cas.expected());
         }
         return request instanceof Request.Acquire acquire
                 ? path + "?ttl=" + acquire.ttl().toMillis() + "ms"
                 : path;
+    }
+
+    /** For a path or a query. A slash is valid in both and stays. */
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20").replace("%2F", "/");
     }
 
     private static ClassicHttpRequest http(Request request, String path) {
@@ -232,7 +253,7 @@ public final class MinosClient implements SystemClient {
     }
 
     private static void body(ClassicHttpRequest put, String value) {
-        put.setEntity(new StringEntity(value, ContentType.APPLICATION_OCTET_STREAM));
+        put.setEntity(new ByteArrayEntity(value.getBytes(StandardCharsets.UTF_8), ContentType.APPLICATION_OCTET_STREAM));
     }
 
     private HttpExchange exchange(InetSocketAddress address) {
