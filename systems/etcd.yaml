@@ -1,5 +1,5 @@
 # etcd 3.4 or newer, asked over its JSON gateway, where keys and values are base64.
-#   ./minos run --system systems/etcd.yaml isolated-leader
+#   ./minos run --system etcd isolated-leader
 # Its nodes name each other by the addresses that they are told, so links are cut inside network namespaces.
 name: etcd
 description: etcd; consistent reads are its linearizable ranges, stale reads its serializable ones.

@@ -1,6 +1,6 @@
 # PySyncObj, a Raft library for Python: a dictionary of keys that it replicates, served over HTTP by the program below.
 # Its nodes keep their log and their snapshot on disk. Debian has it as python3-pysyncobj.
-#   ./minos run --system systems/pysyncobj.yaml isolated-leader
+#   ./minos run --system pysyncobj isolated-leader
 name: pysyncobj
 description: A dictionary replicated by PySyncObj; consistent reads go through its log, stale ones do not.
 network: namespace

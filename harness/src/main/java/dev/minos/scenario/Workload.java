@@ -38,9 +38,6 @@ public record Workload(
     /** The name under which {@link Window#traffic} counts the operations that have no mode. */
     public static final String WRITE = "write";
 
-    static final String OWN_STATE = "stale";
-    static final String CONFIRMED = "consistent";
-
     public Workload {
         if (keys < 1 || groups.isEmpty() || timeout.isNegative() || timeout.isZero()) {
             throw new IllegalArgumentException("a workload has keys and clients");
@@ -153,7 +150,8 @@ public record Workload(
             renamed.add(new ClientGroup(group.clients(), group.rate(), mix));
         }
         Map<String, String> renamedLevels = new TreeMap<>();
-        levels.forEach((mode, level) -> renamedLevels.put(kind.promises().contains(mode) ? mode : rename.apply(mode), level));
+        levels.forEach(
+                (mode, level) -> renamedLevels.put(kind.promises().contains(mode) ? mode : rename.apply(mode), level));
         return new Workload(kind, keys, timeout, renamed, renamedLevels, systemModes);
     }
 

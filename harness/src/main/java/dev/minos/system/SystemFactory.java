@@ -27,10 +27,16 @@ public interface SystemFactory {
         return Set.of();
     }
 
-    /** What the store supports beyond reads and writes. Default: cas, delete and every fault that knows of Raft. */
+    /**
+     * What the store supports beyond reads and writes. Default: nothing; but for a class that names its {@link #modes},
+     * cas, delete and every fault that knows of Raft.
+     */
     default Set<Capability> capabilities() {
-        return isLikeMinos()
-                ? Capability.STANDARD
+        if (isLikeMinos()) {
+            return Capability.STANDARD;
+        }
+        return modes().isEmpty()
+                ? Set.of()
                 : Set.of(
                         Capability.CAS,
                         Capability.DELETE,

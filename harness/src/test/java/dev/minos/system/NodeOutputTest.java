@@ -1,8 +1,8 @@
 package dev.minos.system;
 
-import dev.minos.system.internal.host.LogCopy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.minos.system.internal.host.LogCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -34,8 +34,7 @@ import java.util.List;
 public record SingleRun(Scenario scenario, String system, long seed, Path out, PrintWriter told) {
     /** A built-in scenario by its name, or a file's, for a system. */
     public static Scenario scenario(String nameOrFile, String system) throws IOException {
-        List<Scenario> named =
-                RunCommand.named(nameOrFile, SystemChoice.of(system).isMinos());
+        List<Scenario> named = RunCommand.named(nameOrFile, SystemChoice.of(system));
         if (named.size() != 1) {
             throw new UsageException("'" + nameOrFile + "' is a suite; name one scenario.");
         }

@@ -1,57 +1,84 @@
 package dev.minos.scenario;
 
+import dev.minos.system.ReadMode;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
-/** The scenarios and suites that Minos brings along: the YAML files beside {@code scenarios/suites.yaml}. */
+/**
+ * The scenarios and suites that Minos brings along: the YAML files beside {@code scenarios/suites.yaml}. The files refer to
+ * read modes by role. The scenarios returned here have the standard names instead, and so run on Minos' own nodes as they
+ * are; {@link Fitting} adapts them to other systems.
+ */
 public final class Catalogue {
     private static final String ROOT = "/dev/minos/scenarios/";
+    /** A command needs few of the files, and some of them many times. */
+    private static final Map<String, Scenario> LOADED = new ConcurrentHashMap<>();
 
     private Catalogue() {}
 
+    /** Read on first use. */
+    private static final class Index {
+        private static final String FILE = "suites.yaml";
+        static final List<YamlMap> SUITES =
+                YamlMap.parse(FILE, resource(FILE)).allowing(List.of("suites")).maps("suites");
+    }
+
     /** Every suite, in the order in which a reader should meet them. */
     public static List<Suite> suites() {
-        String file = "suites.yaml";
-        YamlMap yaml = YamlMap.parse(file, resource(file)).allowing(List.of("suites"));
-        List<Suite> suites = new ArrayList<>();
-        for (YamlMap suite : yaml.maps("suites")) {
-            suite.allowing(List.of("name", "description", "scenarios"));
-            List<Scenario> scenarios =
-                    suite.texts("scenarios").stream().map(Catalogue::load).toList();
-            suites.add(new Suite(suite.text("name"), suite.text("description"), scenarios));
-        }
-        return suites;
+        return Index.SUITES.stream().map(Catalogue::suite).toList();
     }
 
     /** Every scenario of every suite, once. */
     public static List<Scenario> scenarios() {
-        return suites().stream()
-                .flatMap(suite -> suite.scenarios().stream())
-                .distinct()
-                .toList();
+        return names().map(Catalogue::load).toList();
     }
 
     public static Optional<Suite> suite(String name) {
-        return suites().stream().filter(suite -> suite.name().equals(name)).findFirst();
+        return Index.SUITES.stream()
+                .filter(suite -> suite.text("name").equals(name))
+                .findFirst()
+                .map(Catalogue::suite);
     }
 
     public static Optional<Scenario> scenario(String name) {
-        return scenarios().stream().filter(one -> one.name().equals(name)).findFirst();
+        return names().filter(name::equals).findFirst().map(Catalogue::load);
     }
 
-    /** The text of a scenario as it was written, for people who want to start from it. */
+    private static Stream<String> names() {
+        return Index.SUITES.stream()
+                .flatMap(suite -> suite.texts("scenarios").stream())
+                .distinct();
+    }
+
+    private static Suite suite(YamlMap suite) {
+        suite.allowing(List.of("name", "description", "scenarios"));
+        List<Scenario> scenarios =
+                suite.texts("scenarios").stream().map(Catalogue::load).toList();
+        return new Suite(suite.text("name"), suite.text("description"), scenarios);
+    }
+
+    /** The text that {@link #scenario} reads, for people who want to start from it: the file, with the standard names. */
     public static String source(String scenario) {
-        return resource(scenario + ".yaml");
+        String text = resource(scenario + ".yaml");
+        for (ReadMode mode : ReadMode.STANDARD) {
+            // A role stands in a key, or in the value of one of these keys; descriptions stay as they are.
+            String role = mode.role().text();
+            text = text.replaceAll("\\b" + role + "(?=(-read)?: )", mode.name())
+                    .replaceAll("(?m)^((?:until|stop-at-violation): .*)\\b" + role + "\\b", "$1" + mode.name());
+        }
+        return text;
     }
 
     private static Scenario load(String name) {
-        return ScenarioFile.parse(name + ".yaml", source(name));
+        return LOADED.computeIfAbsent(name, unused -> ScenarioFile.parse(name + ".yaml", source(name)));
     }
 
     private static String resource(String name) {

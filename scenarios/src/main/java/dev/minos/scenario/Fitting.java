@@ -1,35 +1,72 @@
 package dev.minos.scenario;
 
-import dev.minos.fault.Failpoint;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
-import dev.minos.fault.ProcessFault;
-import dev.minos.fault.RaftFault;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
-import dev.minos.scenario.internal.run.Nemesis;
+import dev.minos.scenario.internal.fit.Expectations;
+import dev.minos.scenario.internal.fit.FaultSupport;
+import dev.minos.scenario.internal.fit.ModeMapping;
+import dev.minos.system.Capability;
+import dev.minos.system.ReadMode;
+import dev.minos.system.ReadMode.Role;
+import dev.minos.system.SystemFactory;
+import dev.minos.yaml.internal.Suggestion;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 /**
- * Fits scenarios to a store that can do less than Minos' own nodes: what it has no request for is left out, and told. A
- * scenario that would not show any more what it is there to show does not fit.
+ * Adapts scenarios to what a system declares. Roles become the system's read modes, each expected to give what it claims.
+ * What the system does not support is left out and reported; a scenario that would then test nothing does not fit.
  *
- * @param modes the read modes that it has
+ * @param readModes strongest first
  * @param options the node options that mean something to it
- * @param raft what its nodes do for faults that know of Raft
  */
-public record Fitting(Set<String> modes, boolean deletes, boolean compares, Set<String> options, Raft raft) {
+public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Set<String> options) {
     /** Node options without which a scenario would test something else. */
     private static final Set<String> POINTS = Set.of("groups", "listeners", "spares");
 
+    private static final Set<Capability> OBEDIENCE =
+            Set.of(Capability.LEADER, Capability.MEMBERSHIP, Capability.RAFT_CONTROL, Capability.FAILPOINTS);
+
     public Fitting {
-        modes = Set.copyOf(modes);
+        readModes = List.copyOf(readModes);
+        capabilities = Set.copyOf(capabilities);
         options = Set.copyOf(options);
+        if (readModes.stream().map(ReadMode::name).distinct().count() < readModes.size()) {
+            throw new IllegalArgumentException("two read modes have the same name");
+        }
+    }
+
+    /** For a system with some of the standard read modes and no optional requests but delete and cas. */
+    public Fitting(Set<String> modes, boolean deletes, boolean compares, Set<String> options, Raft raft) {
+        this(ReadMode.ofNames(modes), capabilities(deletes, compares, raft), options);
+    }
+
+    /** For what a class declares. */
+    public Fitting(SystemFactory factory) {
+        this(factory.readModes(), factory.capabilities(), factory.options());
+    }
+
+    private static Set<Capability> capabilities(boolean deletes, boolean compares, Raft raft) {
+        Set<Capability> capabilities = new HashSet<>(
+                switch (raft) {
+                    case HIDDEN -> Set.<Capability>of();
+                    case LEADER_TOLD -> Set.of(Capability.LEADER);
+                    case OBEYED -> OBEDIENCE;
+                });
+        if (deletes) {
+            capabilities.add(Capability.DELETE);
+        }
+        if (compares) {
+            capabilities.add(Capability.CAS);
+        }
+        return capabilities;
     }
 
     /** What nodes let a testbed know and do. */
@@ -58,84 +95,146 @@ public record Fitting(Set<String> modes, boolean deletes, boolean compares, Set<
         }
     }
 
+    /** The names of the read modes. */
+    public Set<String> modes() {
+        return readModes.stream().map(ReadMode::name).collect(Collectors.toUnmodifiableSet());
+    }
+
+    public boolean deletes() {
+        return capabilities.contains(Capability.DELETE);
+    }
+
+    public boolean compares() {
+        return capabilities.contains(Capability.CAS);
+    }
+
+    /** A summary of the capabilities that faults need. */
+    public Raft raft() {
+        if (capabilities.containsAll(OBEDIENCE)) {
+            return Raft.OBEYED;
+        }
+        return capabilities.contains(Capability.LEADER) ? Raft.LEADER_TOLD : Raft.HIDDEN;
+    }
+
     /** @throws UnfitException when nothing worth running is left */
     public Fitted of(Scenario scenario) {
-        String need = scenario.workload().kind().need();
-        if (need != null) {
-            throw new UnfitException("the workload '"
-                    + scenario.workload().kind().word() + "' of " + scenario.name() + " needs " + need
-                    + ", of which nothing is known for this system");
+        requireWorkload(scenario);
+        requireSchedule(scenario);
+        Scenario builtIn = Catalogue.scenario(scenario.name()).orElse(null);
+        if (!hasMinosNodes()
+                && builtIn != null
+                && !builtIn.evidence().isEmpty()
+                && builtIn.evidence().equals(scenario.evidence())) {
+            throw new UnfitException(scenario.name() + " counts when the nodes' logs tell of '"
+                    + String.join("', '", builtIn.evidence())
+                    + "', which are the words of Minos' own; a copy of it may name others (evidence:)");
         }
+        boolean isBuiltIn = Swarm.hasDrawn(scenario)
+                || (builtIn != null && builtIn.expectations().equals(ModeMapping.standardExpectations(scenario)));
+        ModeMapping mapping = new ModeMapping(scenario, readModes, isBuiltIn);
+        Set<String> leftOut = new LinkedHashSet<>();
+        Workload workload = workload(mapping, leftOut);
+        Map<String, String> nodeOptions = nodeOptions(scenario, builtIn != null, leftOut);
+        Map<String, Expectation> expectations = expectations(mapping, workload, leftOut);
+        Plan plan = plan(scenario, leftOut);
+        if (ReadMode.withRole(readModes, Role.NODE_LOCAL).isEmpty()) {
+            leftOut.add("comparing the replicas in the end");
+        }
+        String until = scenario.until();
+        Scenario fitted = ScenarioBuilder.of(scenario, draft -> {
+            draft.workload = workload;
+            draft.plan = plan;
+            draft.until = until != null && mapping.applies(until) ? mapping.name(until) : null;
+            draft.stopAt = stopAt(mapping, expectations);
+            draft.expectations = expectations;
+            draft.nodeOptions = nodeOptions;
+        });
+        return new Fitted(fitted, List.copyOf(leftOut));
+    }
+
+    private boolean hasMinosNodes() {
+        return capabilities.contains(Capability.MINOS_NODE);
+    }
+
+    private void requireWorkload(Scenario scenario) {
+        WorkloadKind kind = scenario.workload().kind();
+        String workload = "the workload '" + kind.word() + "' of " + scenario.name();
+        List<String> missing = kind.needs().stream()
+                .filter(capability -> !capabilities.contains(capability))
+                .map(Capability::name)
+                .sorted()
+                .toList();
+        if (!missing.isEmpty()) {
+            throw new UnfitException(workload + " needs the " + (missing.size() == 1 ? "capability " : "capabilities ")
+                    + String.join(", ", missing) + ", which this system does not declare");
+        }
+        for (String name : modes()) {
+            if (kind.promises().contains(name)) {
+                throw new UnfitException(workload + " reports a result named '" + name
+                        + "', and so would this system's read mode of that name");
+            }
+        }
+        for (String word : scenario.workload().readModes()) {
+            if (!modes().contains(word) && Role.referredToBy(word).isEmpty()) {
+                String hint = Suggestion.of(
+                        word, readModes.stream().map(ReadMode::name).toList());
+                throw new UnfitException(scenario.name() + " reads in mode '" + word
+                        + "', which this system does not have" + (hint.isEmpty() ? "" : " (" + hint.strip() + ")"));
+            }
+        }
+    }
+
+    private void requireSchedule(Scenario scenario) {
         for (Step step : scenario.schedule()) {
             for (String fault : step.faults()) {
-                String obstacle = obstacle(Fault.parse(fault));
+                String obstacle = FaultSupport.obstacle(Fault.parse(fault), capabilities);
                 if (obstacle != null) {
                     throw new UnfitException("'" + fault + "' of " + scenario.name() + " " + obstacle);
                 }
             }
         }
-        Scenario ours = Catalogue.scenario(scenario.name()).orElse(null);
-        if (ours != null && !ours.evidence().isEmpty() && ours.evidence().equals(scenario.evidence())) {
-            throw new UnfitException(scenario.name() + " counts when the nodes' logs tell of '"
-                    + String.join("', '", ours.evidence())
-                    + "', which are the words of Minos' own; a copy of it may name others (evidence:)");
-        }
-        List<String> leftOut = new ArrayList<>();
-        List<ClientGroup> groups = groups(scenario.workload(), leftOut);
-        boolean reads =
-                groups.stream().anyMatch(group -> group.mix().keySet().stream().anyMatch(kind -> kind.mode() != null));
-        if (!reads) {
-            throw new UnfitException("no read of " + scenario.name() + " is left for this system");
-        }
-        if (!new Workload(scenario.workload().keys(), scenario.workload().timeout(), groups).hasWriter()) {
-            throw new UnfitException("no client of " + scenario.name() + " writes without " + String.join(", ", leftOut)
-                    + ", which this system lacks; add 'write' to a mix");
-        }
-        Map<String, String> nodeOptions = nodeOptions(scenario, ours != null, leftOut);
-        boolean asOfOurs = ours != null && ours.expectations().equals(scenario.expectations());
-        Map<String, Expectation> expectations = expectations(scenario, asOfOurs, leftOut);
-        // What was drawn is still worth running with one fault less.
-        List<Plan.Step> steps = new ArrayList<>(scenario.plan().steps());
-        steps.removeIf(step -> {
-            boolean without = obstacle(step.fault()) != null;
-            if (without) {
-                leftOut.add("'" + step.fault() + "'");
-            }
-            return without;
-        });
-        if (steps.isEmpty() && !scenario.plan().steps().isEmpty()) {
-            throw new UnfitException("no fault of " + scenario.name() + " is left for this system");
-        }
-        if (!modes.contains(Workload.OWN_STATE)) {
-            leftOut.add("comparing the replicas in the end");
-        }
-        return new Fitted(fitted(scenario, groups, new Plan(steps), nodeOptions, expectations), leftOut);
     }
 
-    /** The clients without the operations that it has no request for. */
-    private List<ClientGroup> groups(Workload workload, List<String> leftOut) {
+    /** Without the operations that the system lacks, under its names, and with readers for its other modes. */
+    private Workload workload(ModeMapping mapping, Set<String> leftOut) {
+        Scenario scenario = mapping.scenario();
+        Workload written = scenario.workload();
         List<ClientGroup> groups = new ArrayList<>();
-        for (ClientGroup group : workload.groups()) {
-            Map<OperationKind, Integer> mix = new LinkedHashMap<>(group.mix());
-            mix.keySet().removeIf(kind -> {
-                boolean without = !fits(kind);
-                if (without && !leftOut.contains(kind.toString())) {
+        for (ClientGroup group : written.groups()) {
+            Map<OperationKind, Integer> mix = new LinkedHashMap<>();
+            group.mix().forEach((kind, weight) -> {
+                String word = kind.mode();
+                if ((word == null || mapping.applies(word))
+                        && capabilities.containsAll(written.kind().needs(kind))) {
+                    mix.put(kind, weight);
+                } else {
                     leftOut.add(kind.toString());
                 }
-                return without;
             });
             if (!mix.isEmpty()) {
                 groups.add(new ClientGroup(group.clients(), group.rate(), mix));
             }
         }
-        return groups;
+        if (groups.isEmpty()
+                || (written.hasWriter() && !written.withGroups(groups).hasWriter())) {
+            throw new UnfitException("no client of " + scenario.name() + " writes without " + String.join(", ", leftOut)
+                    + ", which this system lacks; add 'write' to a mix");
+        }
+        Workload renamed = written.withGroups(groups).withModesRenamed(mapping::name);
+        List<ClientGroup> all = new ArrayList<>(renamed.groups());
+        mapping.unnamed().forEach(mode -> all.add(mapping.readers(mode)));
+        Workload workload = renamed.withGroups(all);
+        if (workload.readModes().isEmpty() && !written.readModes().isEmpty()) {
+            throw new UnfitException("no read of " + scenario.name() + " is left for this system");
+        }
+        return workload.on(readModes);
     }
 
-    private Map<String, String> nodeOptions(Scenario scenario, boolean isOurs, List<String> leftOut) {
+    private Map<String, String> nodeOptions(Scenario scenario, boolean isBuiltIn, Set<String> leftOut) {
         Map<String, String> nodeOptions = new LinkedHashMap<>(scenario.nodeOptions());
         nodeOptions.keySet().removeIf(option -> {
-            boolean without = !options.contains(option);
-            if (without && isOurs && POINTS.contains(option)) {
+            boolean without = !hasMinosNodes() && !options.contains(option);
+            if (without && isBuiltIn && POINTS.contains(option)) {
                 throw new UnfitException(scenario.name() + " is there for the node option '" + option
                         + "', which this system does not have");
             }
@@ -147,86 +246,54 @@ public record Fitting(Set<String> modes, boolean deletes, boolean compares, Set<
         return nodeOptions;
     }
 
-    /** Why a fault cannot be had, or null. */
-    private @Nullable String obstacle(Fault fault) {
-        if (raft != Raft.OBEYED && (fault instanceof RaftFault || fault instanceof Failpoint)) {
-            return "is something that only Minos' own nodes can be told to do";
-        }
-        boolean wipes = fault instanceof ProcessFault process && process.verb() == ProcessFault.Verb.WIPE;
-        if (raft != Raft.OBEYED && wipes) {
-            return "would bring a member back that has forgotten its votes and writes, which no store has to stand; Minos' own"
-                    + " nodes can be told to join anew";
-        }
-        return raft == Raft.HIDDEN && Nemesis.meansTheLeader(fault.line())
-                ? "is aimed at the leader, and this system does not say who that is"
-                : null;
-    }
-
-    /** @param asOfOurs whether they say what Minos' own nodes do: what those get wrong says nothing of another store */
-    private Map<String, Expectation> expectations(Scenario scenario, boolean asOfOurs, List<String> leftOut) {
-        Map<String, Expectation> expectations = new LinkedHashMap<>();
-        scenario.expectations().forEach((mode, expectation) -> {
-            if (!modes.contains(mode)) {
-                return;
-            }
-            boolean relaxed = asOfOurs && expectation == Expectation.VIOLATION;
-            if (relaxed) {
-                leftOut.add("the expectation that " + mode + " reads are wrong");
-            }
-            Expectation others = mode.equals(Workload.CONFIRMED) ? Expectation.LINEARIZABLE : Expectation.ANY;
-            expectations.put(mode, relaxed ? others : expectation);
-        });
-        boolean wasStrict = scenario.expectations().values().stream().anyMatch(Expectation::isStrict);
-        if (wasStrict && expectations.values().stream().noneMatch(Expectation::isStrict)) {
-            if (!expectations.containsKey("default")) {
+    private Map<String, Expectation> expectations(ModeMapping mapping, Workload workload, Set<String> leftOut) {
+        Scenario scenario = mapping.scenario();
+        Map<String, Expectation> expectations =
+                new Expectations(mapping, !mapping.isBuiltIn() || hasMinosNodes(), leftOut::add).decide();
+        expectations.keySet().retainAll(workload.modes());
+        if (Expectations.isStrict(scenario.expectations()) && !Expectations.isStrict(expectations)) {
+            boolean isDeclaredWeak = readModes.stream()
+                    .anyMatch(mode -> !ReadMode.STANDARD.contains(mode) && expectations.containsKey(mode.name()));
+            if (!isDeclaredWeak) {
                 throw new UnfitException("nothing would be expected of " + scenario.name()
-                        + ": this system has neither consistent nor" + " default reads");
+                        + ": none of its reads is in a mode that claims linearizability");
             }
-            // Whoever has one kind of read wants to know whether it is linearizable.
-            expectations.put("default", Expectation.LINEARIZABLE);
-            leftOut.add("a stronger read than default, which is expected to be linearizable therefore");
+            leftOut.add("a mode that must be linearizable (violations are reported and do not fail the run)");
         }
         return expectations;
     }
 
-    private Scenario fitted(
-            Scenario scenario,
-            List<ClientGroup> groups,
-            Plan plan,
-            Map<String, String> nodeOptions,
-            Map<String, Expectation> expectations) {
-        Workload workload = new Workload(
-                scenario.workload().kind(),
-                scenario.workload().keys(),
-                scenario.workload().timeout(),
-                groups);
-        String until = scenario.until() != null && modes.contains(scenario.until()) ? scenario.until() : null;
-        Set<String> stopAt = new LinkedHashSet<>(scenario.stopAt());
-        stopAt.retainAll(modes);
-        if (stopAt.isEmpty() && !scenario.stopAt().isEmpty()) {
-            expectations.forEach((mode, expectation) -> {
-                if (expectation.isStrict()) {
-                    stopAt.add(mode);
-                }
-            });
-        }
-        return ScenarioBuilder.of(scenario, draft -> {
-            draft.workload = workload;
-            draft.plan = plan;
-            draft.until = until;
-            draft.stopAt = stopAt;
-            draft.expectations = expectations;
-            draft.nodeOptions = nodeOptions;
+    /** What was drawn is still worth running with one fault less. */
+    private Plan plan(Scenario scenario, Set<String> leftOut) {
+        List<Plan.Step> steps = new ArrayList<>(scenario.plan().steps());
+        steps.removeIf(step -> {
+            boolean without = FaultSupport.obstacle(step.fault(), capabilities) != null;
+            if (without) {
+                leftOut.add("'" + step.fault() + "'");
+            }
+            return without;
         });
+        if (steps.isEmpty() && !scenario.plan().steps().isEmpty()) {
+            throw new UnfitException("no fault of " + scenario.name() + " is left for this system");
+        }
+        return new Plan(steps);
     }
 
-    private boolean fits(OperationKind kind) {
-        return switch (kind.verb()) {
-            case READ -> modes.contains(String.valueOf(kind.mode()));
-            case WRITE -> true;
-            case DELETE -> deletes;
-            case CAS -> compares;
-            default -> false;
-        };
+    /** A run that stops at a violation also stops at one of a mode that is strict only by its claim. */
+    private static Set<String> stopAt(ModeMapping mapping, Map<String, Expectation> expectations) {
+        Set<String> written = mapping.scenario().stopAt();
+        Set<String> stopAt = new HashSet<>();
+        written.stream().filter(mapping::applies).map(mapping::name).forEach(stopAt::add);
+        boolean isLost = stopAt.isEmpty();
+        Set<String> strictAsWritten = mapping.scenario().expectations().entrySet().stream()
+                .filter(entry -> entry.getValue().isStrict() && mapping.applies(entry.getKey()))
+                .map(entry -> mapping.name(entry.getKey()))
+                .collect(Collectors.toSet());
+        expectations.forEach((mode, expected) -> {
+            if (!written.isEmpty() && expected.isStrict() && (isLost || !strictAsWritten.contains(mode))) {
+                stopAt.add(mode);
+            }
+        });
+        return stopAt;
     }
 }

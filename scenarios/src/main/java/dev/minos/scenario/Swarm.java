@@ -3,13 +3,15 @@ package dev.minos.scenario;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Schedules;
+import dev.minos.scenario.OperationKind.Verb;
+import dev.minos.system.ReadMode;
+import dev.minos.system.ReadMode.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -27,6 +29,7 @@ public final class Swarm {
     /** What one takes with the start of its cluster and its verdict, on a machine with two cores. */
     private static final Duration ROUND = Duration.ofSeconds(50);
 
+    private static final String DESCRIPTION = "Faults, clients and settings drawn by chance.";
     private static final Duration FAULTS = Duration.ofSeconds(25);
     private static final Schedules.Rhythm RHYTHM = new Schedules.Rhythm(Duration.ofSeconds(4), Duration.ofSeconds(3));
 
@@ -98,6 +101,11 @@ public final class Swarm {
         return new Suite(SUITE, "Drawn from seed " + seed + ".", scenarios);
     }
 
+    /** Whether a scenario is one of these, whose read modes stand for roles as those of built-in scenarios do. */
+    static boolean hasDrawn(Scenario scenario) {
+        return scenario.name().startsWith("swarm-") && scenario.description().equals(DESCRIPTION);
+    }
+
     static Scenario draw(String name, SplittableRandom random) {
         int nodes = random.nextInt(3) == 0 ? 3 : 5;
         Map<String, String> options = options(random);
@@ -121,7 +129,7 @@ public final class Swarm {
         } while (plan.steps().isEmpty());
         return new Scenario(
                 name,
-                "Faults, clients and settings drawn by chance.",
+                DESCRIPTION,
                 nodes,
                 workload,
                 timing(plan),
@@ -149,9 +157,11 @@ public final class Swarm {
 
     private static Map<String, Expectation> expectations() {
         Map<String, Expectation> expectations = new LinkedHashMap<>();
-        expectations.put("consistent", Expectation.LINEARIZABLE);
-        expectations.put("default", Expectation.ANY);
-        expectations.put("stale", Expectation.ANY);
+        for (ReadMode mode : ReadMode.STANDARD) {
+            expectations.put(
+                    mode.name(),
+                    mode.guarantee().impliesLinearizability() ? Expectation.LINEARIZABLE : Expectation.ANY);
+        }
         return expectations;
     }
 
@@ -200,19 +210,25 @@ public final class Swarm {
         int keys = Integer.parseInt(pick(random, "1", "3", "10", "30"));
         int rate = Integer.parseInt(pick(random, "20", "50", "100"));
         List<ClientGroup> groups = List.of(
-                new ClientGroup(nodes, rate, Map.of(kind("write"), 6, kind("cas"), 2, kind("delete"), 1)),
+                new ClientGroup(nodes, rate, Map.of(kind(Verb.WRITE), 6, kind(Verb.CAS), 2, kind(Verb.DELETE), 1)),
                 new ClientGroup(
                         nodes * (1 + random.nextInt(2)),
                         rate,
-                        Map.of(kind("consistent-read"), 3, kind("default-read"), 1)),
+                        Map.of(read(Role.STRONGEST), 3, read(Role.LEADER_LOCAL), 1)),
                 // Clients of their own: they go on when everybody else waits for a leader.
-                new ClientGroup(nodes, rate, Map.of(kind("stale-read"), 1)),
-                new ClientGroup(nodes, rate, Map.of(kind("write"), 1, kind("consistent-read"), 3)));
+                new ClientGroup(nodes, rate, Map.of(read(Role.NODE_LOCAL), 1)),
+                new ClientGroup(nodes, rate, Map.of(kind(Verb.WRITE), 1, read(Role.STRONGEST), 3)));
         return new Workload(keys, Duration.ofSeconds(1 + random.nextInt(3)), groups);
     }
 
-    private static OperationKind kind(String word) {
-        return Objects.requireNonNull(OperationKind.parse(word));
+    private static OperationKind kind(Verb verb) {
+        return new OperationKind(verb, null);
+    }
+
+    private static OperationKind read(Role role) {
+        return new OperationKind(
+                Verb.READ,
+                ReadMode.withRole(ReadMode.STANDARD, role).orElseThrow().name());
     }
 
     private static String pick(SplittableRandom random, String... choices) {

@@ -7,10 +7,10 @@ node-options: {election-timeout: 2s..4s}
 workload:
   keys: 2
   clients:
-    - {count: 6, mix: {write: 2, delete: 2, cas: 1, consistent-read: 1}}
-    - {count: 6, mix: {consistent-read: 1, default-read: 1}}
+    - {count: 6, mix: {write: 2, delete: 2, cas: 1, strongest-read: 1}}
+    - {count: 6, mix: {strongest-read: 1, leader-local-read: 1}}
 
 warm-up: 1s
 time: 8s
 quiet: 0s
-expect: {consistent: linearizable, default: linearizable}
+expect: {strongest: linearizable, leader-local: linearizable}

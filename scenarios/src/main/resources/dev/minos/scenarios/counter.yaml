@@ -8,8 +8,8 @@ workload:
   timeout: 700ms
   clients:
     - {count: 5, rate: 40, mix: {add: 1}}
-    - {count: 5, rate: 40, mix: {add: 1, consistent-read: 3}}
-    - {count: 5, rate: 40, mix: {default-read: 1, stale-read: 1}}
+    - {count: 5, rate: 40, mix: {add: 1, strongest-read: 3}}
+    - {count: 5, rate: 40, mix: {leader-local-read: 1, node-local-read: 1}}
 warm-up: 2s
 time: 16s
 schedule:
@@ -19,4 +19,4 @@ schedule:
   - {wait: 2s, fault: transfer followers, for: 1s}
   - {wait: 1s}
 quiet: 1s
-expect: {consistent: linearizable, default: any, stale: any}
+expect: {strongest: linearizable, leader-local: any, node-local: any}

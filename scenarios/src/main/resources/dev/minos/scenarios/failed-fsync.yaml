@@ -5,7 +5,7 @@ workload:
   keys: 10
   timeout: 1s
   clients:
-    - {count: 3, rate: 20, mix: {write: 3, consistent-read: 1}}
+    - {count: 3, rate: 20, mix: {write: 3, strongest-read: 1}}
 
 warm-up: 2s
 time: 12s
@@ -15,4 +15,4 @@ schedule:
   # From when it is up again: it has to append behind that entry.
   - {wait: 6s, fault: unsync-drop all, for: 1s}
 quiet: 2s
-expect: {consistent: linearizable}
+expect: {strongest: linearizable}

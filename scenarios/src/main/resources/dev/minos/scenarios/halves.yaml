@@ -11,13 +11,13 @@ workload:
     # Each group has clients at every node, and they stay with their node whatever happens to it.
     - count: 6
       rate: 70
-      mix: {write: 6, cas: 2, delete: 1, consistent-read: 3}
+      mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}
     - count: 3
       rate: 40
-      mix: {default-read: 1}
+      mix: {leader-local-read: 1}
     - count: 3
       rate: 40
-      mix: {consistent-read: 1, stale-read: 1}
+      mix: {strongest-read: 1, node-local-read: 1}
 warm-up: 1s
 time: 7s
 schedule:
@@ -33,4 +33,4 @@ schedule:
   - wait: 1s
     until: {writes: 50, within: 5s}
 quiet: 0s
-expect: {consistent: linearizable, default: any, stale: any}
+expect: {strongest: linearizable, leader-local: any, node-local: any}

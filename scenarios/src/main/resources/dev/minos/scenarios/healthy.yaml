@@ -11,15 +11,15 @@ workload:
     # Each group has clients at every node, and they stay with their node whatever happens to it.
     - count: 6
       rate: 40
-      mix: {write: 6, cas: 2, delete: 1, consistent-read: 3}
+      mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}
     - count: 3
       rate: 30
-      mix: {default-read: 2, consistent-read: 1}
+      mix: {leader-local-read: 2, strongest-read: 1}
     - count: 3
       rate: 60
-      mix: {stale-read: 1}
+      mix: {node-local-read: 1}
 # The nodes' JIT compilers need this long; the report's latencies begin after it.
 warm-up: 3s
 time: 6s
 quiet: 0s
-expect: {consistent: linearizable, default: linearizable, stale: any}
+expect: {strongest: linearizable, leader-local: linearizable, node-local: any}

@@ -8,7 +8,7 @@ workload:
   clients:
     # Few writes: TCP lets only so many packets be on their way, and a leader that hears nothing resigns.
     - {count: 3, rate: 5, mix: {write: 1}}
-    - {count: 3, rate: 20, mix: {consistent-read: 1}}
+    - {count: 3, rate: 20, mix: {strongest-read: 1}}
 
 warm-up: 1s
 time: 18s
@@ -18,4 +18,4 @@ plan:
   # They elect another one, while five seconds of their answers are still on the way to the old one.
   - 6500ms +5s cut leader>followers
 quiet: 2s
-expect: {consistent: linearizable}
+expect: {strongest: linearizable}

@@ -6,7 +6,7 @@ workload:
   timeout: 2s
   clients:
     - {count: 2, rate: 10, mix: {write: 1}}
-    - {count: 1, rate: 100, mix: {consistent-read: 1}}
+    - {count: 1, rate: 100, mix: {strongest-read: 1}}
 
 warm-up: 2s
 time: 28s
@@ -19,4 +19,4 @@ plan:
   # Who has forgotten its term begins with a low one, and its newer entries look older than those of n1.
   - 17s +6s kill leader
 quiet: 1s
-expect: {consistent: linearizable}
+expect: {strongest: linearizable}

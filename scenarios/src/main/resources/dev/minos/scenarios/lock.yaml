@@ -8,7 +8,7 @@ workload:
   timeout: 700ms
   clients:
     - {count: 5, rate: 20, mix: {hold: 3, overstay: 1}}
-    - {count: 5, rate: 50, mix: {consistent-read: 1}}
+    - {count: 5, rate: 50, mix: {strongest-read: 1}}
 warm-up: 2s
 time: 16s
 schedule:
@@ -18,4 +18,4 @@ schedule:
   - {wait: 2s, fault: transfer followers, for: 1s}
   - {wait: 1s}
 quiet: 1s
-expect: {consistent: linearizable, fencing: kept}
+expect: {strongest: linearizable, fencing: kept}

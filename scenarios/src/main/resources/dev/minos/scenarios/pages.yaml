@@ -8,8 +8,8 @@ workload:
   timeout: 1s
   clients:
     - {count: 5, rate: 60, mix: {write: 2, delete: 1}}
-    - {count: 5, rate: 40, mix: {consistent-read: 1}}
-    - {count: 5, rate: 40, mix: {default-read: 1, stale-read: 1}}
+    - {count: 5, rate: 40, mix: {strongest-read: 1}}
+    - {count: 5, rate: 40, mix: {leader-local-read: 1, node-local-read: 1}}
 warm-up: 2s
 time: 17s
 schedule:
@@ -19,4 +19,4 @@ schedule:
   - {wait: 2s, fault: pause leader, for: 2s}
   - {wait: 1s}
 quiet: 1s
-expect: {consistent: kept, default: any, stale: any, page: kept}
+expect: {strongest: kept, leader-local: any, node-local: any, page: kept}

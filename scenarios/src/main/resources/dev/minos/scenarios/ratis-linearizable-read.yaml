@@ -16,17 +16,17 @@ workload:
       mix: {write: 1}
     - count: 10
       rate: 200
-      mix: {consistent-read: 1}
+      mix: {strongest-read: 1}
     - count: 5
       rate: 100
-      mix: {default-read: 1}
+      mix: {leader-local-read: 1}
 warm-up: 2s
 # Isolated again and again until a stale consistent read is seen, at most this long.
 time: 50s
-until: consistent
+until: strongest
 schedule:
   - fault: isolate leader
     for: 5s
   - wait: 2s
 quiet: 1s
-expect: {consistent: violation, default: any}
+expect: {strongest: violation, leader-local: any}

@@ -9,8 +9,8 @@ workload:
   timeout: 700ms
   clients:
     - {count: 5, rate: 30, mix: {add: 4, remove: 3}}
-    - {count: 5, rate: 20, mix: {add: 1, remove: 1, consistent-read: 4}}
-    - {count: 5, rate: 20, mix: {default-read: 1, stale-read: 1}}
+    - {count: 5, rate: 20, mix: {add: 1, remove: 1, strongest-read: 4}}
+    - {count: 5, rate: 20, mix: {leader-local-read: 1, node-local-read: 1}}
 warm-up: 2s
 time: 17s
 schedule:
@@ -20,4 +20,4 @@ schedule:
   - {wait: 2s, fault: isolate leader, for: 3s}
   - {wait: 1s}
 quiet: 1s
-expect: {consistent: kept, default: any, stale: any}
+expect: {strongest: kept, leader-local: any, node-local: any}

@@ -7,10 +7,10 @@ workload:
   clients:
     - count: 5
       rate: 30
-      mix: {write: 6, cas: 2, delete: 1, consistent-read: 3}
+      mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}
     - count: 5
       rate: 30
-      mix: {consistent-read: 2, default-read: 1, stale-read: 1}
+      mix: {strongest-read: 2, leader-local-read: 1, node-local-read: 1}
 warm-up: 5s
 endless: true
 schedule:
@@ -27,4 +27,4 @@ schedule:
   - {wait: 10s, fault: kill all, for: 1s}
   - {wait: 20s}
 quiet: 5s
-expect: {consistent: linearizable, default: any, stale: any}
+expect: {strongest: linearizable, leader-local: any, node-local: any}

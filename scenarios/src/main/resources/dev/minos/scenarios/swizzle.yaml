@@ -7,13 +7,13 @@ workload:
     # One of each at every node: clients go on talking to their node whatever happens to it.
     - count: 5
       rate: 100
-      mix: {write: 6, cas: 2, delete: 1, consistent-read: 3}
+      mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}
     - count: 5
       rate: 60
-      mix: {default-read: 1}
+      mix: {leader-local-read: 1}
     - count: 5
       rate: 80
-      mix: {consistent-read: 1, stale-read: 1}
+      mix: {strongest-read: 1, node-local-read: 1}
 
 warm-up: 2s
 time: 16s
@@ -25,4 +25,4 @@ schedule:
     for: 14500ms
   - wait: 1500ms
 quiet: 1s
-expect: {consistent: linearizable, default: any, stale: any}
+expect: {strongest: linearizable, leader-local: any, node-local: any}

@@ -10,6 +10,7 @@ import dev.minos.fault.Failpoint;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
 import dev.minos.fault.RaftFault;
+import dev.minos.system.Capability;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -122,10 +123,17 @@ final class FittingTest {
                 Scenario scenario = Catalogue.scenario(kind.word()).orElseThrow();
                 Fitting.UnfitException e =
                         assertThrows(Fitting.UnfitException.class, () -> all.of(scenario), kind.word());
-                assertEquals(
-                        "the workload '" + kind.word() + "' of " + kind.word() + " needs " + kind.need()
-                                + ", of which nothing is known for this system",
-                        e.getMessage());
+                String message = String.valueOf(e.getMessage());
+                assertTrue(
+                        message.startsWith(
+                                "the workload '" + kind.word() + "' of " + kind.word() + " needs the capabilit"),
+                        message);
+                for (Capability capability : kind.needs()) {
+                    assertEquals(
+                            !all.capabilities().contains(capability),
+                            message.matches(".*capabilit.* " + capability + ",.*"),
+                            message);
+                }
             }
         }
     }

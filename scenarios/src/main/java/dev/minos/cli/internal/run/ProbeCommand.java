@@ -7,7 +7,9 @@ import dev.minos.fault.Trees;
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
+import dev.minos.system.Capability;
 import dev.minos.system.NodeOutput;
+import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.preflight.Exchange;
 import dev.minos.system.internal.preflight.Preflight;
@@ -18,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -44,9 +47,9 @@ public final class ProbeCommand implements Callable<Integer> {
 
     @Option(
             names = "--system",
-            paramLabel = "FILE.yaml",
+            paramLabel = "NAME|FILE.yaml",
             required = true,
-            description = "System file to check (systems/README.md).")
+            description = "Shipped system or system file to check (systems/README.md).")
     private String file = "";
 
     @Option(
@@ -67,7 +70,7 @@ public final class ProbeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (!(SystemChoice.of(file) instanceof SystemChoice.Described described)) {
-            throw new UsageException("Only a system file can be probed, such as systems/etcd.yaml.");
+            throw new UsageException("Only a system file can be probed, such as etcd or mine.yaml.");
         }
         SystemChoice choice = hosts == null ? described : SystemChoice.on(hosts, described);
         Scenario healthy = Catalogue.scenario("healthy").orElseThrow().withNodes(nodes(choice));
@@ -109,6 +112,13 @@ public final class ProbeCommand implements Callable<Integer> {
         terminal.flush();
         system.start(START_PATIENCE);
         terminal.println("ready: " + system.states());
+        for (ReadMode mode : system.readModes()) {
+            terminal.println("read mode " + mode.name() + ": guarantee "
+                    + mode.guarantee().text() + ", role " + mode.role().text());
+        }
+        List<String> capabilities =
+                system.capabilities().stream().map(Capability::name).sorted().toList();
+        terminal.println("capabilities: " + (capabilities.isEmpty() ? "none" : String.join(", ", capabilities)));
         Printer printer = new Printer(terminal);
         if (!((Probeable) system).preflight(printer, () -> false)) {
             system.fetchLogs();

@@ -6,7 +6,6 @@ import dev.minos.fault.namespace.NamespaceTestbed;
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.Suite;
 import dev.minos.scenario.Swarm;
 import dev.minos.system.Build;
@@ -146,7 +145,7 @@ public final class RunCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         SystemChoice chosenSystem = chosenSystem();
         long drawn = seed == null ? ThreadLocalRandom.current().nextLong(1, 1_000_000_000) : seed;
-        Suite suite = fitted(adjusted(suite(drawn, chosenSystem.isMinos())), chosenSystem);
+        Suite suite = fitted(adjusted(suite(drawn, chosenSystem)), chosenSystem);
         long chosen = suite.scenarios().size() == 1 ? suite.scenarios().get(0).seedOr(drawn) : drawn;
         if (upgradeTo != null
                 && suite.scenarios().stream()
@@ -258,7 +257,7 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     /** One suite is itself; everything else becomes a suite of its own. */
-    private Suite suite(long drawn, boolean ofMinos) throws IOException {
+    private Suite suite(long drawn, SystemChoice system) throws IOException {
         List<String> wanted = names.isEmpty() ? List.of(DEFAULT_SUITE) : names;
         if (wanted.contains(Swarm.SUITE)) {
             if (wanted.size() > 1) {
@@ -274,7 +273,7 @@ public final class RunCommand implements Callable<Integer> {
         }
         List<Scenario> scenarios = new ArrayList<>();
         for (String name : wanted) {
-            scenarios.addAll(named(name, ofMinos));
+            scenarios.addAll(named(name, system));
         }
         long distinct = scenarios.stream().map(Scenario::name).distinct().count();
         if (distinct < scenarios.size()) {
@@ -284,15 +283,15 @@ public final class RunCommand implements Callable<Integer> {
         return new Suite(name, "What was asked for on the command line.", scenarios);
     }
 
-    /** @param ofMinos whether a file may name the options of Minos' own nodes, and no others */
-    public static List<Scenario> named(String name, boolean ofMinos) throws IOException {
+    /** @param system decides which read modes and node options a file may name */
+    public static List<Scenario> named(String name, SystemChoice system) throws IOException {
         if (name.endsWith(".yaml") || name.endsWith(".yml")) {
             Path file = Path.of(name);
             if (!Files.isReadable(file)) {
                 throw new UsageException("There is no file " + name + ".");
             }
             try {
-                return List.of(ofMinos ? ScenarioFile.readForMinos(file) : ScenarioFile.read(file));
+                return List.of(system.scenario(file));
             } catch (FileMistakeException e) {
                 throw new UnreadableInputException(String.valueOf(e.getMessage()));
             }

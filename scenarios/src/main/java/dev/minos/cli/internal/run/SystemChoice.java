@@ -3,13 +3,13 @@ package dev.minos.cli.internal.run;
 import dev.minos.cli.UnreadableInputException;
 import dev.minos.cli.UsageException;
 import dev.minos.fault.Need;
-import dev.minos.fault.Tools;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.system.Build;
-import dev.minos.system.MinosSystem;
+import dev.minos.system.MinosFactory;
 import dev.minos.system.Rig;
 import dev.minos.system.SystemFactory;
 import dev.minos.system.SystemUnderTest;
@@ -19,6 +19,7 @@ import dev.minos.system.described.ShippedSystems;
 import dev.minos.system.described.SystemDescription;
 import dev.minos.system.described.SystemFile;
 import dev.minos.system.hosts.HostsFile;
+import dev.minos.system.internal.factory.DeclaredSystem;
 import dev.minos.yaml.FileMistakeException;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.File;
@@ -27,7 +28,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,7 @@ public sealed interface SystemChoice {
             return described(file);
         }
         if (words.contains(".") && !words.contains("/") && !words.endsWith(".json")) {
-            return new Own(words, factory(words));
+            return new Own(words, declared(words, factory(words)));
         }
         List<String> known = new ArrayList<>(List.of(MINOS));
         known.addAll(ShippedSystems.names());
@@ -108,6 +108,18 @@ public sealed interface SystemChoice {
         }
     }
 
+    /** The factory, if its declaration can be used. */
+    private static SystemFactory declared(String name, SystemFactory factory) {
+        try {
+            if (new Fitting(factory).readModes().isEmpty()) {
+                throw new UsageException(name + " declares no read mode: override readModes().");
+            }
+            return factory;
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(name + " has an invalid declaration: " + e.getMessage() + ".");
+        }
+    }
+
     /** Whether nodes of it work only inside network namespaces. */
     default boolean needsNamespaces() {
         return false;
@@ -118,15 +130,13 @@ public sealed interface SystemChoice {
         return false;
     }
 
-    /** Whether its nodes are Minos' own, so that a scenario may name their options and no others. */
-    default boolean isMinos() {
-        return false;
+    /** Reads a scenario file; a read mode that the system lacks is a mistake in the file. */
+    default Scenario scenario(Path file) throws IOException {
+        return ScenarioFile.read(file, fitting().readModes());
     }
 
-    /** What a scenario has to do without; null when nothing. */
-    default @Nullable Fitting fitting() {
-        return null;
-    }
+    /** What it declares, and so what a scenario has to do without. */
+    Fitting fitting();
 
     SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Rig rig) throws IOException;
 
@@ -146,11 +156,7 @@ public sealed interface SystemChoice {
      * @throws Fitting.UnfitException when nothing worth running is left of it
      */
     default Scenario fitted(Scenario scenario, Consumer<String> told) {
-        Fitting fitting = fitting();
-        if (fitting == null) {
-            return scenario;
-        }
-        Fitting.Fitted fitted = fitting.of(scenario);
+        Fitting.Fitted fitted = fitting().of(scenario);
         if (!fitted.leftOut().isEmpty()) {
             told.accept(scenario.name() + " without " + String.join(", ", fitted.leftOut()));
         }
@@ -171,8 +177,13 @@ public sealed interface SystemChoice {
         }
 
         @Override
-        public boolean isMinos() {
-            return store.isMinos();
+        public Scenario scenario(Path file) throws IOException {
+            return store.scenario(file);
+        }
+
+        @Override
+        public Fitting fitting() {
+            return store.fitting();
         }
 
         @Override
@@ -210,9 +221,17 @@ public sealed interface SystemChoice {
 
     /** Minos' own nodes. */
     record Minos() implements SystemChoice {
+        private static final SystemFactory FACTORY = new MinosFactory();
+
         @Override
-        public boolean isMinos() {
-            return true;
+        public Fitting fitting() {
+            return new Fitting(FACTORY);
+        }
+
+        /** Also checks the node options. */
+        @Override
+        public Scenario scenario(Path file) throws IOException {
+            return ScenarioFile.readForMinos(file);
         }
 
         @Override
@@ -226,12 +245,12 @@ public sealed interface SystemChoice {
             } catch (IllegalArgumentException e) {
                 throw new UsageException(String.valueOf(e.getMessage()));
             }
-            return scenario;
+            return SystemChoice.super.fitted(scenario, told);
         }
 
         @Override
         public SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Rig rig) throws IOException {
-            return new MinosSystem(scenario.nodes(), directory.nodes(), scenario.nodeOptions(), seed, rig);
+            return FACTORY.make(scenario.nodes(), directory.nodes(), scenario.nodeOptions(), seed, rig);
         }
     }
 
@@ -244,9 +263,7 @@ public sealed interface SystemChoice {
 
         @Override
         public Fitting fitting() {
-            Fitting.Raft raft = description.tellsLeader() ? Fitting.Raft.LEADER_TOLD : Fitting.Raft.HIDDEN;
-            return new Fitting(
-                    description.modes(), description.deletes(), description.compares(), description.options(), raft);
+            return new Fitting(description.readModes(), description.capabilities(), description.options());
         }
 
         @Override
@@ -258,22 +275,16 @@ public sealed interface SystemChoice {
                 throw new Fitting.UnfitException(description.name() + " is only driven, and '" + scenario.name()
                         + "' breaks nodes; run a scenario without faults, such as 'healthy'");
             }
-            return SystemChoice.super
-                    .fitted(scenario, told)
-                    .withNodes(description.endpoints().size())
+            Scenario fitted = SystemChoice.super.fitted(scenario, told);
+            return fitted.withNodes(description.endpoints().size())
                     .withClients(scenario.workload().clients());
         }
 
         @Override
         public SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Rig rig) throws IOException {
-            String program = description.program();
-            if (rig.hosts() == null
-                    && program != null
-                    && Tools.find(program).isEmpty()
-                    && !Files.isExecutable(Path.of(program))) {
-                throw new IOException("There is no program '" + program + "' on this machine, which "
-                        + description.name() + " needs."
-                        + (program.contains(" ") ? " Write 'command' as a list, one entry for each argument." : ""));
+            String obstacle = rig.hosts() == null ? description.obstacle() : null;
+            if (obstacle != null) {
+                throw new IOException(obstacle);
             }
             Files.writeString(directory.system(), description.text());
             return description.isOnlyDriven()
@@ -286,16 +297,15 @@ public sealed interface SystemChoice {
     /** A store that its user's own class starts and asks. */
     record Own(String name, SystemFactory factory) implements SystemChoice {
         @Override
-        public @Nullable Fitting fitting() {
-            return factory.isLikeMinos()
-                    ? null
-                    : new Fitting(factory.modes(), true, true, factory.options(), Fitting.Raft.OBEYED);
+        public Fitting fitting() {
+            return new Fitting(factory);
         }
 
         @Override
         public SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Rig rig) throws IOException {
             Files.writeString(directory.systemClass(), name + "\n");
-            return factory.make(scenario.nodes(), directory.nodes(), Map.copyOf(scenario.nodeOptions()), seed, rig);
+            return DeclaredSystem.of(
+                    factory.make(scenario.nodes(), directory.nodes(), scenario.nodeOptions(), seed, rig), factory);
         }
     }
 }

@@ -1,7 +1,5 @@
 package dev.minos.system.internal.minos;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -12,6 +10,8 @@ import dev.minos.system.SystemClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -208,7 +208,9 @@ public final class MinosClient implements SystemClient {
 
     /** For a path or a query. A slash is valid in both and stays. */
     private static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20").replace("%2F", "/");
+        return URLEncoder.encode(text, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("%2F", "/");
     }
 
     private static ClassicHttpRequest http(Request request, String path) {
@@ -253,7 +255,8 @@ public final class MinosClient implements SystemClient {
     }
 
     private static void body(ClassicHttpRequest put, String value) {
-        put.setEntity(new ByteArrayEntity(value.getBytes(StandardCharsets.UTF_8), ContentType.APPLICATION_OCTET_STREAM));
+        put.setEntity(
+                new ByteArrayEntity(value.getBytes(StandardCharsets.UTF_8), ContentType.APPLICATION_OCTET_STREAM));
     }
 
     private HttpExchange exchange(InetSocketAddress address) {

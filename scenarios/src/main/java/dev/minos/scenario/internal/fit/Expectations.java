@@ -1,0 +1,91 @@
+package dev.minos.scenario.internal.fit;
+
+import dev.minos.scenario.Expectation;
+import dev.minos.scenario.ModeResult;
+import dev.minos.system.Guarantee;
+import dev.minos.system.ReadMode;
+import dev.minos.system.ReadMode.Role;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Decides what is expected of each of a system's modes. An expectation of a mode that the scenario names stays as it is
+ * written. Of a mode that it refers to by role, the system's claim is expected.
+ *
+ * @param knowsViolations whether the violations that the scenario expects were written for this system
+ * @param leftOut receives what is no longer expected, in a few words
+ */
+public record Expectations(ModeMapping mapping, boolean knowsViolations, Consumer<String> leftOut) {
+    /** By the system's names. */
+    public Map<String, Expectation> decide() {
+        Map<String, Expectation> decided = new LinkedHashMap<>();
+        Map<String, Expectation> written = mapping.scenario().expectations();
+        written.forEach((word, expected) -> {
+            ReadMode mode = mapping.mode(word).orElse(null);
+            if (mapping.applies(word)) {
+                // Two words may mean one mode; "any" gives way.
+                decided.merge(
+                        mapping.name(word),
+                        mode != null && mapping.isRole(word) ? ofRole(mode, expected) : expected,
+                        (one, other) -> one == Expectation.ANY ? other : one);
+            }
+        });
+        mapping.unnamed().forEach(mode -> decided.put(mode.name(), claimed(mode)));
+        if (isStrict(written) && !isStrict(decided)) {
+            holdToClaims(decided);
+        }
+        return decided;
+    }
+
+    public static boolean isStrict(Map<String, Expectation> expectations) {
+        return expectations.values().stream().anyMatch(Expectation::isStrict);
+    }
+
+    private Expectation ofRole(ReadMode mode, Expectation written) {
+        if (written == Expectation.VIOLATION) {
+            if (knowsViolations) {
+                return written;
+            }
+            leftOut.accept("the expectation that " + mode.name() + " reads are wrong");
+            return claimed(mode);
+        }
+        // Nothing says how the guarantee of a user's own workload relates to the claim.
+        if (!mapping.isBuiltIn() && strict(mode) != Expectation.LINEARIZABLE) {
+            return written;
+        }
+        if (mode.guarantee().impliesLinearizability() || !written.isStrict()) {
+            return claimed(mode);
+        }
+        // A scenario requires this of leader-local reads only if it keeps the leader, which is all that the role
+        // promises.
+        if (mode.role() == Role.LEADER_LOCAL && mode.guarantee() == Guarantee.NONE) {
+            return written;
+        }
+        leftOut.accept("requiring linearizability of " + mode.name() + " reads (guarantee: "
+                + mode.guarantee().text() + ")");
+        return Expectation.ANY;
+    }
+
+    /** The modes that the scenario required something of are missing; those that claim as much take their place. */
+    private void holdToClaims(Map<String, Expectation> decided) {
+        List<ReadMode> modes = mapping.modes();
+        for (ReadMode mode : modes) {
+            if (mode.guarantee().impliesLinearizability()
+                    && decided.replace(mode.name(), Expectation.ANY, strict(mode))) {
+                leftOut.accept("a stronger read mode (" + mode.name() + " reads must be linearizable instead)");
+            }
+        }
+    }
+
+    private Expectation claimed(ReadMode mode) {
+        return mode.guarantee().impliesLinearizability() ? strict(mode) : Expectation.ANY;
+    }
+
+    private Expectation strict(ReadMode mode) {
+        return mapping.scenario().workload().kind().good(mode.name()) == ModeResult.Word.LINEARIZABLE
+                ? Expectation.LINEARIZABLE
+                : Expectation.KEPT;
+    }
+}

@@ -1,0 +1,45 @@
+package dev.minos.scenario.internal.fit;
+
+import dev.minos.fault.Failpoint;
+import dev.minos.fault.Fault;
+import dev.minos.fault.ProcessFault;
+import dev.minos.fault.RaftFault;
+import dev.minos.scenario.internal.run.Nemesis;
+import dev.minos.system.Capability;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Which faults need a system's cooperation. */
+public final class FaultSupport {
+    private FaultSupport() {}
+
+    /** Why a system with these capabilities cannot have a fault, as the rest of a sentence about it; null if it can. */
+    public static @Nullable String obstacle(Fault fault, Set<Capability> capabilities) {
+        Capability needed = needed(fault);
+        if (needed != null && !capabilities.contains(needed)) {
+            return isWipe(fault)
+                    ? "restarts a voter with an empty disk, which is safe only with the capability " + needed
+                    : "needs the capability " + needed + ", which this system does not declare";
+        }
+        return !capabilities.contains(Capability.LEADER) && Nemesis.meansTheLeader(fault.line())
+                ? "targets the leader, and this system does not report its leader"
+                : null;
+    }
+
+    private static @Nullable Capability needed(Fault fault) {
+        if (fault instanceof RaftFault raft) {
+            return switch (raft.verb()) {
+                case ADD, REMOVE, REPLACE -> Capability.MEMBERSHIP;
+                case TRANSFER, SNAPSHOT, PURGE -> Capability.RAFT_CONTROL;
+            };
+        }
+        if (fault instanceof Failpoint) {
+            return Capability.FAILPOINTS;
+        }
+        return isWipe(fault) ? Capability.MEMBERSHIP : null;
+    }
+
+    private static boolean isWipe(Fault fault) {
+        return fault instanceof ProcessFault process && process.verb() == ProcessFault.Verb.WIPE;
+    }
+}
