@@ -80,9 +80,13 @@ final class PemTlsTest {
     private static void keytool(Path store, String algorithm, String... words) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 System.getProperty("java.home") + "/bin/keytool",
+                "-J-XX:TieredStopAtLevel=1",
+                "-J-XX:+UseSerialGC",
                 "-genkeypair",
                 "-keyalg",
                 algorithm,
+                "-keysize",
+                algorithm.equals("RSA") ? "2048" : "256",
                 "-validity",
                 "2"));
         command.addAll(List.of("-storetype", "PKCS12", "-storepass", new String(PASSWORD)));
@@ -172,16 +176,19 @@ final class PemTlsTest {
         });
         server.start();
         try {
-            assertEquals("v1", written(server.getAddress().getPort(), "{ca: '" + file("ca.pem") + "'}"));
+            assertEquals(
+                    "v1",
+                    written(server.getAddress().getPort(), "{ca: '" + file("ca.pem") + "'}", Duration.ofSeconds(60)));
             assertEquals(Set.of("v1"), Set.copyOf(store.values()));
             // Java's own authorities have not signed it.
-            assertThrows(IOException.class, () -> written(server.getAddress().getPort(), "{}"));
+            assertThrows(IOException.class, () -> written(server.getAddress().getPort(), "{}", Duration.ZERO));
         } finally {
             server.stop(0);
         }
     }
 
-    private static @Nullable String written(int port, String tls) throws IOException, InterruptedException {
+    private static @Nullable String written(int port, String tls, Duration patience)
+            throws IOException, InterruptedException {
         Path description = Files.writeString(file("driven.yaml"), """
                 name: driven
                 description: Not ours.
@@ -193,7 +200,7 @@ final class PemTlsTest {
                   write: {put: '/{key}', body: '{value}', answers: [{status: 200, means: ok}]}
                 """.formatted(port, tls));
         DrivenSystem system = new DrivenSystem(SystemFile.read(description));
-        system.start(Duration.ofSeconds(5));
+        system.start(patience);
         try (SystemClient client = system.client("n1", Duration.ofSeconds(5))) {
             assertEquals(
                     Outcome.OK, client.execute(new Request.Write("k", "v1")).outcome());

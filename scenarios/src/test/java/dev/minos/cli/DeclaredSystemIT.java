@@ -116,7 +116,7 @@ final class DeclaredSystemIT {
                 json("verdict.json").at("/modes/primary/verdict").asText());
         assertEquals(
                 "linearizable",
-                json("verdict.json").at("/modes/cached/expected").asText());
+                json("verdict.json").at("/modes/cached/expectation").asText());
         assertEquals("cached", json("run.json").at("/readModes/1/name").asText());
     }
 

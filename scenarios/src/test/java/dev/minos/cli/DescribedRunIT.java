@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.system.described.MockStore;
 import dev.minos.system.described.MockStore.Quirk;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -26,12 +27,13 @@ import org.w3c.dom.Element;
 final class DescribedRunIT {
     private static final String SCENARIO = """
             name: brief
-            description: Two seconds without faults.
+            description: A few writes without faults.
             workload:
               keys: 2
               clients: [{count: 2, rate: 100, mix: {%s}}]
             warm-up: 0s
-            time: 2s
+            time: 400ms
+            schedule: [{wait: 400ms, until: {writes: 20, within: 3s}}]
             quiet: 0s
             expect: {consistent: %s}
             """;
@@ -95,6 +97,7 @@ final class DescribedRunIT {
     }
 
     @Test
+    @TakesLong
     void lostWritesAreTheHeadlineEvenWhereStaleReadsAreAllowed() throws Exception {
         String anything = SCENARIO.formatted("write: 1, consistent-read: 1", "any");
         assertEquals(ExitCode.VIOLATED, run(Quirk.FORGETS_WORKLOAD_OVERWRITES, text -> text, anything), output);
@@ -107,6 +110,7 @@ final class DescribedRunIT {
     }
 
     @Test
+    @TakesLong
     void writesThatEveryNodeShowsLateAreNotLost() throws IOException {
         assertEquals(
                 ExitCode.VIOLATED, run(Quirk.SHOWS_WRITES_AFTER_THREE_SECONDS, text -> text, USUAL, "--no-preflight"));

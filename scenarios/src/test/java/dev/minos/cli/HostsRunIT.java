@@ -7,15 +7,16 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.minos.JvmUnderTest;
 import dev.minos.fault.Tools;
 import dev.minos.kv.NodeMain;
+import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -212,10 +213,6 @@ final class HostsRunIT {
     }
 
     private static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + 150_000_000_000L;
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < deadline, "waited in vain");
-            LockSupport.parkNanos(50_000_000);
-        }
+        Await.until("the hosts", Duration.ofSeconds(150), condition::getAsBoolean);
     }
 }

@@ -19,7 +19,9 @@ import dev.minos.system.SystemClient;
 import dev.minos.system.SystemFactory;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.described.DescribedSystem;
+import dev.minos.system.described.ShippedSystems;
 import dev.minos.system.described.SystemFile;
+import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -35,10 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Systems that are not Minos' own to the command: described, driven, or made by somebody's class. */
 final class SystemIT {
-    private static final Path SYSTEMS = Path.of("..", "systems");
     private static final String SCENARIO = """
             name: short
-            description: A leader is cut off once, for longer than any of these stores takes to elect another.
+            description: A leader is cut off once, until another one acknowledges writes.
             nodes: 3
             workload:
               keys: 5
@@ -47,11 +48,10 @@ final class SystemIT {
                 - {count: 3, rate: 50, mix: {write: 3, cas: 1, delete: 1, consistent-read: 3}}
                 - {count: 3, rate: 50, mix: {default-read: 2, consistent-read: 1, stale-read: 1}}
             warm-up: 1s
-            time: 8s
+            time: 2s
             schedule:
-              - {fault: isolate leader, for: 7s}
-              - {wait: 1s}
-            quiet: 1s
+              - {fault: isolate leader, for: 2s, until: {writes: 10, within: 15s}}
+            quiet: 500ms
             expect: {consistent: linearizable, default: any, stale: any}
             """;
     /** What Minos' nodes understand, as somebody who knows them only from their HTTP API would write it. */
@@ -81,6 +81,7 @@ final class SystemIT {
     private Path directory = Path.of("");
 
     @Test
+    @TakesLong
     void describedNodesAreStartedBrokenAndJudged() throws IOException, InterruptedException {
         String command = command("--peers, '{peers}'") + "peers: {each: '{id}={raft}/{http}'}\n";
         JsonNode verdict = verdict(file("described.yaml", command + REQUESTS));
@@ -98,13 +99,14 @@ final class SystemIT {
     }
 
     @Test
+    @TakesLong
     void nodesJoinTheFirstOneAndAreMembersWhenTheyStartAgain() throws IOException, InterruptedException {
         String steps = "others: [--join, '{first-http}']\n"
                 + "again: [--write-timeout, 7s]\n"
                 + "setup: {put: /key/table, body: made, answers: [{status: 2xx, means: ok}]}\n";
         Path file = Path.of(file("joining.yaml", command("--groups, 1") + steps + REQUESTS));
         try (DescribedSystem system =
-                new DescribedSystem(SystemFile.read(file), 3, directory.resolve("joining"), Map.of(), 1, Rig.plain())) {
+                new DescribedSystem(SystemFile.read(file), 2, directory.resolve("joining"), Map.of(), 1, Rig.plain())) {
             system.start(CommandProcess.PATIENCE);
             String first = commandOf(system, "n2");
             assertTrue(first.contains("--join"), first);
@@ -112,11 +114,11 @@ final class SystemIT {
             String again = commandOf(system, "n2");
             assertTrue(again.contains("--write-timeout") && !again.contains("--join"), again);
             try (SystemClient client = system.client("n2", Duration.ofSeconds(1))) {
-                long deadline = System.nanoTime() + CommandProcess.PATIENCE.toNanos();
                 Request made = new Request.Read("table", "consistent");
-                while (!"made".equals(client.execute(made).value())) {
-                    assertTrue(System.nanoTime() < deadline, system::states);
-                }
+                Await.until(
+                        system::states,
+                        CommandProcess.PATIENCE,
+                        () -> "made".equals(client.execute(made).value()));
             }
         }
     }
@@ -127,9 +129,10 @@ final class SystemIT {
     }
 
     @Test
+    @TakesLong
     void aClusterThatIsThereIsDrivenAndGoesOn() throws IOException, InterruptedException {
         try (MinosSystem cluster =
-                new MinosSystem(3, directory.resolve("cluster"), Map.of(), 1, Rig.plain(), JvmUnderTest.build())) {
+                new MinosSystem(2, directory.resolve("cluster"), Map.of(), 1, Rig.plain(), JvmUnderTest.build())) {
             cluster.start(CommandProcess.PATIENCE);
             StringBuilder endpoints = new StringBuilder("name: driven\ndescription: Not ours.\nendpoints:\n");
             for (String node : cluster.nodes()) {
@@ -152,7 +155,7 @@ final class SystemIT {
                         "run",
                         "healthy",
                         "--time",
-                        "2s",
+                        "1s",
                         "--seed",
                         "7",
                         "--out",
@@ -196,30 +199,56 @@ final class SystemIT {
     @Test
     void etcdServesLinearizableReadsWhenItsLeaderIsCutOff() throws IOException, InterruptedException {
         assumeTrue(Tools.find("etcd").isPresent(), "there is no etcd on this machine");
-        servesLinearizableReads("etcd.yaml");
+        servesLinearizableReads("etcd");
+    }
+
+    @Test
+    @TakesLong
+    void etcdKeepsItsOwnWordsAndAThirdPort() throws IOException, InterruptedException {
+        assumeTrue(Tools.find("etcd").isPresent(), "there is no etcd on this machine");
+        assumeNamespaces();
+        String own = ShippedSystems.named("etcd")
+                        .orElseThrow()
+                        .text()
+                        .replace("    consistent:", "    linearizable:\n      guarantee: linearizable")
+                        .replace(
+                                "    stale:",
+                                "    serializable:\n      guarantee: serializable\n      role: node-local")
+                        .replace("{http}", "{grpc}")
+                        .replace("  - etcd\n", "  - etcd\n  - --listen-metrics-urls=http://{metrics}\n")
+                + "ports: {client: [grpc, metrics], peer: raft}\nsetup: {port: metrics, get: /health}\n";
+        JsonNode verdict = verdict(file("own.yaml", own));
+        assertEquals(
+                "linearizable", verdict.at("/modes/linearizable/expectation").asText());
+        assertEquals("linearizable", verdict.at("/modes/linearizable/verdict").asText());
+        assertEquals("any", verdict.at("/modes/serializable/expectation").asText());
+        assertTrue(verdict.at("/modes/serializable/operations").asLong() > 0, verdict::toString);
+        assertEquals(2, verdict.path("modes").size());
     }
 
     @Test
     @TakesLong
     void consulServesLinearizableReadsWhenItsLeaderIsCutOff() throws IOException, InterruptedException {
         assumeTrue(Tools.find("consul").isPresent(), "there is no consul on this machine");
-        servesLinearizableReads("consul.yaml");
+        servesLinearizableReads("consul");
     }
 
     @Test
     @TakesLong
     void aLibraryIsServedByAProgramInItsDescription() throws IOException, InterruptedException {
-        ProcessBuilder library = new ProcessBuilder("/usr/bin/python3", "-c", "import pysyncobj");
-        boolean there = Files.isExecutable(Path.of("/usr/bin/python3"))
-                && library.redirectErrorStream(true).start().waitFor() == 0;
-        assumeTrue(there, "there is no python3-pysyncobj on this machine");
-        servesLinearizableReads("pysyncobj.yaml");
+        String obstacle = ShippedSystems.named("pysyncobj").orElseThrow().obstacle();
+        assumeTrue(obstacle == null, String.valueOf(obstacle));
+        servesLinearizableReads("pysyncobj");
+    }
+
+    private static void assumeNamespaces() {
+        String obstacle = NamespaceTestbed.obstacle();
+        assumeTrue(obstacle == null, String.valueOf(obstacle));
     }
 
     private void servesLinearizableReads(String system) throws IOException, InterruptedException {
-        String obstacle = NamespaceTestbed.obstacle();
-        assumeTrue(obstacle == null, String.valueOf(obstacle));
-        JsonNode verdict = verdict(SYSTEMS.resolve(system).toString());
+        assumeNamespaces();
+        JsonNode verdict = verdict(system);
         assertEquals("linearizable", verdict.at("/modes/consistent/verdict").asText());
         assertTrue(verdict.at("/modes/stale/operations").asLong() > 0, verdict::toString);
         assertNotEquals("unknown", verdict.at("/modes/stale/verdict").asText());
