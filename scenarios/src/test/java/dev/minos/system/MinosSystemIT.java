@@ -70,6 +70,20 @@ class MinosSystemIT {
                 Await.until(
                         "a consistent read",
                         () -> Objects.equals(client.execute(read).value(), "1"));
+
+                Request.Write odd = new Request.Write("a b?c/é", "1&2 %é");
+                Await.until(
+                        "a write of text that a URL must escape",
+                        () -> client.execute(odd).outcome() == Outcome.OK);
+                assertEquals(
+                        Outcome.OK,
+                        client.execute(new Request.Cas(odd.key(), odd.value(), "€"))
+                                .outcome());
+                Await.until(
+                        "its new value",
+                        () -> "€"
+                                .equals(client.execute(new Request.Read(odd.key(), "consistent"))
+                                        .value()));
             }
             assertFailpointAndTransferTakeEffect(system);
         }
