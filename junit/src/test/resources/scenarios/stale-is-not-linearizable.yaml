@@ -10,10 +10,10 @@ workload:
     - count: 3
       rate: 200
       mix: {stale-read: 1}
-warm-up: 1s
-time: 3s
+warm-up: 0s
+time: 20s
 schedule:
-  - wait: 3s
-quiet: 1s
+  - wait: 20s
+quiet: 0s
 stop-at-violation: true
 expect: {stale: linearizable}

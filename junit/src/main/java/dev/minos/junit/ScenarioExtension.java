@@ -1,12 +1,11 @@
 package dev.minos.junit;
 
 import dev.minos.cli.SingleRun;
+import dev.minos.cli.internal.support.ViolationText;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Timing;
-import dev.minos.scenario.internal.output.AnomalyText;
 import dev.minos.system.Means;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
@@ -16,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -87,14 +85,7 @@ final class ScenarioExtension implements BeforeTestExecutionCallback, ParameterR
             List<String> lines = new ArrayList<>();
             String word = result.conclusion() == Conclusion.UNKNOWN ? "unknown, which is no success" : "violated";
             lines.add(result.scenario().name() + " is " + word + ": " + result.sentence());
-            result.modes().stream()
-                    .filter(mode -> !mode.met())
-                    .flatMap(mode -> mode.violations().stream())
-                    .map(ModeResult.Violation::example)
-                    .filter(Objects::nonNull)
-                    .findFirst()
-                    .ifPresent(example -> lines.addAll(SingleRun.picture(example)));
-            result.modes().stream().filter(mode -> !mode.met()).forEach(mode -> lines.addAll(AnomalyText.lines(mode.anomalies())));
+            result.modes().stream().filter(mode -> !mode.met() && !mode.anomalies().isEmpty()).forEach(mode -> lines.addAll(ViolationText.of(mode, result.directory())));
             lines.add(where(result, seed));
             throw new AssertionFailedError(String.join(System.lineSeparator(), lines));
         }

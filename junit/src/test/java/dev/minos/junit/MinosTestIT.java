@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.RunResult;
+import dev.minos.testing.TakesLong;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -16,6 +17,8 @@ import org.opentest4j.AssertionFailedError;
 
 /** With real nodes. */
 final class MinosTestIT {
+    /** The example project in docs/examples/junit has a passing test with real nodes in every build. */
+    @TakesLong
     @MinosTest(scenario = "healthy", nodes = 3, clients = 6, time = "2s", seed = 7)
     void healthyNodesGoThrough(RunResult result) {
         assertEquals(3, result.scenario().nodes());

@@ -15,6 +15,7 @@ import dev.minos.fault.Injector;
 import dev.minos.history.History;
 import dev.minos.history.Recorder;
 import dev.minos.kv.client.KvClient;
+import dev.minos.testing.TakesLong;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +46,17 @@ class TxnUnderFaultsIT {
     private final List<Future<?>> clients = new ArrayList<>();
 
     @Test
+    void historiesOfTransactionsAndLeasesAreLinearizableWhenTheLeaderIsCutOff() throws Exception {
+        checkUnder(FAULTS.subList(0, 1));
+    }
+
+    @Test
+    @TakesLong
     void historiesOfTransactionsAndLeasesAreLinearizable() throws Exception {
+        checkUnder(FAULTS);
+    }
+
+    private void checkUnder(List<String> faults) throws Exception {
         ExecutorService threads = Executors.newCachedThreadPool();
         long origin = System.nanoTime();
         try (MinosSystem system = new MinosSystem(
@@ -66,7 +77,7 @@ class TxnUnderFaultsIT {
             awaitProgress(txns, leases);
             try (FaultLog log = FaultLog.unwritten(System::nanoTime);
                     Injector injector = new Injector(system.cluster(), log, 7)) {
-                for (String fault : FAULTS) {
+                for (String fault : faults) {
                     try (Injection injection = injector.inject(Fault.parse(fault))) {
                         assertTrue(injection.isInstalled(), String.valueOf(injection.entry()));
                         awaitProgress(txns, leases);

@@ -84,6 +84,8 @@ public final class Clients implements AutoCloseable {
 
     private void fail(String part, Throwable thrown) {
         failures.add(part + " of the workload '" + context.workload().kind().word() + "' threw " + Thrown.text(thrown));
+        // The silence of a dead client must not count as a stall of the store.
+        context.state().enough();
     }
 
     /** What the workload's code has thrown. A run with fewer clients than its scenario names is not that scenario. */

@@ -72,7 +72,7 @@ public final class WorkloadReader {
             reported = configured.settings().keySet();
         } catch (FileMistakeException e) {
             throw e;
-        } catch (RuntimeException | LinkageError e) {
+        } catch (RuntimeException | Error e) {
             throw yaml.mistake("kind", "Reading its settings, the workload '" + kind.word() + "' threw " + Thrown.text(e) + ".");
         }
         for (String key : kind.settingKeys()) {

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Anomalies as plain text, for {@code junit.xml} and for the messages of failed tests. */
-public final class AnomalyText {
+/** Anomalies as plain text, for {@code junit.xml}. */
+final class AnomalyText {
     private AnomalyText() {}
 
     /** The first anomaly of each name, followed by its evidence, a line for each fact. */
-    public static List<String> lines(List<Anomaly> anomalies) {
+    static List<String> lines(List<Anomaly> anomalies) {
         List<String> lines = new ArrayList<>();
         Set<String> names = new HashSet<>();
         for (Anomaly anomaly : anomalies) {

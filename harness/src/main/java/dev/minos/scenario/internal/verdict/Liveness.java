@@ -42,7 +42,17 @@ public final class Liveness {
                         observed.voters(),
                         TrafficKinds.owed(scenario),
                         scenario.timing().recoverWithin())
-                .stalls(observed.history(), faults, observed.begunNanos(), observed.endNanos());
+                .stalls(observed.history(), faults, afterSetUp(observed, scenario.workload()), observed.endNanos());
+    }
+
+    /** When the clients began: no request of theirs is owed while a workload's set-up still runs. */
+    private static long afterSetUp(Observed observed, Workload workload) {
+        History history = observed.history();
+        long begun = observed.begunNanos();
+        for (int i = 0; i < history.size() && history.process(i) >= workload.clients(); i++) {
+            begun = Math.max(begun, history.completedNanos(i));
+        }
+        return begun;
     }
 
     List<LivenessViolation> stalls(History history, List<FaultTimeline.Span> faults, long begunNanos, long endNanos) {

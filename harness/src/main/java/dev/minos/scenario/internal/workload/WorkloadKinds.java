@@ -81,7 +81,7 @@ public final class WorkloadKinds {
         try {
             word = kind.word();
             defect = defect(kind);
-        } catch (RuntimeException | LinkageError e) {
+        } catch (RuntimeException | Error e) {
             unloaded.add("The workload provider " + type + " threw " + Thrown.text(e) + ".");
             return;
         }
