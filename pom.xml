@@ -35,6 +35,7 @@
     <module>planted-bugs</module>
     <module>junit</module>
     <module>docs/examples/junit</module>
+    <module>docs/examples/workload</module>
   </modules>
 
   <!-- Every version of a library or tool is pinned here and nowhere else. -->

@@ -1,0 +1,367 @@
+package dev.minos.scenario;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.checker.Anomaly;
+import dev.minos.checker.CheckOptions;
+import dev.minos.checker.CheckResult;
+import dev.minos.checker.Validity;
+import dev.minos.history.Histories;
+import dev.minos.history.History;
+import dev.minos.history.Operation;
+import dev.minos.history.ReadOptions;
+import dev.minos.scenario.internal.client.ClientContext;
+import dev.minos.scenario.internal.file.RecordedWorkload;
+import dev.minos.scenario.internal.output.JUnitXml;
+import dev.minos.system.Guarantee;
+import dev.minos.system.InProcessSystem;
+import dev.minos.system.ReadMode;
+import dev.minos.system.Reply;
+import dev.minos.system.Request;
+import dev.minos.system.SystemClient;
+import dev.minos.yaml.FileMistakeException;
+import dev.minos.yaml.YamlMap;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A workload from another class path entry, from its scenario file to its verdict, and what can be wrong with it. */
+public final class OutsideWorkloadTest {
+    private static final String SCENARIO = """
+            name: outside
+            description: A test.
+            nodes: 1
+            workload:
+              kind: pairs
+              flaw: none
+              keys: 2
+              clients: [{count: 2, rate: 500, mix: {repeatable-read-swap-pair: 1}}]
+            warm-up: 0s
+            time: 30s
+            quiet: 0s
+            expect: {repeatable-read: serializable}
+            """;
+    /** A run ends after this many operations, however long they take. */
+    private static final int OPERATIONS = 40;
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private final ClassLoader original = Thread.currentThread().getContextClassLoader();
+
+    record Swap(List<String> keys, String mode) implements Request.MultiKey {
+        @Override
+        public String f() {
+            return "swap-pair";
+        }
+
+        @Override
+        public Object argument() {
+            return keys;
+        }
+    }
+
+    /** Its only operation has a mode and writes, like a transaction. */
+    public record Pairs(String flaw) implements WorkloadKind {
+        public Pairs() {
+            this("none");
+        }
+
+        @Override
+        public String word() {
+            return "pairs";
+        }
+
+        @Override
+        public Set<String> operations() {
+            return Set.of();
+        }
+
+        @Override
+        public Set<String> modalOperations() {
+            return Set.of("swap-pair");
+        }
+
+        @Override
+        public boolean writes(String operation) {
+            return true;
+        }
+
+        @Override
+        public Set<String> levels() {
+            return Set.of("serializable");
+        }
+
+        @Override
+        public Map<String, String> settings() {
+            return Map.of("flaw", flaw);
+        }
+
+        @Override
+        public WorkloadKind with(YamlMap workload) {
+            return new Pairs(workload.text("flaw")).failAt("settings");
+        }
+
+        private Pairs failAt(String place) {
+            if (flaw.equals(place)) {
+                throw new AssertionError("boom");
+            }
+            return this;
+        }
+
+        @Override
+        public WorkloadClients clients(WorkloadRun run) {
+            return new WorkloadClients() {
+                @Override
+                public void setUp(ClientSession session) {
+                    failAt("set-up");
+                }
+
+                @Override
+                public Client client(ClientSession session) {
+                    return operation -> perform(session, new Swap(List.of("a", "b"), String.valueOf(operation.mode())), run);
+                }
+
+                @Override
+                public List<String> finish(ClientSession session) {
+                    failAt("finish");
+                    return List.of();
+                }
+            };
+        }
+
+        private Reply perform(ClientSession session, Swap swap, WorkloadRun run) {
+            if (run.operations() >= OPERATIONS) {
+                ((ClientContext) run).state().enough();
+            }
+            return session.record(ClientSession.Invocation.of(swap), () -> session.send(swap), reply -> switch (failAt("client").flaw()) {
+                case "empty" -> Arrays.asList(null, List.of());
+                case "unrecordable" -> Set.of(1);
+                default -> reply.result();
+            });
+        }
+
+        @Override
+        public CheckResult check(History history, CheckContext context) {
+            return switch (failAt("checker").flaw()) {
+                case "idle" -> CheckResult.of(0, List.of());
+                case "cycle" -> CheckResult.of(history.size(), Collections.nCopies(12, cycle(history)));
+                default ->
+                    CheckResult.of(history.size(), List.of())
+                            .withDetail("asked", List.of(context.level() + " " + context.claimed().text() + " " + context.keys(), String.valueOf(history.operation(0).result())));
+            };
+        }
+
+        private static Anomaly cycle(History history) {
+            Operation first = history.operation(0);
+            Operation second = history.operation(1);
+            return Anomaly.of(
+                    "G2-item",
+                    "Each missed the <other>.",
+                    Anomaly.Evidence.edge("rw", "first before second", first, second),
+                    Anomaly.Evidence.edge("rw", "second before first", second, first));
+        }
+    }
+
+    /** Another workload of the same name. */
+    public static class Twin implements WorkloadKind {
+        @Override
+        public String word() {
+            return "pairs";
+        }
+
+        @Override
+        public Set<String> operations() {
+            return Set.of();
+        }
+
+        @Override
+        public WorkloadClients clients(WorkloadRun run) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CheckResult check(History history, CheckContext context) {
+            throw new UnsupportedOperationException();
+        }
+    }
+
+    public static final class Unconstructable extends Twin {
+        public Unconstructable() {
+            throw new IllegalStateException("no licence");
+        }
+    }
+
+    public static final class BadlyNamed extends Twin {
+        @Override
+        public Set<String> operations() {
+            return Set.of("Do It");
+        }
+    }
+
+    private static final class Store extends InProcessSystem {
+        Store() {
+            super("store", 1);
+        }
+
+        @Override
+        public List<ReadMode> readModes() {
+            return List.of(new ReadMode("repeatable-read", Guarantee.SNAPSHOT_ISOLATION, ReadMode.Role.STRONGEST));
+        }
+
+        @Override
+        public SystemClient client(String node, Duration timeout) {
+            return new SystemClient() {
+                @Override
+                public Reply execute(Request request) {
+                    return request instanceof Swap ? Reply.data(Map.of("a", List.of(1, 2)), node) : Reply.unsupported(request);
+                }
+
+                @Override
+                public void close() {}
+            };
+        }
+    }
+
+    @BeforeEach
+    void providePairs() throws IOException {
+        provide(Pairs.class.getName());
+    }
+
+    @AfterEach
+    void restoreClassLoader() {
+        Thread.currentThread().setContextClassLoader(original);
+    }
+
+    @Test
+    void aRunIsCheckedAgainFromItsFilesWithTheSameQuestion() throws Exception {
+        RunResult result = run(SCENARIO);
+
+        assertEquals("As expected; repeatable-read operations: serializable.", result.sentence());
+        Map<String, List<String>> asked = Map.of("asked", List.of("serializable snapshot-isolation 2", "{a=[1, 2]}"));
+        assertEquals(asked, result.modes().get(0).details());
+        History history = Histories.read(result.directory().resolve("history.jsonl"), ReadOptions.detect());
+        assertNull(history.operation(0).key());
+        CheckResult again = RecordedWorkload.of(json(result, "run.json")).check(history, "repeatable-read", CheckOptions.defaults());
+        assertEquals(Validity.VALID, again.validity());
+        assertEquals(asked, again.details());
+        assertEquals("strongest", json(result, "run.json").at("/readModes/0/role").asText());
+    }
+
+    @Test
+    void anAnomalyIsNamedInTheVerdictAndInJUnitXmlAndIsWhatShrinkingSeeks() throws Exception {
+        RunResult result = run(SCENARIO.replace("none", "cycle"));
+
+        assertEquals(
+                "Guarantee violated (repeatable-read operations are serializable). Anomaly G2-item: Each missed the <other>.",
+                result.sentence());
+        JsonNode verdict = json(result, "verdict.json");
+        assertEquals("anomaly", verdict.path("cause").asText());
+        JsonNode mode = verdict.at("/modes/repeatable-read");
+        assertEquals("false", mode.path("valid").toString());
+        assertEquals("rw", mode.at("/anomalies/0/evidence/1/edge").asText());
+        assertEquals(10, mode.path("anomalies").size());
+        assertEquals("12 G2-item", mode.at("/details/found/0").asText());
+        String xml = JUnitXml.of("suite", List.of(result));
+        assertTrue(xml.contains("type=\"G2-item\"") && xml.contains("second before first") && !xml.contains("<other>"), xml);
+        RunDirectory run = new RunDirectory(result.directory());
+        Scenario recorded = ScenarioFile.readRecorded(run.scenario());
+        assertEquals(new Pairs("cycle"), recorded.workload().kind());
+        assertEquals(new SoughtFailure(Set.of("repeatable-read")), SoughtFailure.of(run, recorded));
+    }
+
+    @Test
+    void aLevelThatIsNotRefutedAsExpectedIsNothingToShrink() throws Exception {
+        RunResult result = run(SCENARIO.replace("serializable", "not serializable"));
+
+        assertEquals(Cause.VIOLATION_NOT_SHOWN, result.cause());
+        RunDirectory run = new RunDirectory(result.directory());
+        Scenario recorded = ScenarioFile.readRecorded(run.scenario());
+        assertEquals(Map.of("repeatable-read", "serializable"), recorded.workload().levels());
+        assertEquals(Expectation.VIOLATION, recorded.expected("repeatable-read"));
+        Files.writeString(run.verdict(), Files.readString(run.verdict()).replace("This scenario is to", "Reworded"));
+        assertNull(SoughtFailure.of(run, recorded));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "set-up       | serializable | FAILED  | The set-up of the workload 'pairs' threw java.lang.AssertionError: boom at OutsideWorkloadTest.java:",
+                "client       | serializable | FAILED  | of the workload 'pairs' threw java.lang.AssertionError: boom",
+                "unrecordable | serializable | FAILED  | a history cannot hold this java.util.",
+                "finish       | serializable | FAILED  | The final reads of the workload 'pairs' threw",
+                "checker      | serializable | UNKNOWN | the checker of the workload 'pairs' threw java.lang.AssertionError",
+                "checker      | any          | UNKNOWN | The checker of the workload 'pairs' threw",
+                "idle         | serializable | UNKNOWN | the checker found no operation to check",
+                "empty        | serializable | UNKNOWN | returned an acknowledged write",
+            })
+    void aBrokenOrVacuousWorkloadNeverPasses(String flaw, String expect, Conclusion conclusion, String words) throws Exception {
+        RunResult result = run(SCENARIO.replace("none", flaw).replace("serializable", expect));
+
+        assertEquals(conclusion, result.conclusion(), result.sentence());
+        assertTrue(result.sentence().contains(words), result.sentence());
+    }
+
+    @Test
+    void aProviderThatCannotBeUsedIsReportedAtTheScenarioThatNeedsIt() throws IOException {
+        assertMistake(SCENARIO.replace("none", "settings"), "Reading its settings, the workload 'pairs' threw");
+        provide(Pairs.class.getName(), Twin.class.getName());
+        assertMistake(SCENARIO, "Two workloads are named 'pairs': " + Pairs.class.getName() + " and " + Twin.class.getName());
+        provide(BadlyNamed.class.getName());
+        assertMistake(SCENARIO, "the name 'Do It' must consist of");
+        provide("example.Missing", Unconstructable.class.getName());
+        assertMistake(SCENARIO, "did not load: Provider example.Missing not found");
+        assertMistake(SCENARIO, "no licence");
+        assertEquals(
+                List.of("registers", "counter", "set", "lock", "watch", "pages"),
+                WorkloadKind.all().stream().map(WorkloadKind::word).toList());
+        provide();
+        assertMistake(SCENARIO, "needs that jar on the class path (MINOS_CLASSPATH)");
+    }
+
+    private static void assertMistake(String scenario, String words) {
+        String message = Reason.of(assertThrows(FileMistakeException.class, () -> ScenarioFile.parse("f.yaml", scenario)));
+        assertTrue(message.startsWith("f.yaml:5: ") && message.contains(words), message);
+    }
+
+    private void provide(String... classes) throws IOException {
+        Path jar = directory.resolve("jar");
+        Path services = Files.createDirectories(jar.resolve("META-INF/services"));
+        Files.write(services.resolve(WorkloadKind.class.getName()), List.of(classes));
+        Thread.currentThread().setContextClassLoader(new URLClassLoader(new URL[] {jar.toUri().toURL()}, original));
+    }
+
+    private RunResult run(String scenario) throws Exception {
+        Progress.Display display = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+        ScenarioRun.Setup setup = new ScenarioRun.Setup(1, null, "test", (any, run) -> new Store(), display);
+        RunDirectory run = new RunDirectory(Files.createDirectories(directory.resolve("run")));
+        return new ScenarioRun(ScenarioFile.parse("f.yaml", scenario), setup, run).run();
+    }
+
+    private static JsonNode json(RunResult result, String file) throws IOException {
+        return new ObjectMapper().readTree(result.directory().resolve(file).toFile());
+    }
+}

@@ -1,0 +1,89 @@
+package dev.minos.scenario;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.history.Recorder;
+import dev.minos.scenario.internal.client.ClientContext;
+import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.verdict.TrafficKinds;
+import dev.minos.scenario.internal.verdict.Verdicts;
+import dev.minos.system.Guarantee;
+import dev.minos.system.InProcessSystem;
+import dev.minos.system.ReadMode;
+import dev.minos.system.Reply;
+import dev.minos.system.Request;
+import dev.minos.system.SystemClient;
+import dev.minos.system.SystemUnderTest;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The harness goes by the roles that a system declares, even when its names suggest others. */
+final class ReadModeRolesTest {
+    private static final List<ReadMode> MODES = List.of(
+            new ReadMode("stale", Guarantee.LINEARIZABLE, ReadMode.Role.STRONGEST),
+            new ReadMode("consistent", Guarantee.EVENTUAL, ReadMode.Role.NODE_LOCAL));
+    private static final Scenario SCENARIO = ScenarioBuilder.of(ScenarioFile.parse("f.yaml", """
+            name: roles
+            description: A test.
+            nodes: 1
+            workload: {keys: 1, clients: [{count: 1, mix: {write: 1, stale-read: 1, consistent-read: 1}}]}
+            time: 1s
+            expect: {stale: linearizable, consistent: violation}
+            """), draft -> draft.workload = draft.workload.on(MODES));
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    @Test
+    void theStrongestModeIsOwedAndComesFirst() {
+        assertEquals(Set.of("write", "stale"), TrafficKinds.owed(SCENARIO));
+        assertEquals(Set.of("consistent"), TrafficKinds.of(SCENARIO.workload()).nodeLocal());
+        assertEquals(List.of("stale", "consistent"), List.copyOf(SCENARIO.workload().modes()));
+    }
+
+    @Test
+    void anExpectedViolationOfTheNodeLocalModeDoesNotExcuseLostWrites() {
+        LostWrites lost = new LostWrites(List.of(new LostWrites.Key("k0", List.of(1), "It is gone.")));
+
+        Verdicts.Said said = new Verdicts.Said(Conclusion.EXPECTED, Cause.NONE, "As expected.").with(lost, SCENARIO);
+
+        assertEquals(Cause.LOST_WRITES, said.cause());
+    }
+
+    @Test
+    void replicasAreComparedThroughTheNodeLocalMode() throws Exception {
+        SystemUnderTest diverged = new InProcessSystem("diverged", 2) {
+            @Override
+            public List<ReadMode> readModes() {
+                return MODES;
+            }
+
+            @Override
+            public SystemClient client(String node, Duration timeout) {
+                return new SystemClient() {
+                    @Override
+                    public Reply execute(Request request) {
+                        return Reply.ok("consistent".equals(request.mode()) ? node : "same", -1, node);
+                    }
+
+                    @Override
+                    public void close() {}
+                };
+            }
+        };
+        try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), System::nanoTime)) {
+            WorkloadRun run = new ClientContext(SCENARIO.workload(), diverged, recorder, new RunState(), Set.of(), Duration.ZERO);
+
+            List<String> wrong = run.readFromEveryNode(List.of("k0"), Reply::value);
+
+            assertEquals(1, wrong.size(), wrong::toString);
+            assertTrue(wrong.get(0).endsWith("k0 is \"n1\" on n1 and \"n2\" on n2"), wrong::toString);
+        }
+    }
+}
