@@ -1,0 +1,117 @@
+# shellcheck shell=bash
+# What .ci/run and .ci/nightly share: a temporary directory, the installation, a fresh clone, and one line for each step.
+
+source=$(cd -P "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.." && pwd)
+work=$(mktemp -d "${TMPDIR:-/tmp}/minos-ci.XXXXXX") || exit 3
+mark=MINOS_CI=$work
+export MINOS_CI=$work
+failed=0
+
+say() { printf '%s  %-52s %s\n' "$(date +%H:%M:%S)" "$1" "$2"; }
+
+# step NAME EXPECTED-EXIT-CODE COMMAND...: runs the command, keeps its output, says how it went
+step() {
+  local name=$1 expected=$2 started=$SECONDS code
+  shift 2
+  log=$work/$(tr -c 'a-zA-Z0-9\n' '-' <<<"$name").log
+  "$@" >"$log" 2>&1
+  code=$?
+  if [[ $code -eq $expected ]]; then
+    say "$name" "ok ($((SECONDS - started)) s)"
+  else
+    say "$name" "FAILED: exit code $code, expected $expected ($((SECONDS - started)) s)"
+    grep -E -A 12 '<<< (FAILURE|ERROR)!$' "$log" | head -n 150
+    tail -n 60 "$log"
+    failed=1
+  fi
+  grep '^skipped: ' "$log"
+}
+
+install() {
+  local sudo=
+  [[ $(id -u) -eq 0 ]] || sudo=sudo
+  local wanted=(openjdk-17-jdk-headless maven git procps iproute2 iptables uidmap chromium chromium-driver etcd-server python3-pysyncobj libfaketime openssh-server nftables openssl curl python3 shellcheck)
+  $sudo apt-get update || return 1
+  local package
+  for package in "${wanted[@]}"; do
+    DEBIAN_FRONTEND=noninteractive $sudo apt-get install -y --no-install-recommends "$package" ||
+      echo "could not install $package; what needs it will say so"
+  done
+  # Debian has no Consul.
+  micromamba create -y -q -p "$work/consul" -c conda-forge consul=1.7.3 ||
+    echo "could not install consul; what needs it will say so"
+  # Debian's ESLint is too old for the configuration.
+  micromamba create -y -q -p "$work/eslint" -c conda-forge eslint=10.1.0 || echo "could not install eslint"
+  mkdir "$work/bin"
+  printf '#!/bin/sh\nexec micromamba run -p "%s" eslint "$@"\n' "$work/eslint" >"$work/bin/eslint" && chmod +x "$work/bin/eslint"
+  PATH=$work/consul/bin:$work/bin:$PATH
+  command -v java && command -v mvn && command -v git
+}
+
+# A fresh clone; what lies beside this checkout (recorded histories of other systems) lies beside the clone, too.
+checkout() {
+  git clone --quiet "$source" "$work/minos" || return 1
+  if [[ -d $source/../shared ]]; then ln -s "$(cd "$source/../shared" && pwd)" "$work/shared"; fi
+}
+
+# Builds the previous release from this repository's history. RollingUpgradeIT starts its nodes, and is skipped without it.
+previous_release() {
+  local commit=47b6fc6 tree=$work/previous
+  git cat-file -e "$commit^{commit}" || { echo "skipped: commit $commit is not in this clone"; return 0; }
+  mkdir "$tree" && git archive "$commit" | tar -x -C "$tree" || return 1
+  (cd "$tree" && mvn -B -q -T 2 -Dminos.unchecked -Dmaven.test.skip -pl scenarios -am package) || return 1
+  export MINOS_OLD_CLASSPATH="$tree/scenarios/target/lib/*"
+}
+
+# All modules' tests in one line. LOG
+tests_counted() {
+  grep -oE 'Tests run: [0-9]+, Failures: [0-9]+, Errors: [0-9]+, Skipped: [0-9]+$' "$1" |
+    tr -c '0-9\n' ' ' | awk '{ run += $1; failed += $2 + $3; skipped += $4 }
+      END { printf "%d passed, %d failed, %d skipped\n", run - failed - skipped, failed, skipped }'
+}
+
+# Processes of this script's children that are still there: nodes, guards, testbeds.
+left() {
+  local pid found=1
+  for pid in /proc/[0-9]*; do
+    pid=${pid#/proc/}
+    [[ $pid -ne $$ && $pid -ne $BASHPID && -r /proc/$pid/environ ]] || continue
+    if tr '\0' '\n' 2>/dev/null <"/proc/$pid/environ" | grep -qxF "$mark" &&
+      tr '\0' ' ' 2>/dev/null <"/proc/$pid/cmdline" | grep -qE 'dev\.minos|minos-guard'; then
+      echo "still there: $pid $(tr '\0\n' '  ' <"/proc/$pid/cmdline" | cut -c1-200)"
+      found=0
+    fi
+  done
+  return $found
+}
+
+nothing_left() {
+  for _ in 1 2 3 4 5; do
+    left >/dev/null || return 0
+    sleep 1
+  done
+  left
+  return 1
+}
+
+# Prints the lines of the last step's output that match. PATTERN
+show() { grep -E "$1" "$log" | cut -c1-200; }
+
+# Installs, and changes into a fresh clone.
+prepare() {
+  say "commit" "$(git -C "$source" log -1 --format='%h %s')"
+  step "install what is needed" 0 install
+  step "clean checkout" 0 checkout
+  cd "$work/minos" || exit 1
+}
+
+finish() {
+  step "no process is left at the end" 0 nothing_left
+  if [[ $failed -eq 0 ]]; then
+    say "everything" "ok ($SECONDS s)"
+    rm -rf "$work"
+  else
+    say "everything" "FAILED; logs are in $work"
+  fi
+  exit "$failed"
+}

@@ -1,0 +1,23 @@
+// ESLint's recommended rules for all JavaScript, except the files that are older than this check.
+"use strict";
+
+const { createRequire } = require("node:module");
+const { realpathSync } = require("node:fs");
+
+// The project has no node_modules: the rules come from the ESLint that is running.
+const { builtinRules } = createRequire(realpathSync(process.argv[1]))("eslint/use-at-your-own-risk");
+const recommended = [...builtinRules].filter(([, rule]) => rule.meta.docs.recommended).map(([name]) => [name, "error"]);
+
+module.exports = [
+  // Do not add a source file to this list.
+  {
+    ignores: [
+      "**/target/",
+      "runs/",
+      "report/src/main/resources/dev/minos/report/{common,live,operations,report}.js",
+    ],
+  },
+  { rules: Object.fromEntries(recommended) },
+  { files: ["**/*.js"], languageOptions: { sourceType: "script", globals: { document: "readonly", window: "readonly" } } },
+  { files: [".ci/*.js"], languageOptions: { sourceType: "commonjs", globals: { process: "readonly" } } },
+];
