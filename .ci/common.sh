@@ -30,7 +30,7 @@ step() {
 install() {
   local sudo=
   [[ $(id -u) -eq 0 ]] || sudo=sudo
-  local wanted=(openjdk-17-jdk-headless maven git procps iproute2 iptables uidmap chromium chromium-driver etcd-server python3-pysyncobj libfaketime openssh-server nftables openssl curl python3 shellcheck)
+  local wanted=(openjdk-17-jdk-headless maven git procps iproute2 iptables uidmap chromium chromium-driver etcd-server python3-pysyncobj libfaketime openssh-server nftables openssl curl python3 shellcheck zsh groff-base)
   $sudo apt-get update || return 1
   local package
   for package in "${wanted[@]}"; do
