@@ -1,61 +1,117 @@
 package dev.minos;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.domain.properties.HasModifiers;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.lang.syntax.elements.ClassesShould;
+import com.tngtech.archunit.library.dependencies.SliceRule;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Holds the shape of the house: ARCHITECTURE.md says what each rule is for. */
+/** Checks the modules and packages that ARCHITECTURE.md describes. */
 final class ArchitectureTest {
-    private static final String[] CHECKER = {"dev.minos.history..", "dev.minos.checker.."};
-    private static final String[] SCENARIOS = {
-        "dev.minos.scenario..", "dev.minos.system..", "dev.minos.report..", "dev.minos.cli..", "dev.minos.yaml.."
-    };
+    /** Each module, and the modules that it may use. */
+    private static final Map<String, Set<String>> MODULES = Map.of(
+            "checker", Set.of(),
+            "fault-injector", Set.of(),
+            "kv-node", Set.of(),
+            "harness", Set.of("checker", "fault-injector"),
+            "report", Set.of("checker", "fault-injector", "harness"),
+            "drivers", Set.of("checker", "fault-injector", "harness", "kv-node"),
+            "scenarios", Set.of("checker", "fault-injector", "harness", "kv-node", "report", "drivers"));
 
-    /** Read once: it takes some seconds. */
-    private static final JavaClasses HOUSE = new ClassFileImporter()
+    private static final String[] CHECKER = {"dev.minos.history..", "dev.minos.checker.."};
+    private static final int MOST_CLASSES = 22;
+
+    private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("dev.minos");
+            .importPackages("dev.minos")
+            .that(DescribedPredicate.describe("have a source file in a module", type -> findModule(type) != null));
+
+    private static final Map<JavaClass, String> MODULE_OF = new HashMap<>();
+
+    static {
+        CLASSES.forEach(type -> MODULE_OF.put(type, findModule(type)));
+    }
 
     @Test
     void theImportFindsEveryModule() {
-        for (String name : new String[] {"history", "checker", "fault", "kv", "scenario", "system", "report", "cli"}) {
-            classes()
-                    .that()
-                    .resideInAPackage("dev.minos." + name + "..")
-                    .should()
-                    .resideInAPackage("dev.minos..")
-                    .allowEmptyShould(false)
-                    .check(HOUSE);
+        assertEquals(MODULES.keySet(), Set.copyOf(MODULE_OF.values()));
+    }
+
+    @Test
+    void modulesUseOnlyTheModulesBelowThem() {
+        assertNoneBetweenModules((from, to) -> !MODULES.get(MODULE_OF.get(from)).contains(MODULE_OF.get(to)));
+    }
+
+    @Test
+    void driversUseTheNodeOnlyForPemFiles() {
+        assertNoneBetweenModules((from, to) -> MODULE_OF.get(from).equals("drivers")
+                && MODULE_OF.get(to).equals("kv-node")
+                && !to.getPackageName().equals("dev.minos.kv.internal.pem"));
+    }
+
+    /** Public types keep their packages, so some packages span two modules and the compiler would allow this. */
+    @Test
+    void noModuleUsesAPackagePrivatePartOfAnother() {
+        assertNoneBetweenModules((from, to) -> !isExported(to));
+        assertEquals(
+                List.of(),
+                CLASSES.stream()
+                        .flatMap(type -> type.getAccessesFromSelf().stream())
+                        .filter(access -> areInDifferentModules(access.getOriginOwner(), access.getTargetOwner()))
+                        .filter(access -> access.getTarget()
+                                .resolveMember()
+                                .filter(member -> !isExported(member))
+                                .isPresent())
+                        .map(access -> access.getDescription())
+                        .toList());
+    }
+
+    /** Public types keep their packages, so a facade shares one with the types that its implementation uses. */
+    @Test
+    void packagesFormNoCycleAtAnyDepthButThroughAFacade() {
+        SliceRule rule = slices().matching("dev.minos.(**)").should().beFreeOfCycles();
+        for (String facade : CLASSES.stream().map(JavaClass::getPackageName).collect(toSet())) {
+            if (!facade.contains(".internal")) {
+                rule = rule.ignoreDependency(resideInAPackage(facade), resideInAPackage(facade + ".internal.."));
+            }
         }
+        rule.check(CLASSES);
     }
 
     @Test
-    void theCheckerKnowsNoSibling() {
-        noneOf(CHECKER)
-                .dependOnClassesThat()
-                .resideInAnyPackage(others("dev.minos.fault..", "dev.minos.kv.."))
-                .check(HOUSE);
-    }
-
-    @Test
-    void theFaultInjectorKnowsNoSibling() {
-        noneOf("dev.minos.fault..")
-                .dependOnClassesThat()
-                .resideInAnyPackage(others("dev.minos.history..", "dev.minos.checker..", "dev.minos.kv.."))
-                .check(HOUSE);
-    }
-
-    @Test
-    void theNodeKnowsNoSibling() {
-        noneOf("dev.minos.kv..")
-                .dependOnClassesThat()
-                .resideInAnyPackage(others("dev.minos.history..", "dev.minos.checker..", "dev.minos.fault.."))
-                .check(HOUSE);
+    void internalPackagesAreSmall() {
+        Map<String, Long> sizes = CLASSES.stream()
+                .filter(type -> type.isTopLevelClass() && !type.getName().endsWith("package-info"))
+                .filter(type -> type.getPackageName().contains(".internal"))
+                .collect(groupingBy(JavaClass::getPackageName, counting()));
+        assertEquals(
+                Set.of(),
+                sizes.entrySet().stream()
+                        .filter(size -> size.getValue() > MOST_CLASSES)
+                        .collect(toSet()));
     }
 
     @Test
@@ -64,7 +120,18 @@ final class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage(
                         "org.apache.ratis..", "io.undertow..", "java.net.http..", "com.sun.net.httpserver..")
-                .check(HOUSE);
+                .check(CLASSES);
+    }
+
+    @Test
+    void theHarnessKnowsNoProtocol() {
+        noClasses()
+                .that(DescribedPredicate.describe(
+                        "are in the harness", type -> MODULE_OF.get(type).equals("harness")))
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("org.apache.ratis..", "org.apache.hc..", "io.undertow..", "java.net.http..")
+                .check(CLASSES);
     }
 
     @Test
@@ -80,7 +147,7 @@ final class ArchitectureTest {
                         "javax.net.ssl..",
                         "org.jspecify..",
                         "com.fasterxml.jackson.core..")
-                .check(HOUSE);
+                .check(CLASSES);
     }
 
     @Test
@@ -88,7 +155,7 @@ final class ArchitectureTest {
         noneOf("dev.minos.history..")
                 .dependOnClassesThat()
                 .resideInAPackage("dev.minos.checker..")
-                .check(HOUSE);
+                .check(CLASSES);
     }
 
     /** Public for the checker's own sub-packages, as Java has no other word for it. */
@@ -101,12 +168,7 @@ final class ArchitectureTest {
                 .dependOnClassesThat()
                 .haveNameMatching(
                         "dev\\.minos\\.checker\\.(KeyHistory|KeyHistories|Intervals|Budget|Finding|KeyDecision|Workers)(\\$.*)?")
-                .check(HOUSE);
-    }
-
-    @Test
-    void packagesFormNoCycle() {
-        slices().matching("dev.minos.(*)..").should().beFreeOfCycles().check(HOUSE);
+                .check(CLASSES);
     }
 
     @Test
@@ -120,16 +182,38 @@ final class ArchitectureTest {
                 .orShould()
                 .dependOnClassesThat()
                 .haveFullyQualifiedName("java.util.concurrent.ThreadLocalRandom")
-                .check(HOUSE);
+                .check(CLASSES);
     }
 
-    private static com.tngtech.archunit.lang.syntax.elements.ClassesShould noneOf(String... packages) {
+    private static void assertNoneBetweenModules(BiPredicate<JavaClass, JavaClass> isForbidden) {
+        Stream<Dependency> crossing = CLASSES.stream()
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .filter(use -> areInDifferentModules(use.getOriginClass(), use.getTargetClass()));
+        assertEquals(
+                List.of(),
+                crossing.filter(use -> isForbidden.test(use.getOriginClass(), use.getTargetClass()))
+                        .map(Dependency::getDescription)
+                        .toList());
+    }
+
+    private static boolean areInDifferentModules(JavaClass from, JavaClass to) {
+        return MODULE_OF.containsKey(to) && !MODULE_OF.get(to).equals(MODULE_OF.get(from));
+    }
+
+    private static boolean isExported(HasModifiers part) {
+        return part.getModifiers().contains(JavaModifier.PUBLIC)
+                || part.getModifiers().contains(JavaModifier.PROTECTED);
+    }
+
+    private static String findModule(JavaClass type) {
+        String source = type.getName().replaceFirst("\\$.*", "").replace('.', '/') + ".java";
+        return MODULES.keySet().stream()
+                .filter(module -> Files.exists(Path.of("..", module, "src/main/java", source)))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static ClassesShould noneOf(String... packages) {
         return noClasses().that().resideInAnyPackage(packages).should();
-    }
-
-    private static String[] others(String... siblings) {
-        String[] all = java.util.Arrays.copyOf(siblings, siblings.length + SCENARIOS.length);
-        System.arraycopy(SCENARIOS, 0, all, siblings.length, SCENARIOS.length);
-        return all;
     }
 }
