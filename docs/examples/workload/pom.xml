@@ -44,6 +44,11 @@
       <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version></plugin>
       <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
       <plugin><artifactId>maven-resources-plugin</artifactId><version>3.4.0</version></plugin>
+      <!-- Optional: formatting, with mvn spotless:apply. -->
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version>
+        <configuration><java><palantirJavaFormat><version>2.103.0</version></palantirJavaFormat></java></configuration>
+      </plugin>
     </plugins>
   </build>
 </project>

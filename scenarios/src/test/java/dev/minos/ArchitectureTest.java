@@ -37,7 +37,7 @@ final class ArchitectureTest {
             "fault-injector", Set.of(),
             "kv-node", Set.of(),
             "harness", Set.of("checker", "fault-injector"),
-            "report", Set.of("checker", "fault-injector", "harness"),
+            "report", Set.of("checker", "fault-injector"),
             "drivers", Set.of("checker", "fault-injector", "harness", "kv-node"),
             "scenarios", Set.of("checker", "fault-injector", "harness", "kv-node", "report", "drivers"));
 

@@ -46,7 +46,8 @@ class TransfersTest {
     @Test
     void theCommandShowsTheAnomalyAndFindsItAgainInTheHistory() throws Exception {
         Path strict = directory.resolve("strict.yaml");
-        Files.writeString(strict, Files.readString(Path.of("transfers.yaml")).replace("scan: violation", "scan: valid"));
+        Files.writeString(
+                strict, Files.readString(Path.of("transfers.yaml")).replace("scan: violation", "scan: valid"));
 
         String run = minos(1, "run", strict.toString(), "--system", SYSTEM, "--out", directory.toString());
         assertTrue(run.contains("wrong-total") && run.contains("instead of 200"), run);

@@ -203,7 +203,8 @@ public record Scenario(
     /** What somebody must say before it can be run, as a sentence's end; null when it is complete. */
     @Nullable
     String unsaid() {
-        boolean open = nodeOptions.getOrDefault(SystemFactory.UPGRADE_OPTION, "-").isBlank();
+        boolean open =
+                nodeOptions.getOrDefault(SystemFactory.UPGRADE_OPTION, "-").isBlank();
         return open ? "it restarts nodes as another build, and none is named (--upgrade-to)" : null;
     }
 

@@ -32,7 +32,8 @@ public final class ScenarioYaml {
         if (!(scenario.workload().kind() instanceof RegisterWorkload)) {
             lines.add("  kind: " + scenario.workload().kind().word());
         }
-        new TreeMap<>(scenario.workload().kind().settings()).forEach((name, value) -> lines.add("  " + name + ": " + quoted(value)));
+        new TreeMap<>(scenario.workload().kind().settings())
+                .forEach((name, value) -> lines.add("  " + name + ": " + quoted(value)));
         lines.add("  keys: " + scenario.workload().keys());
         lines.add("  timeout: " + Durations.text(scenario.workload().timeout()));
         lines.add("  clients:");
@@ -65,7 +66,8 @@ public final class ScenarioYaml {
             scenario.plan().lines().forEach(line -> lines.add("  - " + quoted(line)));
         }
         lines.add("expect:");
-        scenario.expectations().forEach((mode, expected) -> lines.add("  " + mode + ": " + expectation(scenario, mode)));
+        scenario.expectations()
+                .forEach((mode, expected) -> lines.add("  " + mode + ": " + expectation(scenario, mode)));
         return String.join("\n", lines) + "\n";
     }
 

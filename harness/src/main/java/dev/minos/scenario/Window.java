@@ -15,15 +15,39 @@ import java.util.stream.Collectors;
  * @param nodeLocalModes the modes that nodes serve from their own replicas, whatever the fault
  */
 public record Window(
-        int id, String fault, long fromNanos, long toNanos, Map<String, Counts> traffic, Left left, Recovery recovery, Set<String> nodeLocalModes) {
+        int id,
+        String fault,
+        long fromNanos,
+        long toNanos,
+        Map<String, Counts> traffic,
+        Left left,
+        Recovery recovery,
+        Set<String> nodeLocalModes) {
     public Window {
         traffic = Collections.unmodifiableMap(new LinkedHashMap<>(traffic));
         nodeLocalModes = Set.copyOf(nodeLocalModes);
     }
 
     /** A window of a system with the standard read modes. */
-    public Window(int id, String fault, long fromNanos, long toNanos, Map<String, Counts> traffic, Left left, Recovery recovery) {
-        this(id, fault, fromNanos, toNanos, traffic, left, recovery, ReadMode.withRole(ReadMode.STANDARD, ReadMode.Role.NODE_LOCAL).stream().map(ReadMode::name).collect(Collectors.toSet()));
+    public Window(
+            int id,
+            String fault,
+            long fromNanos,
+            long toNanos,
+            Map<String, Counts> traffic,
+            Left left,
+            Recovery recovery) {
+        this(
+                id,
+                fault,
+                fromNanos,
+                toNanos,
+                traffic,
+                left,
+                recovery,
+                ReadMode.withRole(ReadMode.STANDARD, ReadMode.Role.NODE_LOCAL).stream()
+                        .map(ReadMode::name)
+                        .collect(Collectors.toSet()));
     }
 
     /** Whether every kind of request was answered again after it; reads of a node's own state go on anyway. */

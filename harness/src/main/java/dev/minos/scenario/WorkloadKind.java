@@ -178,9 +178,7 @@ public interface WorkloadKind {
 
     /** The {@link #operations} as verbs. */
     default Set<OperationKind.Verb> verbs() {
-        return operations().stream()
-                .map(name -> OperationKind.of(name).verb())
-                .collect(Collectors.toUnmodifiableSet());
+        return operations().stream().map(name -> OperationKind.of(name).verb()).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Whether {@link #modalOperations} has its default. */

@@ -1,6 +1,5 @@
 package dev.minos.system;
 
-import dev.minos.system.internal.host.PortPlan;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Disk;
 import dev.minos.fault.DiskTrouble;
@@ -8,6 +7,7 @@ import dev.minos.fault.FakeClock;
 import dev.minos.fault.Network;
 import dev.minos.fault.NodeProcess;
 import dev.minos.system.internal.host.NodeHosts;
+import dev.minos.system.internal.host.PortPlan;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

@@ -140,7 +140,8 @@ public final class OutsideWorkloadTest {
 
                 @Override
                 public Client client(ClientSession session) {
-                    return operation -> perform(session, new Swap(List.of("a", "b"), String.valueOf(operation.mode())), run);
+                    return operation ->
+                            perform(session, new Swap(List.of("a", "b"), String.valueOf(operation.mode())), run);
                 }
 
                 @Override
@@ -155,11 +156,13 @@ public final class OutsideWorkloadTest {
             if (run.operations() >= OPERATIONS) {
                 ((ClientContext) run).state().enough();
             }
-            return session.record(ClientSession.Invocation.of(swap), () -> session.send(swap), reply -> switch (failAt("client").flaw()) {
-                case "empty" -> Arrays.asList(null, List.of());
-                case "unrecordable" -> Set.of(1);
-                default -> reply.result();
-            });
+            return session.record(
+                    ClientSession.Invocation.of(swap), () -> session.send(swap), reply -> switch (failAt("client")
+                            .flaw()) {
+                        case "empty" -> Arrays.asList(null, List.of());
+                        case "unrecordable" -> Set.of(1);
+                        default -> reply.result();
+                    });
         }
 
         @Override
@@ -169,7 +172,12 @@ public final class OutsideWorkloadTest {
                 case "cycle" -> CheckResult.of(history.size(), Collections.nCopies(12, cycle(history)));
                 default ->
                     CheckResult.of(history.size(), List.of())
-                            .withDetail("asked", List.of(context.level() + " " + context.claimed().text() + " " + context.keys(), String.valueOf(history.operation(0).result())));
+                            .withDetail(
+                                    "asked",
+                                    List.of(
+                                            context.level() + " "
+                                                    + context.claimed().text() + " " + context.keys(),
+                                            String.valueOf(history.operation(0).result())));
             };
         }
 
@@ -235,7 +243,9 @@ public final class OutsideWorkloadTest {
             return new SystemClient() {
                 @Override
                 public Reply execute(Request request) {
-                    return request instanceof Swap ? Reply.data(Map.of("a", List.of(1, 2)), node) : Reply.unsupported(request);
+                    return request instanceof Swap
+                            ? Reply.data(Map.of("a", List.of(1, 2)), node)
+                            : Reply.unsupported(request);
                 }
 
                 @Override
@@ -263,10 +273,12 @@ public final class OutsideWorkloadTest {
         assertEquals(asked, result.modes().get(0).details());
         History history = Histories.read(result.directory().resolve("history.jsonl"), ReadOptions.detect());
         assertNull(history.operation(0).key());
-        CheckResult again = RecordedWorkload.of(json(result, "run.json")).check(history, "repeatable-read", CheckOptions.defaults());
+        CheckResult again = RecordedWorkload.of(json(result, "run.json"))
+                .check(history, "repeatable-read", CheckOptions.defaults());
         assertEquals(Validity.VALID, again.validity());
         assertEquals(asked, again.details());
-        assertEquals("strongest", json(result, "run.json").at("/readModes/0/role").asText());
+        assertEquals(
+                "strongest", json(result, "run.json").at("/readModes/0/role").asText());
     }
 
     @Test
@@ -284,7 +296,9 @@ public final class OutsideWorkloadTest {
         assertEquals(10, mode.path("anomalies").size());
         assertEquals("12 G2-item", mode.at("/details/found/0").asText());
         String xml = JUnitXml.of("suite", List.of(result));
-        assertTrue(xml.contains("type=\"G2-item\"") && xml.contains("second before first") && !xml.contains("<other>"), xml);
+        assertTrue(
+                xml.contains("type=\"G2-item\"") && xml.contains("second before first") && !xml.contains("<other>"),
+                xml);
         RunDirectory run = new RunDirectory(result.directory());
         Scenario recorded = ScenarioFile.readRecorded(run.scenario());
         assertEquals(new Pairs("cycle"), recorded.workload().kind());
@@ -298,7 +312,8 @@ public final class OutsideWorkloadTest {
         assertEquals(Cause.VIOLATION_NOT_SHOWN, result.cause());
         RunDirectory run = new RunDirectory(result.directory());
         Scenario recorded = ScenarioFile.readRecorded(run.scenario());
-        assertEquals(Map.of("repeatable-read", "serializable"), recorded.workload().levels());
+        assertEquals(
+                Map.of("repeatable-read", "serializable"), recorded.workload().levels());
         assertEquals(Expectation.VIOLATION, recorded.expected("repeatable-read"));
         Files.writeString(run.verdict(), Files.readString(run.verdict()).replace("This scenario is to", "Reworded"));
         assertNull(SoughtFailure.of(run, recorded));
@@ -318,7 +333,8 @@ public final class OutsideWorkloadTest {
                 "idle         | serializable | UNKNOWN | the checker found no operation to check",
                 "empty        | serializable | UNKNOWN | returned an acknowledged write",
             })
-    void aBrokenOrVacuousWorkloadNeverPasses(String flaw, String expect, Conclusion conclusion, String words) throws Exception {
+    void aBrokenOrVacuousWorkloadNeverPasses(String flaw, String expect, Conclusion conclusion, String words)
+            throws Exception {
         RunResult result = run(SCENARIO.replace("none", flaw).replace("serializable", expect));
 
         assertEquals(conclusion, result.conclusion(), result.sentence());
@@ -329,7 +345,8 @@ public final class OutsideWorkloadTest {
     void aProviderThatCannotBeUsedIsReportedAtTheScenarioThatNeedsIt() throws IOException {
         assertMistake(SCENARIO.replace("none", "settings"), "Reading its settings, the workload 'pairs' threw");
         provide(Pairs.class.getName(), Twin.class.getName());
-        assertMistake(SCENARIO, "Two workloads are named 'pairs': " + Pairs.class.getName() + " and " + Twin.class.getName());
+        assertMistake(
+                SCENARIO, "Two workloads are named 'pairs': " + Pairs.class.getName() + " and " + Twin.class.getName());
         provide(BadlyNamed.class.getName());
         assertMistake(SCENARIO, "the name 'Do It' must consist of");
         provide("example.Missing", Unconstructable.class.getName());
@@ -343,7 +360,8 @@ public final class OutsideWorkloadTest {
     }
 
     private static void assertMistake(String scenario, String words) {
-        String message = Reason.of(assertThrows(FileMistakeException.class, () -> ScenarioFile.parse("f.yaml", scenario)));
+        String message =
+                Reason.of(assertThrows(FileMistakeException.class, () -> ScenarioFile.parse("f.yaml", scenario)));
         assertTrue(message.startsWith("f.yaml:5: ") && message.contains(words), message);
     }
 
@@ -351,7 +369,8 @@ public final class OutsideWorkloadTest {
         Path jar = directory.resolve("jar");
         Path services = Files.createDirectories(jar.resolve("META-INF/services"));
         Files.write(services.resolve(WorkloadKind.class.getName()), List.of(classes));
-        Thread.currentThread().setContextClassLoader(new URLClassLoader(new URL[] {jar.toUri().toURL()}, original));
+        Thread.currentThread()
+                .setContextClassLoader(new URLClassLoader(new URL[] {jar.toUri().toURL()}, original));
     }
 
     private RunResult run(String scenario) throws Exception {

@@ -28,7 +28,8 @@ final class ReadModeRolesTest {
     private static final List<ReadMode> MODES = List.of(
             new ReadMode("stale", Guarantee.LINEARIZABLE, ReadMode.Role.STRONGEST),
             new ReadMode("consistent", Guarantee.EVENTUAL, ReadMode.Role.NODE_LOCAL));
-    private static final Scenario SCENARIO = ScenarioBuilder.of(ScenarioFile.parse("f.yaml", """
+    private static final Scenario SCENARIO =
+            ScenarioBuilder.of(ScenarioFile.parse("f.yaml", """
             name: roles
             description: A test.
             nodes: 1
@@ -44,7 +45,8 @@ final class ReadModeRolesTest {
     void theStrongestModeIsOwedAndComesFirst() {
         assertEquals(Set.of("write", "stale"), TrafficKinds.owed(SCENARIO));
         assertEquals(Set.of("consistent"), TrafficKinds.of(SCENARIO.workload()).nodeLocal());
-        assertEquals(List.of("stale", "consistent"), List.copyOf(SCENARIO.workload().modes()));
+        assertEquals(
+                List.of("stale", "consistent"), List.copyOf(SCENARIO.workload().modes()));
     }
 
     @Test
@@ -78,7 +80,8 @@ final class ReadModeRolesTest {
             }
         };
         try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), System::nanoTime)) {
-            WorkloadRun run = new ClientContext(SCENARIO.workload(), diverged, recorder, new RunState(), Set.of(), Duration.ZERO);
+            WorkloadRun run =
+                    new ClientContext(SCENARIO.workload(), diverged, recorder, new RunState(), Set.of(), Duration.ZERO);
 
             List<String> wrong = run.readFromEveryNode(List.of("k0"), Reply::value);
 

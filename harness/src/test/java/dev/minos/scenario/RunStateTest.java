@@ -28,8 +28,8 @@ final class RunStateTest {
     void theTallyEndsWithTheClients() {
         RunState state = new RunState();
         Set<String> writes = Set.of(Workload.WRITE);
-        RunningTally tally =
-                new RunningTally(List.of("n1"), new TrafficKinds(writes, writes, Set.of()), writes, Duration.ofSeconds(15));
+        RunningTally tally = new RunningTally(
+                List.of("n1"), new TrafficKinds(writes, writes, Set.of()), writes, Duration.ofSeconds(15));
         tally.begin(0, new MachineLoad(() -> 0));
         state.tellOf(tally, () -> Duration.ofSeconds(60).toNanos());
         state.stopClients();

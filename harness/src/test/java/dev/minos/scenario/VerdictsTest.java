@@ -48,7 +48,9 @@ final class VerdictsTest {
         String headline = "2 acknowledged writes lost on 1 key. It is gone.";
         Verdicts.Said fine = new Verdicts.Said(Conclusion.EXPECTED, Cause.NONE, "As expected.");
         assertEquals(fine, fine.with(LostWrites.NONE, scenario(Expectation.ANY)));
-        assertEquals(new Verdicts.Said(Conclusion.VIOLATED, Cause.LOST_WRITES, headline), fine.with(lost, scenario(Expectation.ANY)));
+        assertEquals(
+                new Verdicts.Said(Conclusion.VIOLATED, Cause.LOST_WRITES, headline),
+                fine.with(lost, scenario(Expectation.ANY)));
         assertEquals(
                 new Verdicts.Said(Conclusion.EXPECTED, Cause.NONE, headline + " As expected."),
                 fine.with(lost, scenario(Expectation.VIOLATION)));
@@ -246,13 +248,17 @@ final class VerdictsTest {
         Verdicts.Said said = new Verdicts.Said(Conclusion.VIOLATED, Cause.ANOMALY, "It is bad.");
         assertEquals(
                 new Verdicts.Said(
-                        Conclusion.VIOLATED, Cause.ANOMALY,
+                        Conclusion.VIOLATED,
+                        Cause.ANOMALY,
                         "It is bad. It was ended 4.3 s after its clients began, at a violation by consistent reads."),
                 said.after(online, List.of(), 1_000_000_000));
     }
 
     private static Window stoppedAt(Window window, long nanos) {
-        return traffic(window).until(new OnlineResult.Stop("consistent", nanos)).windows().get(0);
+        return traffic(window)
+                .until(new OnlineResult.Stop("consistent", nanos))
+                .windows()
+                .get(0);
     }
 
     private static Traffic traffic(Window... windows) {

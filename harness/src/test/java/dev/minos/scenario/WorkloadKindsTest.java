@@ -125,7 +125,8 @@ final class WorkloadKindsTest {
         CheckContext context = WorkloadCheck.context(workload, mode, CheckOptions.defaults());
         CheckResult result = CheckResult.unknown("not run");
         for (int seed = 0; seed < RUNS && result.validity() != Validity.INVALID; seed++) {
-            result = workload.kind().check(run(workload, bug, seed, OPERATIONS_OF_A_RUN).history(), context);
+            result = workload.kind()
+                    .check(run(workload, bug, seed, OPERATIONS_OF_A_RUN).history(), context);
         }
         Verdict.Violated violated = assertInstanceOf(Verdict.Violated.class, result.verdict());
         assertEquals(violated.counterexamples().size(), result.anomalies().size());

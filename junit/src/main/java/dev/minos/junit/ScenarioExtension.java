@@ -85,7 +85,9 @@ final class ScenarioExtension implements BeforeTestExecutionCallback, ParameterR
             List<String> lines = new ArrayList<>();
             String word = result.conclusion() == Conclusion.UNKNOWN ? "unknown, which is no success" : "violated";
             lines.add(result.scenario().name() + " is " + word + ": " + result.sentence());
-            result.modes().stream().filter(mode -> !mode.met() && !mode.anomalies().isEmpty()).forEach(mode -> lines.addAll(ViolationText.of(mode, result.directory())));
+            result.modes().stream()
+                    .filter(mode -> !mode.met() && !mode.anomalies().isEmpty())
+                    .forEach(mode -> lines.addAll(ViolationText.of(mode, result.directory())));
             lines.add(where(result, seed));
             throw new AssertionFailedError(String.join(System.lineSeparator(), lines));
         }

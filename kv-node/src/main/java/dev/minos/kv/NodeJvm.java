@@ -80,7 +80,8 @@ public final class NodeJvm {
             flags.add(HUGE_PAGES);
         }
         if (HAS_AOT_CACHE) {
-            // RocksDB and Netty would be warned about at every start. The cache needs the same flags in training and use.
+            // RocksDB and Netty would be warned about at every start. The cache needs the same flags in training and
+            // use.
             flags.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
         }
         return flags;

@@ -54,8 +54,7 @@ public final class RecordedLoad {
         Duration recording;
         try (Recorder recorder = Recorder.create(file, () -> System.nanoTime() - origin)) {
             ClientContext shift = new ClientContext(workload, system, recorder, state, Set.of(), Duration.ZERO);
-            try (Clients clients =
-                    Clients.start(shift, List.of(node), new SplittableRandom(seed))) {
+            try (Clients clients = Clients.start(shift, List.of(node), new SplittableRandom(seed))) {
                 Thread.sleep(times.warmUp().toMillis());
                 long before = state.operations();
                 long from = System.nanoTime();

@@ -1,11 +1,11 @@
 package dev.minos.system;
 
-import dev.minos.system.internal.minos.MinosLogRules;
 import dev.minos.fault.RaftControl;
 import dev.minos.kv.store.StoreLimits;
 import dev.minos.system.internal.minos.Memory;
 import dev.minos.system.internal.minos.MinosClient;
 import dev.minos.system.internal.minos.MinosEvents;
+import dev.minos.system.internal.minos.MinosLogRules;
 import dev.minos.system.internal.minos.MinosRaft;
 import dev.minos.system.internal.minos.NodeCommandLine;
 import dev.minos.system.internal.minos.StatusProbe;

@@ -126,7 +126,8 @@ final class ScenarioFileTest {
     void mistakesAreToldWithLineAndSuggestion(String right, String wrong, String sentence) {
         assertTrue(GOOD.contains(right), right);
         FileMistakeException e = assertThrows(
-                FileMistakeException.class, () -> ScenarioReader.read(YamlMap.parse("f.yaml", GOOD.replace(right, wrong)), ReadMode.STANDARD));
+                FileMistakeException.class,
+                () -> ScenarioReader.read(YamlMap.parse("f.yaml", GOOD.replace(right, wrong)), ReadMode.STANDARD));
         assertEquals(sentence, e.getMessage());
     }
 

@@ -193,7 +193,7 @@ public final class WatchPromise {
             if (twice || told.version() < floor || told.version() == watcher.behind) {
                 Operation before = last == null ? told.by() : last.by();
                 convict(
-twice ? "duplicate-event" : "out-of-order-event",
+                        twice ? "duplicate-event" : "out-of-order-event",
                         who(told) + " was told of the " + told.text() + " (version " + told.version() + ")"
                                 + (twice ? " twice" : " after it had been told of everything up to version " + floor),
                         Findings.roles(
@@ -211,7 +211,7 @@ twice ? "duplicate-event" : "out-of-order-event",
             Told before = last.put(told.key(), told);
             if (before != null && before.kind().equals(DELETED) && told.kind().equals(DELETED)) {
                 convict(
-"duplicate-event",
+                        "duplicate-event",
                         who(told) + " was told of the " + told.text() + " at version " + told.version()
                                 + ", which had been gone since version " + before.version(),
                         Findings.roles(before.by(), "was told that it is gone", told.by(), "was told so again"));
@@ -221,7 +221,7 @@ twice ? "duplicate-event" : "out-of-order-event",
                 Operation writer = writersByValue.get(String.valueOf(told.value()));
                 if (writer == null || !told.key().equals(writer.key())) {
                     convict(
-"phantom-event",
+                            "phantom-event",
                             who(told) + " was told of the " + told.text() + ", which nobody wrote",
                             Map.of(told.by(), "told"));
                     return true;
@@ -229,14 +229,14 @@ twice ? "duplicate-event" : "out-of-order-event",
                 if (writer.outcome() == Outcome.FAIL || told.by().completed() < writer.invoked()) {
                     String why = writer.outcome() == Outcome.FAIL ? "definitely failed" : "had not begun then";
                     convict(
-"phantom-event",
+                            "phantom-event",
                             who(told) + " was told of the " + told.text() + ", whose write " + why,
                             Findings.roles(writer, why, told.by(), "was told of it"));
                     return true;
                 }
             } else if (!told.kind().equals(DELETED) || deleter(told) == null) {
                 convict(
-"phantom-event",
+                        "phantom-event",
                         who(told) + " was told of the " + told.text() + ", which nobody asked for",
                         Map.of(told.by(), "told"));
                 return true;
@@ -264,7 +264,7 @@ twice ? "duplicate-event" : "out-of-order-event",
             Known other = known.putIfAbsent(told.place(), new Known(told, told.by()));
             if (other != null && !other.change().isSame(told)) {
                 convict(
-"conflicting-events",
+                        "conflicting-events",
                         who(told) + " was told that version " + told.version() + " is the " + told.text()
                                 + ", another that it is the " + other.change().text(),
                         Findings.roles(other.source(), "was told otherwise", told.by(), "was told this"));
@@ -279,7 +279,7 @@ twice ? "duplicate-event" : "out-of-order-event",
                 roles.put(first.source(), "was told of it at version " + version);
                 roles.put(told.by(), "was told of it at version " + told.version());
                 convict(
-"duplicate-event",
+                        "duplicate-event",
                         who(told) + " was told of the " + told.text() + " at version " + told.version()
                                 + ", and it was told" + " at version " + version + ", too: one write happened twice",
                         roles);
@@ -301,7 +301,7 @@ twice ? "duplicate-event" : "out-of-order-event",
             Long elsewhere = versions.get(value);
             if (there != null && !there.change().isSame(change)) {
                 convict(
-"conflicting-events",
+                        "conflicting-events",
                         "The write of " + value + " to " + write.key() + " was acknowledged as version "
                                 + write.version()
                                 + ", which a watcher was told to be the "
@@ -312,7 +312,7 @@ twice ? "duplicate-event" : "out-of-order-event",
             if (elsewhere != null && elsewhere != write.version()) {
                 Known told = Objects.requireNonNull(known.get(new Place(elsewhere, change.key())));
                 convict(
-"conflicting-events",
+                        "conflicting-events",
                         "The write of " + value + " to " + write.key() + " was acknowledged as version "
                                 + write.version() + ", but a watcher was told of it at version " + elsewhere,
                         Findings.roles(write, "was acknowledged", told.source(), "was told otherwise"));
@@ -370,7 +370,7 @@ twice ? "duplicate-event" : "out-of-order-event",
                 .findFirst()
                 .orElseThrow();
         convict(
-"lost-event",
+                "lost-event",
                 who(later) + " was never told of the " + what + " (version " + version + "), but of version "
                         + later.version() + " behind it",
                 Findings.roles(source, "shows that it happened", later.by(), "was told of what came later"));

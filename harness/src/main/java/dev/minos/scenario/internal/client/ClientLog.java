@@ -85,7 +85,8 @@ public final class ClientLog {
             RecordableValues.require(returned);
         } catch (RuntimeException | Error e) {
             // The request may have been sent.
-            complete(handle, entry, Reply.info("the client threw " + e.getClass().getSimpleName(), null), null);
+            complete(
+                    handle, entry, Reply.info("the client threw " + e.getClass().getSimpleName(), null), null);
             throw e;
         }
         long nanos = System.nanoTime() - asked;

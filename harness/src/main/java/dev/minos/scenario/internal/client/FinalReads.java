@@ -54,7 +54,8 @@ final class FinalReads {
             }
         }
         // A mode that the clients have used is known to work.
-        if (local != null && (shift.system().showsReplicas() || workload.readModes().contains(local))) {
+        if (local != null
+                && (shift.system().showsReplicas() || workload.readModes().contains(local))) {
             Stream.ofNullable(CatchUp.after(shift, () -> difference(local))).forEach(wrong::add);
         }
         return wrong;

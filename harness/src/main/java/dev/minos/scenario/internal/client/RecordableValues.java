@@ -18,8 +18,9 @@ final class RecordableValues {
         } else if (value instanceof Map<?, ?> map && map.keySet().stream().allMatch(String.class::isInstance)) {
             map.values().forEach(RecordableValues::require);
         } else {
-            throw new IllegalArgumentException("a history cannot hold this " + value.getClass().getName()
-                    + "; record strings, numbers, booleans, lists, and maps with string keys");
+            throw new IllegalArgumentException(
+                    "a history cannot hold this " + value.getClass().getName()
+                            + "; record strings, numbers, booleans, lists, and maps with string keys");
         }
     }
 

@@ -40,7 +40,8 @@ final class Session implements ClientSession, AutoCloseable {
         this.node = node;
     }
 
-    static Session ofClient(ClientContext context, int number, ClientGroup group, String node, SplittableRandom random) {
+    static Session ofClient(
+            ClientContext context, int number, ClientGroup group, String node, SplittableRandom random) {
         Duration timeout = context.workload().timeout();
         return new Session(
                 new Shared(context, number, group, random, timeout, new HashMap<>()), context.log(number), node);

@@ -46,7 +46,8 @@ record Expectations(Map<String, Expectation> byMode, Map<String, String> levels)
 
     private void add(YamlMap expect, String mode, WorkloadKind kind) {
         String word = expect.text(mode);
-        Expectation good = kind.good(mode) == ModeResult.Word.LINEARIZABLE ? Expectation.LINEARIZABLE : Expectation.KEPT;
+        Expectation good =
+                kind.good(mode) == ModeResult.Word.LINEARIZABLE ? Expectation.LINEARIZABLE : Expectation.KEPT;
         String level = word.startsWith(NOT) ? word.substring(NOT.length()) : word;
         if (kind.levels().contains(level)) {
             levels.put(mode, level);
@@ -60,7 +61,8 @@ record Expectations(Map<String, Expectation> byMode, Map<String, String> levels)
             throw expect.mistake(mode, "There is no expectation '" + word + "'." + Suggestion.of(level, known));
         }
         if (expectation.isStrict() && expectation != good) {
-            throw expect.mistake(mode, "'" + mode + "' is no promise of that kind: say " + String.join(", ", known) + ".");
+            throw expect.mistake(
+                    mode, "'" + mode + "' is no promise of that kind: say " + String.join(", ", known) + ".");
         }
         byMode.put(mode, expectation);
     }
@@ -75,11 +77,10 @@ record Expectations(Map<String, Expectation> byMode, Map<String, String> levels)
     }
 
     /** {@code true} means the modes of which anything is expected; else modes by name, one or a list. */
-     Set<String> stopAt(YamlMap yaml) {
+    Set<String> stopAt(YamlMap yaml) {
         if (!yaml.has(STOP) && yaml.truth("endless")) {
             Set<String> strict = new TreeSet<>(byMode.keySet());
-            strict.removeIf(
-                    mode -> !byMode.getOrDefault(mode, Expectation.ANY).isStrict());
+            strict.removeIf(mode -> !byMode.getOrDefault(mode, Expectation.ANY).isStrict());
             return strict;
         }
         if (!yaml.has(STOP)) {

@@ -33,17 +33,21 @@ public record RecordedWorkload(WorkloadKind kind, int keys, Map<String, String> 
         WorkloadKind kind = WorkloadKinds.load().require(run.path("workload").asText(new RegisterWorkload().word()));
         if (!run.path("settings").isEmpty()) {
             try {
-                kind = WorkloadReader.configured(kind, YamlMap.parse("settings", run.path("settings").toString()));
+                kind = WorkloadReader.configured(
+                        kind, YamlMap.parse("settings", run.path("settings").toString()));
             } catch (FileMistakeException e) {
                 throw new IllegalStateException(e.getMessage(), e);
             }
         }
         Map<String, String> levels = new HashMap<>();
-        run.path("levels").properties().forEach(level -> levels.put(level.getKey(), level.getValue().asText()));
+        run.path("levels")
+                .properties()
+                .forEach(level -> levels.put(level.getKey(), level.getValue().asText()));
         Map<String, Guarantee> claims = new HashMap<>();
         for (JsonNode mode : run.path("readModes")) {
             Arrays.stream(Guarantee.values())
-                    .filter(guarantee -> guarantee.text().equals(mode.path("guarantee").asText()))
+                    .filter(guarantee ->
+                            guarantee.text().equals(mode.path("guarantee").asText()))
                     .forEach(guarantee -> claims.put(mode.path("name").asText(), guarantee));
         }
         return new RecordedWorkload(kind, run.path("keys").asInt(), levels, claims);

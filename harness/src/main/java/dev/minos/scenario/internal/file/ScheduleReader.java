@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the faults of a scenario file: its {@code schedule} or its {@code plan}. */
 public final class ScheduleReader {
-    public static final List<String> STEP_KEYS = List.of("wait", "fault", "faults", "for", "pattern", "rest", "hold", "until");
+    public static final List<String> STEP_KEYS =
+            List.of("wait", "fault", "faults", "for", "pattern", "rest", "hold", "until");
 
     /** Says what is wrong with the line of a fault, or null. */
     interface Check {

@@ -42,7 +42,8 @@ public final class WorkloadReader {
     /** @param modes the read modes of the system; null accepts any name */
     public static Workload read(YamlMap yaml, @Nullable List<ReadMode> modes) {
         WorkloadReader reader = new WorkloadReader(kind(yaml), modes);
-        List<ClientGroup> groups = yaml.maps("clients").stream().map(reader::group).toList();
+        List<ClientGroup> groups =
+                yaml.maps("clients").stream().map(reader::group).toList();
         if (groups.isEmpty()) {
             throw yaml.mistake("clients", "There is no client.");
         }
@@ -73,12 +74,15 @@ public final class WorkloadReader {
         } catch (FileMistakeException e) {
             throw e;
         } catch (RuntimeException | Error e) {
-            throw yaml.mistake("kind", "Reading its settings, the workload '" + kind.word() + "' threw " + Thrown.text(e) + ".");
+            throw yaml.mistake(
+                    "kind", "Reading its settings, the workload '" + kind.word() + "' threw " + Thrown.text(e) + ".");
         }
         for (String key : kind.settingKeys()) {
             if (yaml.has(key) && !reported.contains(key)) {
-                throw yaml.mistake(key, "The workload '" + kind.word() + "' does not return '" + key
-                        + "' from settings(), so a replay or a later check would use another value.");
+                throw yaml.mistake(
+                        key,
+                        "The workload '" + kind.word() + "' does not return '" + key
+                                + "' from settings(), so a replay or a later check would use another value.");
             }
         }
         return configured;

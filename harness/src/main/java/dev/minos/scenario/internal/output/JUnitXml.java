@@ -95,10 +95,12 @@ public final class JUnitXml {
 
     /** Some CI servers show only the attribute, and GitLab only the text. */
     private static String element(String name, String message, List<Anomaly> anomalies) {
-        String type = anomalies.isEmpty() ? "" : " type=\"" + escape(anomalies.get(0).name()) + "\"";
+        String type =
+                anomalies.isEmpty() ? "" : " type=\"" + escape(anomalies.get(0).name()) + "\"";
         List<String> lines = new ArrayList<>(List.of(message));
         lines.addAll(AnomalyText.lines(anomalies));
-        return "<" + name + " message=\"" + escape(message) + "\"" + type + ">" + text(String.join("\n", lines)) + "</" + name + ">";
+        return "<" + name + " message=\"" + escape(message) + "\"" + type + ">" + text(String.join("\n", lines)) + "</"
+                + name + ">";
     }
 
     private static String text(String lines) {

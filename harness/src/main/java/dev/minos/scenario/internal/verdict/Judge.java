@@ -32,7 +32,9 @@ public final class Judge {
 
     /** Each mode with its measures. */
     public static List<ModeResult> all(History history, Scenario scenario) {
-        return scenario.workload().modes().stream().map(mode -> one(history, scenario, mode)).toList();
+        return scenario.workload().modes().stream()
+                .map(mode -> one(history, scenario, mode))
+                .toList();
     }
 
     /** Whether some read of this mode has been stale so far: the plainest of all violations. */
@@ -45,10 +47,12 @@ public final class Judge {
         long started = System.nanoTime();
         WorkloadKind kind = scenario.workload().kind();
         CheckOptions options = CheckOptions.defaults().withTimeout(PATIENCE);
-        CheckResult result = WorkloadCheck.check(kind, history, WorkloadCheck.context(scenario.workload(), mode, options));
+        CheckResult result =
+                WorkloadCheck.check(kind, history, WorkloadCheck.context(scenario.workload(), mode, options));
         ModeResult.Size size = size(result, scenario.workload(), millisSince(started));
         Verdict verdict = result.verdict();
-        Measured measured = kind.isOfRegisters() && verdict != null ? Measured.of(history, mode, verdict) : Measured.NOT;
+        Measured measured =
+                kind.isOfRegisters() && verdict != null ? Measured.of(history, mode, verdict) : Measured.NOT;
         boolean isVacuous = kind.isOfRegisters() && Vacuity.ofRegisters(history, mode) != null;
         ModeResult.Word word = switch (result.validity()) {
             case VALID -> kind.good(mode);
@@ -72,12 +76,18 @@ public final class Judge {
     private static ModeResult.Size size(CheckResult result, Workload workload, double millis) {
         Verdict verdict = result.verdict();
         if (verdict == null) {
-            return new ModeResult.Size(result.operations(), workload.keys(), 0, millis, workload.kind().word());
+            return new ModeResult.Size(
+                    result.operations(),
+                    workload.keys(),
+                    0,
+                    millis,
+                    workload.kind().word());
         }
         long violated = verdict.keys().stream()
                 .filter(key -> key.decision() == KeyResult.Decision.VIOLATED)
                 .count();
-        return new ModeResult.Size(verdict.operations(), verdict.keys().size(), (int) violated, millis, verdict.engines());
+        return new ModeResult.Size(
+                verdict.operations(), verdict.keys().size(), (int) violated, millis, verdict.engines());
     }
 
     /** Those of the counterexamples that are shown; without counterexamples, the first few of every name. */
@@ -121,9 +131,7 @@ public final class Judge {
                     return NOT;
                 }
                 CheckOptions options = CheckOptions.defaults().withTimeout(MEASURING);
-                return new Measured(
-                        StaleCount.of(reads, mode),
-                        Consistency.measure(mode, reads, options, verdict));
+                return new Measured(StaleCount.of(reads, mode), Consistency.measure(mode, reads, options, verdict));
             } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
                 return NOT;
             }

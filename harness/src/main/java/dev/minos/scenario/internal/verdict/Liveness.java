@@ -91,8 +91,9 @@ public final class Liveness {
      * @param knownFromNanos from when on {@code faults} is complete; earlier time is not judged
      */
     List<LivenessViolation> takeEnded(List<FaultTimeline.Span> faults, long knownFromNanos) {
-        List<LivenessViolation> stalls =
-                gaps.stream().flatMap(gap -> stallsIn(gap, faults, knownFromNanos)).toList();
+        List<LivenessViolation> stalls = gaps.stream()
+                .flatMap(gap -> stallsIn(gap, faults, knownFromNanos))
+                .toList();
         gaps.clear();
         return stalls;
     }

@@ -200,7 +200,8 @@ public final class RunningTally {
     /** So far, in a few words. */
     public synchronized String text() {
         List<Window> recent = recent();
-        long withoutTraffic = idle + recent.stream().filter(RunningTally::isIdle).count();
+        long withoutTraffic =
+                idle + recent.stream().filter(RunningTally::isIdle).count();
         long slowest = recent.stream()
                 .mapToLong(window -> window.recovery().slowestNanos())
                 .reduce(slowestRecoveryNanos, Math::max);

@@ -37,14 +37,23 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
 
     /** The same of a run that was ended at this moment: a fault that was cut short left no time that a store must use. */
     Traffic stoppedAt(long nanos) {
-        return new Traffic(whole, windows.stream().map(window -> stoppedAt(window, nanos)).toList());
+        return new Traffic(
+                whole, windows.stream().map(window -> stoppedAt(window, nanos)).toList());
     }
 
     private static Window stoppedAt(Window window, long nanos) {
         if (window.left() != Window.Left.A_SERVING_MAJORITY || window.toNanos() < nanos) {
             return window;
         }
-        return new Window(window.id(), window.fault(), window.fromNanos(), window.toNanos(), window.traffic(), Window.Left.A_MAJORITY, window.recovery(), window.nodeLocalModes());
+        return new Window(
+                window.id(),
+                window.fault(),
+                window.fromNanos(),
+                window.toNanos(),
+                window.traffic(),
+                Window.Left.A_MAJORITY,
+                window.recovery(),
+                window.nodeLocalModes());
     }
 
     /** What keeps the run from showing anything, a sentence each. */
@@ -61,8 +70,8 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
         if (scenario.plan().steps().isEmpty()) {
             for (Window window : windows) {
                 untried(List.of(window))
-                        .forEach(kind -> gaps.add(
-                                "while '" + window.fault() + "' was in force, no client tried a " + name(kind, scenario)));
+                        .forEach(kind -> gaps.add("while '" + window.fault() + "' was in force, no client tried a "
+                                + name(kind, scenario)));
             }
         } else if (!windows.isEmpty()) {
             // Faults overlap: whoever waited for an answer all the time, because of others, had no turn for each kind.
@@ -70,7 +79,9 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
                     .filter(window -> window.traffic().values().stream().allMatch(counts -> counts.invocations() == 0))
                     .forEach(window ->
                             gaps.add("while '" + window.fault() + "' was in force, no client tried anything"));
-            untried(windows).forEach(kind -> gaps.add("while any fault was in force, no client tried a " + name(kind, scenario)));
+            untried(windows)
+                    .forEach(kind ->
+                            gaps.add("while any fault was in force, no client tried a " + name(kind, scenario)));
         }
         List<Window> answerable = windows.stream()
                 .filter(window -> window.left() != Window.Left.NO_MAJORITY)
@@ -84,14 +95,16 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
         List<String> local = whole.keySet().stream()
                 .filter(kind -> scenario.workload().role(kind) == ReadMode.Role.NODE_LOCAL)
                 .toList();
-        List<String> telling = whole.keySet().stream().filter(kind -> !local.contains(kind)).toList();
+        List<String> telling =
+                whole.keySet().stream().filter(kind -> !local.contains(kind)).toList();
         if (wasTime && !telling.isEmpty() && telling.stream().noneMatch(kind -> succeeded(kind, answerable))) {
             String what = local.isEmpty() ? "no request" : "nothing but " + String.join(" and ", local) + " reads";
             gaps.add(what + " succeeded while any fault was in force");
         } else if (!serving.isEmpty()) {
             telling.stream()
                     .filter(kind -> matters(kind, scenario) && !succeeded(kind, answerable))
-                    .forEach(kind -> gaps.add("no " + name(kind, scenario) + " succeeded while any fault was in force"));
+                    .forEach(
+                            kind -> gaps.add("no " + name(kind, scenario) + " succeeded while any fault was in force"));
         }
         return gaps;
     }
@@ -132,6 +145,8 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
 
     /** One operation of this kind, such as {@code write} or {@code strong read}. */
     private static String name(String kind, Scenario scenario) {
-        return kind.equals(Workload.WRITE) ? kind : scenario.workload().title(kind).replaceFirst("s$", "");
+        return kind.equals(Workload.WRITE)
+                ? kind
+                : scenario.workload().title(kind).replaceFirst("s$", "");
     }
 }

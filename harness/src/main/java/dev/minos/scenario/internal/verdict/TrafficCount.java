@@ -51,7 +51,8 @@ public final class TrafficCount {
             events.add(new Event(fault.fromNanos(), () -> count.began(fault, fault.fromNanos())));
             events.add(new Event(fault.toNanos(), () -> count.healed(fault.id(), fault.toNanos())));
         }
-        Completion.of(history, endNanos).forEach(one -> events.add(new Event(one.position(), () -> count.completed(one))));
+        Completion.of(history, endNanos)
+                .forEach(one -> events.add(new Event(one.position(), () -> count.completed(one))));
         // The sort is stable: a fault precedes the completions of the same instant.
         events.sort(Comparator.comparingLong(Event::nanos));
         events.forEach(event -> event.count().run());
@@ -64,8 +65,7 @@ public final class TrafficCount {
 
     void began(FaultTimeline.Span fault, long nowNanos) {
         hasSeenFault = true;
-        windows.values()
-                .forEach(window -> window.services.values().forEach(service -> service.interrupted(nowNanos)));
+        windows.values().forEach(window -> window.services.values().forEach(service -> service.interrupted(nowNanos)));
         windows.put(fault.id(), new FaultWindow(fault));
     }
 
@@ -184,17 +184,19 @@ public final class TrafficCount {
             long[] count = Objects.requireNonNull(byKind.get(operation.kind()));
             count[0]++;
             if (withOutcome) {
-                count[switch (operation.outcome()) {
-                    case OK -> 1;
-                    case FAIL -> 2;
-                    case INFO -> 3;
-                }]++;
+                count[
+                        switch (operation.outcome()) {
+                            case OK -> 1;
+                            case FAIL -> 2;
+                            case INFO -> 3;
+                        }]++;
             }
         }
 
         Map<String, Window.Counts> counts() {
             Map<String, Window.Counts> counts = new LinkedHashMap<>();
-            byKind.forEach((kind, count) -> counts.put(kind, new Window.Counts(count[0], count[1], count[2], count[3])));
+            byKind.forEach(
+                    (kind, count) -> counts.put(kind, new Window.Counts(count[0], count[1], count[2], count[3])));
             return counts;
         }
     }

@@ -38,7 +38,9 @@ public final class Verdicts {
                 return new Said(conclusion, first, lost.sentence() + " " + sentence);
             }
             return new Said(
-                    Conclusion.VIOLATED, Cause.LOST_WRITES, lost.sentence() + (conclusion == Conclusion.EXPECTED ? "" : " " + sentence));
+                    Conclusion.VIOLATED,
+                    Cause.LOST_WRITES,
+                    lost.sentence() + (conclusion == Conclusion.EXPECTED ? "" : " " + sentence));
         }
 
         /** The same of a run that was judged while it went on: then two judgements must agree. */
@@ -106,7 +108,9 @@ public final class Verdicts {
         }
         if (interrupted) {
             return new Said(
-                    Conclusion.UNKNOWN, Cause.INTERRUPTED, "The run was stopped before its end; nothing wrong was seen until then.");
+                    Conclusion.UNKNOWN,
+                    Cause.INTERRUPTED,
+                    "The run was stopped before its end; nothing wrong was seen until then.");
         }
         if (!found.troubles().isEmpty()) {
             return new Said(Conclusion.FAILED, Cause.TESTBED_FAILURE, sentence(String.join("; ", found.troubles())));
@@ -118,7 +122,10 @@ public final class Verdicts {
         }
         for (ModeResult mode : modes) {
             if (!mode.met()) {
-                return new Said(Conclusion.VIOLATED, Cause.VIOLATION_NOT_SHOWN, notShown(scenario.workload(), mode, traffic.windows()));
+                return new Said(
+                        Conclusion.VIOLATED,
+                        Cause.VIOLATION_NOT_SHOWN,
+                        notShown(scenario.workload(), mode, traffic.windows()));
             }
         }
         return new Said(Conclusion.EXPECTED, Cause.NONE, expected(scenario.workload(), modes));
@@ -158,7 +165,10 @@ public final class Verdicts {
     private static String stopped(OnlineResult.Stop stop, long begunNanos) {
         double seconds = Duration.ofNanos(stop.nanos() - begunNanos).toMillis() / 1e3;
         return String.format(
-                Locale.ROOT, "It was ended %.1f s after its clients began, at a violation by %s reads.", seconds, stop.mode());
+                Locale.ROOT,
+                "It was ended %.1f s after its clients began, at a violation by %s reads.",
+                seconds,
+                stop.mode());
     }
 
     /** What keeps a run without violation from meaning anything. */
@@ -177,14 +187,15 @@ public final class Verdicts {
     }
 
     private static String notShown(Workload workload, ModeResult mode, List<Window> windows) {
-        return "This scenario is to show a violation by " + workload.title(mode.mode()) + " and could not: none was seen in " + windows.size()
-                + " fault windows.";
+        return "This scenario is to show a violation by " + workload.title(mode.mode())
+                + " and could not: none was seen in " + windows.size() + " fault windows.";
     }
 
     private static String expected(Workload workload, List<ModeResult> modes) {
         List<String> parts = new ArrayList<>();
         for (ModeResult mode : modes) {
-            String good = workload.levels().getOrDefault(mode.mode(), workload.kind().good(mode.mode()).text());
+            String good = workload.levels()
+                    .getOrDefault(mode.mode(), workload.kind().good(mode.mode()).text());
             parts.add(workload.title(mode.mode()) + ": "
                     + (mode.verdict() == ModeResult.Word.VIOLATED
                             ? "not " + good

@@ -44,7 +44,11 @@ public final class WorkloadCheck {
 
     /** The checker's result, or unknown. */
     public static CheckResult check(WorkloadKind kind, History history, CheckContext context) {
-        return check(kind, history, context, context.options().timeout().multipliedBy(2).plus(GRACE));
+        return check(
+                kind,
+                history,
+                context,
+                context.options().timeout().multipliedBy(2).plus(GRACE));
     }
 
     static CheckResult check(WorkloadKind kind, History history, CheckContext context, Duration limit) {

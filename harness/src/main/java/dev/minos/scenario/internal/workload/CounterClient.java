@@ -43,8 +43,7 @@ final class CounterClient implements WorkloadClients.Client {
         String mode = kind.mode();
         if (mode != null) {
             Request read = new Request.Read(key, mode);
-            return session.record(
-                    ClientSession.Invocation.of(read), () -> session.send(read), CounterWorkload::number);
+            return session.record(ClientSession.Invocation.of(read), () -> session.send(read), CounterWorkload::number);
         }
         long amount = session.random().nextBoolean() ? 1 : -1;
         ClientSession.Invocation entry = new ClientSession.Invocation("add", key, amount, null);

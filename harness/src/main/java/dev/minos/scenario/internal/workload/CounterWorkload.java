@@ -108,6 +108,7 @@ public record CounterWorkload() implements WorkloadKind {
     @Override
     public CheckResult check(History history, CheckContext context) {
         CheckOptions options = context.options().withModel(Models.named("counter"));
-        return CheckResult.of(ReadsPromise.judge(history, context.mode(), options), example -> Anomaly.of("wrong-count", example));
+        return CheckResult.of(
+                ReadsPromise.judge(history, context.mode(), options), example -> Anomaly.of("wrong-count", example));
     }
 }

@@ -106,8 +106,7 @@ final class SetClient implements WorkloadClients.Client {
     }
 
     private Reply read(String set, String mode, Known known) {
-        Reply reply = session.record(
-                entry(set, mode), () -> whole(session.send(page(set, mode))), SetClient::elements);
+        Reply reply = session.record(entry(set, mode), () -> whole(session.send(page(set, mode))), SetClient::elements);
         Reply.Page page = reply.page();
         if (page != null && reply.outcome() == Outcome.OK) {
             known.read(page.items().stream().map(Reply.Item::value).toList());

@@ -37,12 +37,12 @@ final class WatchClients implements WorkloadClients {
         String last = WatchWorkload.PREFIX + "end";
         Request.Write write = new Request.Write(last, "end");
         Retries store = new Retries(run, session);
-        if (!session.record(ClientSession.Invocation.of(write), () -> store.once(write), Reply::value).decided()) {
+        if (!session.record(ClientSession.Invocation.of(write), () -> store.once(write), Reply::value)
+                .decided()) {
             return List.of("with everything healed, no write is acknowledged");
         }
         for (Watcher watcher : watchers) {
-            if (!watcher.goOnUntil(
-                    last, System.nanoTime() + run.settleWithin().toNanos())) {
+            if (!watcher.goOnUntil(last, System.nanoTime() + run.settleWithin().toNanos())) {
                 wrong.add("with everything healed, the watch of client " + watcher.number()
                         + " was not told of the last write within "
                         + run.settleWithin().toSeconds() + " s; it stands at "

@@ -76,9 +76,7 @@ final class Watcher implements WorkloadClients.Client {
     /** Goes on when no client works any more; whether it was told of this key before the deadline. */
     boolean goOnUntil(String key, long deadlineNanos) throws InterruptedException {
         awaited = key;
-        while (!key.equals(seenLast)
-                && System.nanoTime() < deadlineNanos
-                && !run.isInterrupted()) {
+        while (!key.equals(seenLast) && System.nanoTime() < deadlineNanos && !run.isInterrupted()) {
             if (batch().outcome() != Outcome.OK) {
                 Thread.sleep(AFTER_FAILURE.toMillis());
             }
@@ -94,25 +92,28 @@ final class Watcher implements WorkloadClients.Client {
         ClientSession.Invocation entry =
                 new ClientSession.Invocation(WatchPromise.WATCH, WatchWorkload.PREFIX, cursor, WatchPromise.WATCH);
         boolean[] forgotten = new boolean[1];
-        Reply reply = session.at(asked).record(
-                entry,
-                () -> {
-                    try {
-                        listen(told, asked);
-                        return Reply.ok(null, -1, asked);
-                    } catch (EventStream.ForgottenException e) {
-                        forgotten[0] = true;
-                        return told.isEmpty() ? Reply.fail(WatchPromise.FORGOTTEN, asked) : Reply.ok(null, -1, asked);
-                    } catch (IOException e) {
-                        String why = e.getMessage() == null ? e.toString() : e.getMessage();
-                        leave();
-                        return told.isEmpty() ? Reply.fail(why, asked) : Reply.ok(null, -1, asked);
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                        return Reply.fail("interrupted", asked);
-                    }
-                },
-                done -> told);
+        Reply reply = session.at(asked)
+                .record(
+                        entry,
+                        () -> {
+                            try {
+                                listen(told, asked);
+                                return Reply.ok(null, -1, asked);
+                            } catch (EventStream.ForgottenException e) {
+                                forgotten[0] = true;
+                                return told.isEmpty()
+                                        ? Reply.fail(WatchPromise.FORGOTTEN, asked)
+                                        : Reply.ok(null, -1, asked);
+                            } catch (IOException e) {
+                                String why = e.getMessage() == null ? e.toString() : e.getMessage();
+                                leave();
+                                return told.isEmpty() ? Reply.fail(why, asked) : Reply.ok(null, -1, asked);
+                            } catch (InterruptedException e) {
+                                Thread.currentThread().interrupt();
+                                return Reply.fail("interrupted", asked);
+                            }
+                        },
+                        done -> told);
         if (forgotten[0]) {
             long operations = run.operations();
             if (operations < run.system().watchHistory()) {
@@ -168,7 +169,8 @@ final class Watcher implements WorkloadClients.Client {
             cursor = String.valueOf(reply.version());
             Reply.Page shown = reply.page();
             // What is listed already is told no more.
-            if (shown != null && shown.items().stream().anyMatch(item -> item.key().equals(awaited))) {
+            if (shown != null
+                    && shown.items().stream().anyMatch(item -> item.key().equals(awaited))) {
                 seenLast = awaited;
             }
         }

@@ -89,7 +89,8 @@ public final class WorkloadKinds {
         if (other != null) {
             rejected.put(
                     word,
-                    "Two workloads are named '" + word + "': " + other.getClass().getName() + " and " + type
+                    "Two workloads are named '" + word + "': "
+                            + other.getClass().getName() + " and " + type
                             + ". Rename one, or remove it from the class path.");
         } else if (defect != null) {
             rejected.putIfAbsent(word, "The workload '" + word + "' (" + type + ") is invalid: " + defect + ".");

@@ -34,8 +34,7 @@ public final class Findings {
     }
 
     /** Some operations of it that cannot be; each with what it does in this. */
-    public void bad(
-            String object, int operations, String anomaly, String sentence, Map<Operation, String> roles) {
+    public void bad(String object, int operations, String anomaly, String sentence, Map<Operation, String> roles) {
         List<Operation> involved = roles.keySet().stream()
                 .sorted(Comparator.comparingInt(Operation::invoked))
                 .toList();

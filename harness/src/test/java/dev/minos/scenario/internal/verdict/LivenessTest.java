@@ -61,10 +61,7 @@ final class LivenessTest {
             tally.completed("write", isServed ? OK : FAIL, i * tick - 1, i * tick);
         }
         Map<String, Long> expected = Map.of("write", 20 * tick - 200);
-        assertEquals(
-                expected,
-                window(builder.build(), 60 * tick).recovery()
-                        .afterNanos());
+        assertEquals(expected, window(builder.build(), 60 * tick).recovery().afterNanos());
         assertEquals(expected, tally.traffic().windows().get(0).recovery().afterNanos());
     }
 
@@ -88,7 +85,9 @@ final class LivenessTest {
     }
 
     private static Window window(History history, long endNanos) {
-        return TrafficCount.of(history, NODES, List.of(KILL), WORKLOAD, endNanos).windows().get(0);
+        return TrafficCount.of(history, NODES, List.of(KILL), WORKLOAD, endNanos)
+                .windows()
+                .get(0);
     }
 
     private static List<LivenessViolation> stalls(List<FaultTimeline.Span> faults, Duration bound) {

@@ -40,7 +40,9 @@ final class VacuityTest {
         read("stale", List.of());
         assertNull(Vacuity.ofWrites(builder.build(), "add"::equals));
         assertNull(Vacuity.ofReads(builder.build(), "consistent", "add"::equals));
-        assertEquals("no stale read returned an acknowledged write", Vacuity.ofReads(builder.build(), "stale", "add"::equals));
+        assertEquals(
+                "no stale read returned an acknowledged write",
+                Vacuity.ofReads(builder.build(), "stale", "add"::equals));
     }
 
     private void read(String mode, @Nullable Object result) {

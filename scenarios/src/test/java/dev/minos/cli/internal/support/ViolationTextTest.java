@@ -15,7 +15,13 @@ class ViolationTextTest {
     @Test
     void evidenceIsPrintedWithoutAHistoryButNotForAModeThatAllowsAnything(@TempDir Path directory) {
         assertEquals(
-                List.of("", "  in scan:", "  read-skew: The total was 97.", "    - it saw 47 (#4)", "  refuted: serializable", ""),
+                List.of(
+                        "",
+                        "  in scan:",
+                        "  read-skew: The total was 97.",
+                        "    - it saw 47 (#4)",
+                        "  refuted: serializable",
+                        ""),
                 ViolationText.lines(
                         List.of(violated("cached", Expectation.ANY), violated("scan", Expectation.KEPT)), directory));
     }
@@ -23,7 +29,15 @@ class ViolationTextTest {
     private static ModeResult violated(String mode, Expectation expectation) {
         Anomaly anomaly = Anomaly.of("read-skew", "The total was 97.", new Anomaly.Evidence("it saw 47", List.of(4)));
         return new ModeResult(
-                mode, ModeResult.Word.VIOLATED, expectation, new ModeResult.Size(1, 0, 0, 0, ""), null, List.of(), null, null,
-                List.of(anomaly), Map.of("refuted", List.of("serializable")));
+                mode,
+                ModeResult.Word.VIOLATED,
+                expectation,
+                new ModeResult.Size(1, 0, 0, 0, ""),
+                null,
+                List.of(),
+                null,
+                null,
+                List.of(anomaly),
+                Map.of("refuted", List.of("serializable")));
     }
 }

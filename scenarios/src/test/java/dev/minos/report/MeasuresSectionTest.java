@@ -1,4 +1,4 @@
-package dev.minos.report.internal.section;
+package dev.minos.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,10 +10,12 @@ import dev.minos.checker.measure.Consistency;
 import dev.minos.history.History;
 import dev.minos.report.internal.data.Timing;
 import dev.minos.report.internal.data.VerdictFile;
+import dev.minos.report.internal.section.MeasuresSection;
 import dev.minos.scenario.MeasuresJson;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
+/** Here, because it needs both the harness, which writes the measures, and the report, which reads them. */
 final class MeasuresSectionTest {
     @Test
     void everyMeasureOfAModeStandsInItsRow() throws IOException {
