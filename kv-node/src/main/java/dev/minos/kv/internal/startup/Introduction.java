@@ -182,7 +182,8 @@ public final class Introduction implements AutoCloseable {
             isData |= answered.getValue().data() && !ClusterAdmission.isJustRestored(answered.getValue());
         }
         int majority = size / 2 + 1;
-        int needed = Math.min(isData ? majority : majority - 1, others.size());
+        // Never none: a listener that has not met its only voter would not trust that voter's disk later.
+        int needed = Math.max(1, Math.min(isData ? majority : majority - 1, others.size()));
         if (answers.size() < needed) {
             return false;
         }

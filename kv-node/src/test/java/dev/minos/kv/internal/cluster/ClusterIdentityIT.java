@@ -23,6 +23,18 @@ final class ClusterIdentityIT {
     Path directory;
 
     @Test
+    void aListenerThatStartsBeforeItsOnlyVoterBecomesPartOfTheCluster() throws Exception {
+        try (TestCluster cluster = TestCluster.prepare(directory, 2, "--listeners", "n2")) {
+            cluster.launch("n2");
+            cluster.await("n2 to listen", () -> cluster.get("n2", "/identity").statusCode() == 200);
+            cluster.launch("n1");
+            cluster.put("k", "1");
+            cluster.awaitStale("n2", "k", "1");
+            assertEquals(cluster.clusterId("n1"), cluster.clusterId("n2"));
+        }
+    }
+
+    @Test
     void aJoinWithoutHttpIsRefusedForAForeignNodeAndCompleteForAnEmptyOne() throws Exception {
         try (TestCluster cluster = TestCluster.prepare(directory, 3)) {
             for (String id : List.of("n1", "n3")) {
