@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeAppender extends GrpcLogAppender {
     private static final long COMMIT_INFO_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long IDLE_WAIT_MILLIS = 5;
 
     private final Observers.Group group;
     private final ClusterIdentity identity;
@@ -39,6 +40,7 @@ public final class NodeAppender extends GrpcLogAppender {
     private final AppenderSignal signal = new AppenderSignal();
     private volatile boolean isNewListener;
     private volatile boolean sendsSnapshot;
+    private boolean hadNothingToSend;
     private long commitInfoDueNanos = System.nanoTime();
 
     private NodeAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower, Observers observers) {
@@ -103,6 +105,12 @@ public final class NodeAppender extends GrpcLogAppender {
         }
     }
 
+    /** Without a stream to the follower and without entries, Ratis would spin until the next heartbeat is due. */
+    @Override
+    public long getWaitTimeMs() {
+        return Math.max(super.getWaitTimeMs(), hadNothingToSend ? IDLE_WAIT_MILLIS : 0);
+    }
+
     private boolean hasWork() {
         try {
             return shouldSendAppendEntries();
@@ -116,6 +124,7 @@ public final class NodeAppender extends GrpcLogAppender {
             throws RaftLogIOException {
         sendsSnapshot = false;
         AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+        hadNothingToSend = request == null;
         if (request == null) {
             return null;
         }
