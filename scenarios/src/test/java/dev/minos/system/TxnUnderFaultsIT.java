@@ -15,6 +15,7 @@ import dev.minos.fault.Injector;
 import dev.minos.history.History;
 import dev.minos.history.Recorder;
 import dev.minos.kv.client.KvClient;
+import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +26,6 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
@@ -136,16 +136,14 @@ class TxnUnderFaultsIT {
     }
 
     private void await(String what, BooleanSupplier condition) throws Exception {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!condition.getAsBoolean()) {
+        Await.until(what, PATIENCE, () -> {
             for (Future<?> client : clients) {
                 if (client.isDone()) {
                     client.get();
                 }
             }
-            assertTrue(System.nanoTime() - deadline < 0, "timed out waiting for " + what);
-            TimeUnit.MILLISECONDS.sleep(20);
-        }
+            return condition.getAsBoolean();
+        });
     }
 
     private static void assertLinearizable(History history, Model<?> model) {
