@@ -8,7 +8,7 @@ workload:
   clients:
     # Each group has clients at every node, and they stay with their node whatever happens to it.
     - count: 6
-      rate: 50
+      rate: 60
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}
     - count: 3
       rate: 30

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -138,16 +139,28 @@ public final class FastFailover extends Chore {
         return votes ? before : -1;
     }
 
-    /** Whether somebody says that there is nobody; silence says nothing. */
+    /**
+     * Whether no process listens at the address; silence proves nothing. A TCP proxy in front of a dead process accepts the
+     * connection and then closes it, whereas a node sends its HTTP/2 settings or waits for the TLS handshake.
+     */
     static boolean isRefused(InetSocketAddress address) {
         try (Socket knock = new Socket()) {
             // A name is looked up again, since an address that was unresolved once stays so.
             knock.connect(new InetSocketAddress(address.getHostString(), address.getPort()), KNOCK_MILLIS);
-            return false;
+            knock.setSoTimeout(KNOCK_MILLIS);
+            return isClosed(knock);
         } catch (ConnectException refused) {
             return true;
         } catch (IOException silent) {
             return false;
+        }
+    }
+
+    private static boolean isClosed(Socket socket) throws IOException {
+        try {
+            return socket.getInputStream().read() < 0;
+        } catch (SocketException reset) {
+            return true;
         }
     }
 
