@@ -84,7 +84,7 @@ public record Anomaly(String name, String description, List<Evidence> evidence) 
     private static String nameOf(Counterexample.Kind kind) {
         return switch (kind) {
             case STALE_READ -> "stale-read";
-            case LOST_WRITE -> "lost-write";
+            case LOST_WRITE -> "missed-write";
             case RESURRECTED_VALUE -> "resurrected-value";
             case VALUE_FROM_NOWHERE -> "unwritten-value";
             case READ_FROM_THE_FUTURE -> "future-read";

@@ -21,7 +21,7 @@ public final class AnomalyText {
 
     private AnomalyText() {}
 
-    /** "anomaly: stale-read", or "anomalies: stale-read (3), lost-write". */
+    /** "anomaly: stale-read", or "anomalies: stale-read (3), missed-write". */
     public static String names(List<Anomaly> anomalies) {
         return (anomalies.size() == 1 ? "anomaly: " : "anomalies: ")
                 + plain(byName(anomalies).values().stream()
