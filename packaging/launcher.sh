@@ -69,11 +69,11 @@ launch() {
   if [[ ${1:-} == node && ${2:-} != help ]]; then # straight to the node, which halves its start-up time
     main=dev.minos.kv.NodeMain
     archive=$nodes
-    options+=(-Xms64m -Xmx256m -XX:+ExitOnOutOfMemoryError) # what docs/operating.md advises
+    options+=(-Xms64m -Xmx256m -XX:+ExitOnOutOfMemoryError) # what docs/reference/node.md advises
     shift
   fi
   # The optimizing compiler would take a tenth of two cores and more from the nodes, for the code of clients that mostly wait.
-  # With 200 times the usual thresholds for calls it still gets the checker's loops (docs/benchmarks.md, `bench testbed`).
+  # With 200 times the usual thresholds for calls it still gets the checker's loops (docs/evidence/benchmarks.md, `bench testbed`).
   if [[ ${1:-} =~ ^(run|replay|shrink)$ || "${1:-} ${2:-}" == "bench testbed" ]]; then
     options+=(-XX:Tier4InvocationThreshold=1000000 -XX:Tier4MinInvocationThreshold=120000 -XX:Tier4CompileThreshold=3000000)
   fi

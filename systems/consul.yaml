@@ -1,6 +1,6 @@
 # Consul's key-value store. It compares indexes and not values, so nothing of it is a compare-and-set of values.
 #   ./minos run --system consul isolated-leader
-# Tested with Consul 1.7.3; docs/track-record.md has what was found in it.
+# Tested with Consul 1.7.3; docs/findings/README.md has what was found in it.
 name: consul
 description: Consul's key-value store in its three consistency modes.
 network: namespace

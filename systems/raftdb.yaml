@@ -1,5 +1,5 @@
 # raftdb, the course's store: the first node bootstraps, the others join it. A key that was never written reads as "".
-# Run by hand, not by Minos' own tests. A DELETE of it is done twice, which shows without any fault (docs/track-record.md).
+# Run by hand, not by Minos' own tests. A DELETE of it is done twice, which shows without any fault (docs/findings/README.md).
 name: raftdb
 description: raftdb in its three read levels.
 network: namespace

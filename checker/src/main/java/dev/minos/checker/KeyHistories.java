@@ -23,7 +23,7 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates the keys of a recorded history of a register model into normal form (docs/deciding.md, "Normal form").
+ * Translates the keys of a recorded history of a register model into normal form (docs/design/checker.md, "Normal form").
  * Linear in the key's operations. One thread; each deciding thread has its own.
  */
 public final class KeyHistories {

@@ -129,7 +129,7 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--measure",
             description = "Say as well how far each mode is from linearizable: staleness, delta, gamma, k, sequential"
-                    + " consistency, session guarantees, lost writes (docs/measures.md; register models).")
+                    + " consistency, session guarantees, lost writes (docs/design/measures.md; register models).")
     private boolean measure;
 
     @Option(

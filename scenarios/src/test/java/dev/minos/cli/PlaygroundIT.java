@@ -48,7 +48,7 @@ final class PlaygroundIT {
 
     /** Experiment N of the page: the command that starts the cluster, the commands, and what they print. */
     private static List<String> experiment(int number) throws IOException {
-        String page = Files.readString(Path.of("../docs/playground.md"));
+        String page = Files.readString(Path.of("../docs/guides/playground.md"));
         String section = page.substring(page.indexOf("\n## " + number + ". "));
         int next = section.indexOf("\n## ", 4);
         List<String> blocks = new ArrayList<>();
@@ -56,7 +56,7 @@ final class PlaygroundIT {
         while (block.find()) {
             blocks.add(block.group(2));
         }
-        assertEquals(3, blocks.size(), () -> "experiment " + number + " of docs/playground.md");
+        assertEquals(3, blocks.size(), () -> "experiment " + number + " of docs/guides/playground.md");
         return blocks;
     }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The way in: what consistency did clients get, per read mode, short of (or up to) linearizability? Immutable.
  *
- * <p>Each mode is measured on everything that is not a read and the reads of that mode. docs/measures.md explains every
+ * <p>Each mode is measured on everything that is not a read and the reads of that mode. docs/design/measures.md explains every
  * measure with a drawn history. A linearizable history measures perfect in all of them.
  *
  * @param modes in alphabetical order; a single one without a name if no read names its mode

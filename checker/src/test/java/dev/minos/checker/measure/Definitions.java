@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What docs/measures.md says of sessions and losses, word by word and in the dumbest way; of one key. */
+/** What docs/design/measures.md says of sessions and losses, word by word and in the dumbest way; of one key. */
 public final class Definitions {
     private static final int NEVER = History.NEVER;
     private static final int BEFORE_ALL = -1;

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the description of a system from YAML; {@code systems/README.md} explains every line of it, and its schema is
+ * Reads the description of a system from YAML; {@code docs/reference/system.md} explains every line of it, and its schema is
  * {@code systems/system.schema.json}.
  */
 public final class SystemFile {

@@ -5,7 +5,7 @@ import dev.minos.bugs.Place;
 import dev.minos.bugs.PlantedBug;
 import net.bytebuddy.asm.Advice;
 
-/** What Ratis 3.3.0 does itself, though only now and then (docs/track-record.md). */
+/** What Ratis 3.3.0 does itself, though only now and then (docs/findings/README.md). */
 public final class UnconfirmedReadIndex extends PlantedBug {
     public UnconfirmedReadIndex() {
         super(

@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
         name = "bench",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        description = "Measures speed (docs/benchmarks.md).",
+        description = "Measures speed (docs/evidence/benchmarks.md).",
         subcommands = {KvBenchCommand.class, NetworkBenchCommand.class, TestbedBenchCommand.class})
 public final class BenchCommand implements Runnable {
     @Spec

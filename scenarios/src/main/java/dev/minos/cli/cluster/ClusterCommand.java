@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
         name = "cluster",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        description = "A cluster on this machine, to work or to play with (docs/playground.md).",
+        description = "A cluster on this machine, to work or to play with (docs/guides/playground.md).",
         subcommands = {UpCommand.class, StatusCommand.class, DownCommand.class, FaultCommand.class})
 public final class ClusterCommand implements Runnable {
     @Spec

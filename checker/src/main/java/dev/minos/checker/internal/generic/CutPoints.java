@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Moments at which one state only is possible: everything before may be replaced by it. Operations take effect just in
  * time, as in {@link ModelSearch}: when one completes, it has taken effect, and what had to before it. If all ways to get
  * there lead to the same state, then the rest of a linearization is one from that state on; so what is violated from
- * there on convicts the whole. docs/deciding.md, "Small counterexamples", has the proof.
+ * there on convicts the whole. docs/design/checker.md, "Small counterexamples", has the proof.
  */
 public final class CutPoints<S> {
     /** One way in which everything so far can have happened: which operations under way and unanswered took effect. */

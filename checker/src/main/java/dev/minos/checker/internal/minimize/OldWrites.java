@@ -15,7 +15,7 @@ import java.util.Arrays;
  * The move that drops blind writes and deletes whose effect nobody can have noticed: behind such a w comes a kept mutator
  * m that demands neither w's value nor a difference, and everything that does demand one of these completed before w
  * began or began after m was answered. Then in every linearization nothing between w and the next mutator looks for what
- * w set, and without w it is one still. docs/deciding.md, "Small counterexamples".
+ * w set, and without w it is one still. docs/design/checker.md, "Small counterexamples".
  *
  * <p>Of the writers of a value that somebody demands one is left, for people: it was written, but before.
  */

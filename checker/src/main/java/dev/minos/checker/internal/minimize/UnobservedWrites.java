@@ -13,7 +13,7 @@ import java.util.Arrays;
  * Drops blind writes and deletes without which a history is linearizable if, and only if, it was: behind such a w comes a
  * kept blind mutator m, and everything that demands anything completed before w began or began after m was answered. So
  * what happens between two operations that look shrinks to a few writes, and what they prove is not lost, as it may be with
- * {@link OldWrites}. docs/deciding.md, "Small counterexamples". Linear.
+ * {@link OldWrites}. docs/design/checker.md, "Small counterexamples". Linear.
  */
 final class UnobservedWrites {
     private final SubHistory fates;

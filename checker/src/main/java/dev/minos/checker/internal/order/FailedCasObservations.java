@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Negative observations, "the state was not x", of which most are decided by counting: they hold in every
- * linearization, and the guard can go, or in none (docs/deciding.md, "Refusals"). Near-linear.
+ * linearization, and the guard can go, or in none (docs/design/checker.md, "Refusals"). Near-linear.
  */
 public final class FailedCasObservations {
     private final KeyHistory h;

@@ -9,7 +9,7 @@ import java.util.Arrays;
 
 /**
  * Is there a linearization in which exactly these mutators take effect, in exactly this order? Exact for the given
- * order, any guards, values as often as they like, linear time (docs/deciding.md, "A given order").
+ * order, any guards, values as often as they like, linear time (docs/design/checker.md, "A given order").
  *
  * <p>The place in the order moves forward only when it must: for the deadline of a mutator, or for the deadline of an
  * observation whose window has shown no fitting state yet. So it is at every moment the least possible one, and if a

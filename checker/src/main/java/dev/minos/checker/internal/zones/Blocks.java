@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The blocks of a history whose needed values have one setter each: a value's setter, its observers, the compare-and-set
  * that consumed it, that one's observers and so on. In every linearization a block stands together, so all that matters
  * of it is its zone {@code [f, s]}, f the first completion and s the last invocation in it (Gibbons and Korach §4;
- * docs/deciding.md, "Blocks").
+ * docs/design/checker.md, "Blocks").
  */
 final class Blocks {
     static final int NONE = -1;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Which values must have been the state, which optional operations therefore did happen, and whether each needed value
- * has the single setter that the zones need (docs/deciding.md, "What is needed").
+ * has the single setter that the zones need (docs/design/checker.md, "What is needed").
  */
 final class Reduction {
     private static final int NONE = -1;

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One operation. Once its outcome is known it is in normal form: {@code if state (any | == x | != x) then (keep | set y)}
- * (docs/deciding.md, "Normal form"), and must take effect, may do so at any time, or says nothing.
+ * (docs/design/checker.md, "Normal form"), and must take effect, may do so at any time, or says nothing.
  */
 public final class Call {
     /** What is known of its effect. */

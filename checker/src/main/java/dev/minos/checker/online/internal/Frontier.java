@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * One thread.
  *
  * <p>Operations take effect as late as possible: only when an operation completes that has not done so, and then only
- * those that may have to come before it. Exactness rests on these rules; docs/deciding.md, "While the run goes on",
+ * those that may have to come before it. Exactness rests on these rules; docs/design/checker.md, "While the run goes on",
  * proves them.
  * <ol>
  * <li>An observation takes effect at the first moment it holds: it changes nothing and is one demand less.

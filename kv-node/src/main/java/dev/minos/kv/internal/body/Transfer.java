@@ -47,7 +47,7 @@ public final class Transfer {
 
     /**
      * Sends a whole response and ends the exchange. Undertow keeps a buffer that it wrote together with the headers until
-     * the connection closes (docs/track-record.md), so only short bodies are handed to it directly.
+     * the connection closes (docs/findings/README.md), so only short bodies are handed to it directly.
      */
     public static void respond(HttpServerExchange exchange, Body body, long length, Share share) {
         if (length <= Body.ONE_PIECE) {

@@ -8,7 +8,7 @@ import dev.minos.report.internal.html.Markup;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How far each mode was from linearizable: what docs/measures.md explains, side by side. */
+/** How far each mode was from linearizable: what docs/design/measures.md explains, side by side. */
 public final class MeasuresSection {
     private static final List<String> SESSIONS =
             List.of("read-your-writes", "monotonic-reads", "monotonic-writes", "writes-follow-reads");

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The measures of {@code minos check --measure} of one mode, as a person reads them (docs/measures.md). */
+/** The measures of {@code minos check --measure} of one mode, as a person reads them (docs/design/measures.md). */
 final class MeasuresText {
     private final PrintWriter out;
 

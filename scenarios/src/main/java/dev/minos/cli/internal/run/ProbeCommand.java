@@ -49,7 +49,7 @@ public final class ProbeCommand implements Callable<Integer> {
             names = "--system",
             paramLabel = "NAME|FILE.yaml",
             required = true,
-            description = "Shipped system or system file to check (systems/README.md).")
+            description = "Shipped system or system file to check (docs/reference/system.md).")
     private String file = "";
 
     @Option(

@@ -101,7 +101,7 @@ public final class RunCommand implements Callable<Integer> {
             names = "--system",
             paramLabel = "minos|FILE.yaml|CLASS",
             defaultValue = SystemChoice.MINOS,
-            description = "What is tested: Minos' own nodes, or a store that a file describes (systems/README.md).")
+            description = "What is tested: Minos' own nodes, or a store that a file describes (docs/reference/system.md).")
     private String system = SystemChoice.MINOS;
 
     @Option(
@@ -118,7 +118,7 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--hosts",
             paramLabel = "FILE",
-            description = "Starts the nodes on these hosts, over SSH, and breaks them there (docs/remote.md).")
+            description = "Starts the nodes on these hosts, over SSH, and breaks them there (docs/guides/remote.md).")
     private @Nullable Path hosts;
 
     @Option(

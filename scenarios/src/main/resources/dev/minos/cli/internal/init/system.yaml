@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=system.schema.json
-# Describes an HTTP store to Minos. Fill in the lines marked TODO; systems/README.md explains every key.
+# Describes an HTTP store to Minos. Fill in the lines marked TODO; docs/reference/system.md explains every key.
 #   minos probe --system FILE                  prints each request and response
 #   minos run --system FILE isolated-leader    tests the store
 name: '@NAME@'

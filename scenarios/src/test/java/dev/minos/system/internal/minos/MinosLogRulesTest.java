@@ -23,7 +23,7 @@ final class MinosLogRulesTest {
         assertTrue(rules.isCrash(ACCEPT + "java.io.IOException: Too many open files\"", Set.of(), Set.of()));
     }
 
-    /** Shortened from {@code standard --seed 226}; see docs/track-record.md. */
+    /** Shortened from {@code standard --seed 226}; see docs/findings/README.md. */
     @Test
     void anAnswerThatRatisDropsWhileItStepsDownIsNoCrashAndOtherErrorsOfApplyingAre() {
         String line = "level=error at=StateMachineUpdater msg=\"Exception while n2: applying txn index=812\""

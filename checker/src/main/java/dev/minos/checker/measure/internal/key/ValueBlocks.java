@@ -13,7 +13,7 @@ import java.util.Deque;
 /**
  * The operations of one key grouped by the value they are about. A <em>block</em> is a value's write, the reads of it,
  * then the one compare-and-set from it with the value that follows, and so on; in every order that explains the key the
- * operations of a block follow each other without any other effect in between (docs/deciding.md, "Blocks"). Values that
+ * operations of a block follow each other without any other effect in between (docs/design/checker.md, "Blocks"). Values that
  * several operations may set, and the absent one if anything deletes, belong to no block.
  */
 public final class ValueBlocks {

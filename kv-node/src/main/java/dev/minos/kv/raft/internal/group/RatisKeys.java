@@ -85,7 +85,7 @@ public final class RatisKeys {
         // Acknowledged means on disk: both are off by default, and must stay off.
         RaftServerConfigKeys.Log.setUnsafeFlushEnabled(keys, false);
         RaftServerConfigKeys.Log.setAsyncFlushEnabled(keys, false);
-        // On by default, and lets a follower acknowledge what it does not have (docs/track-record.md).
+        // On by default, and lets a follower acknowledge what it does not have (docs/findings/README.md).
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(keys, false);
         // Else every commit is an entry of its own, which is sent and synced, too: two for each write of a single
         // client.

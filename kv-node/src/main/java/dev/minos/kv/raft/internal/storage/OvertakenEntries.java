@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Entries that a member has where a snapshot has others. Who led and was cut off keeps what it never could commit. When it is
  * then sent a snapshot that ends amid these entries, Ratis leaves those that the snapshot covers in the log, where Raft
  * discards them all (§7). This member does not apply them; but once it leads, it would send them to others as if they were
- * committed ({@code docs/track-record.md}).
+ * committed ({@code docs/findings/README.md}).
  *
  * <p>Ratis deletes whole files only. So they go when the log has gone on behind the snapshot, which ends their file; until
  * then, whoever lacks them is sent the snapshot. Any thread.

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * <p>And before that this member must be able to print a configuration: with each piece, Ratis forgets the configuration, prints the one that
  * came with the piece, and takes that over. The first time, printing loads half of
  * Protobuf, up to a second on a busy machine, in which a member that was started again belongs to nothing: should it stand for
- * election then, it closes for ever ({@code docs/track-record.md}).
+ * election then, it closes for ever ({@code docs/findings/README.md}).
  *
  * @param temporary where a group keeps the pieces
  */

@@ -8,7 +8,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
  * The memory in which the chunks of snapshots leave for one follower. Ratis keeps every chunk for some seconds after it
- * was sent, answered or not, so that a snapshot larger than the heap would end the leader ({@code docs/track-record.md}).
+ * was sent, answered or not, so that a snapshot larger than the heap would end the leader ({@code docs/findings/README.md}).
  * Therefore the chunks share a few arrays.
  *
  * <p>Ratis lets {@code unanswered} chunks be on their way at most, and answers come in order. When it takes chunk

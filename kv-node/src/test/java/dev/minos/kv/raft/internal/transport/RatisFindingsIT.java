@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Entries of docs/track-record.md that no scenario shows, since Minos' nodes keep away from them or they are too rare. Each test asserts what is
+ * Entries of docs/findings/README.md that no scenario shows, since Minos' nodes keep away from them or they are too rare. Each test asserts what is
  * wrong: one that fails with a newer Ratis says that its entry is history.
  */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
