@@ -1,6 +1,6 @@
 # The store of docs/guides/test-your-own-kv.md.
 name: tiny-kv
-description: A store whose nodes tell each other of writes after they have answered.
+description: A store that acknowledges writes before it replicates them.
 command: [java, '{here}/docs/guides/TinyKv.java', '{http}', '{raft}', '{peers}']
 peers: {each: '{raft}'}
 
