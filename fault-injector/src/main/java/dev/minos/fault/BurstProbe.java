@@ -53,9 +53,9 @@ public final class BurstProbe {
             return bursts;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while links were measured", e);
+            throw new IOException("interrupted while measuring links", e);
         } catch (ExecutionException e) {
-            throw new IOException("links cannot be measured: " + e.getCause(), e);
+            throw new IOException("cannot measure links: " + e.getCause(), e);
         } finally {
             hands.shutdownNow();
         }
@@ -83,7 +83,7 @@ public final class BurstProbe {
             return Network.Burst.lost(link, since(begin));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while " + link + " was measured", e);
+            throw new IOException("interrupted while measuring " + link, e);
         } catch (ExecutionException e) {
             return Network.Burst.lost(link, since(begin));
         }

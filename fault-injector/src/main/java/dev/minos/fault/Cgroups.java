@@ -49,7 +49,7 @@ public final class Cgroups {
     public @Nullable String obstacle(Controller controller) {
         return place(controller) != null
                 ? null
-                : "no control group with '" + controller.text() + "' may be made under " + root
+                : "cannot create a cgroup with the '" + controller.text() + "' controller under " + root
                         + ": run as root, or systemd-run --user --scope -p Delegate=yes";
     }
 

@@ -29,7 +29,7 @@ public interface Cluster {
     /** Why the node has no such clock, and what would help. */
     default String clockObstacle(String node) {
         String obstacle = FakeClock.obstacle();
-        return obstacle == null ? "node " + node + " has not been started with a clock to fake" : obstacle;
+        return obstacle == null ? "node " + node + " was not started with a fake clock" : obstacle;
     }
 
     /** What can be asked of Raft, or null when this is no cluster of it. */
@@ -44,8 +44,8 @@ public interface Cluster {
 
     /** Why the node has no such disk, and what would help. */
     default String diskObstacle(String node) {
-        return "the directory of " + node + " is not on a disk that can fail: "
-                + "the testbed makes such disks inside its namespaces, when the scenario asks for them";
+        return "the directory of " + node
+                + " is not on a FUSE disk; Minos creates these in its namespaces when a scenario has disk" + " faults";
     }
 
     /** Whether the node takes part again after a start; a system that can say more than "it runs" overrides this. */

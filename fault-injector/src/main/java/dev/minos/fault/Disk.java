@@ -18,8 +18,8 @@ public interface Disk extends AutoCloseable {
         @Override
         public String toString() {
             String lost = files == 0 && directories == 0
-                    ? "nothing was unsynced"
-                    : "lost " + pages + " unsynced pages of " + files + " files, and changes of names in " + directories
+                    ? "no unsynced data"
+                    : "lost " + pages + " unsynced pages of " + files + " files, and unsynced entries of " + directories
                             + " directories";
             return torn == null ? lost : "torn: " + torn + "; " + lost;
         }

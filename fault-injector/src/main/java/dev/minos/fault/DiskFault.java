@@ -57,7 +57,7 @@ public record DiskFault(
     public DiskFault {
         checkGlob(glob);
         if (!verb.picksFile() && (seed != null || !glob.equals(ANY_FILE))) {
-            throw new IllegalArgumentException(verb.text() + " is about all files");
+            throw new IllegalArgumentException(verb.text() + " applies to all files and takes no glob");
         }
     }
 
@@ -69,7 +69,7 @@ public record DiskFault(
 
     static void checkGlob(String glob) {
         if (!GLOB.matcher(glob).matches() || glob.equals("seed")) {
-            throw new IllegalArgumentException("'" + glob + "' is no glob for file names");
+            throw new IllegalArgumentException("'" + glob + "' is not a valid glob");
         }
     }
 
@@ -83,12 +83,12 @@ public record DiskFault(
 
         static Words of(List<String> words) {
             if (words.isEmpty() || words.size() > 4) {
-                throw new IllegalArgumentException("expected a target, a glob and 'seed 17', the last two if you like");
+                throw new IllegalArgumentException("expected a target, an optional glob and an optional 'seed 17'");
             }
             boolean seeded = words.size() > 2 && words.get(words.size() - 2).equals("seed");
             List<String> plain = seeded ? words.subList(0, words.size() - 2) : words;
             if (plain.size() > 2) {
-                throw new IllegalArgumentException("'" + String.join(" ", words) + "' is too much");
+                throw new IllegalArgumentException("unexpected '" + String.join(" ", words) + "'");
             }
             @Nullable Long seed = seeded ? DiskFault.seed(words.get(words.size() - 1)) : null;
             return new Words(Target.parse(plain.get(0)), plain.size() == 2 ? plain.get(1) : ANY_FILE, seed);
@@ -99,7 +99,7 @@ public record DiskFault(
         try {
             return Long.valueOf(text);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("a seed is a number, not '" + text + "'", e);
+            throw new IllegalArgumentException("the seed must be a number, not '" + text + "'", e);
         }
     }
 

@@ -49,10 +49,10 @@ public sealed interface DiskTrouble {
         public Faulty {
             operations = operations.stream().distinct().sorted().toList();
             if (operations.isEmpty()) {
-                throw new IllegalArgumentException("an error strikes read, write or fsync");
+                throw new IllegalArgumentException("a disk error applies to read, write or fsync");
             }
             if (percent < 1 || percent > 100) {
-                throw new IllegalArgumentException("a chance is 1% to 100%, not " + percent + "%");
+                throw new IllegalArgumentException("the probability must be 1% to 100%, not " + percent + "%");
             }
         }
 
@@ -70,7 +70,7 @@ public sealed interface DiskTrouble {
                     glob = word;
                 } else {
                     throw new IllegalArgumentException(
-                            "expected 'read', 'write', 'fsync', a glob, 20%; not '" + word + "'");
+                            "expected 'read', 'write', 'fsync', a glob or a percentage, not '" + word + "'");
                 }
             }
             return new Faulty(operations.isEmpty() ? List.of(Operation.values()) : operations, glob, percent);
@@ -133,7 +133,7 @@ public sealed interface DiskTrouble {
     record SlowFsync(Duration delay) implements DiskTrouble {
         public SlowFsync {
             if (delay.toMillis() < 1 || delay.compareTo(Duration.ofMinutes(1)) > 0) {
-                throw new IllegalArgumentException("an fsync is slower by 1ms to 1m, not " + Durations.text(delay));
+                throw new IllegalArgumentException("the fsync delay must be 1ms to 1m, not " + Durations.text(delay));
             }
         }
 

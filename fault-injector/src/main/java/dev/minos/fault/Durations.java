@@ -14,13 +14,13 @@ public final class Durations {
     public static Duration parse(String text) {
         Matcher matcher = TEXT.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("a duration is written 250ms, 1.5s or 2m, not '" + text + "'");
+            throw new IllegalArgumentException("expected a duration such as 250ms, 1.5s or 2m, not '" + text + "'");
         }
         long unit = nanos(matcher.group(3));
         String fraction = matcher.group(2) == null ? "" : matcher.group(2);
         long whole = Long.parseLong(matcher.group(1));
         if (whole > Long.MAX_VALUE / unit - 1) {
-            throw new IllegalArgumentException("a duration is at most 292 years, not '" + text + "'");
+            throw new IllegalArgumentException("a duration must be at most 292 years, not '" + text + "'");
         }
         long nanos = whole * unit;
         for (int i = 0; i < fraction.length(); i++) {

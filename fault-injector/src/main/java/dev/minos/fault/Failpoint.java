@@ -63,7 +63,7 @@ public record Failpoint(
         public Measure {
             Durations.notNegative(delay);
             if (after < 0 || times < 1) {
-                throw new IllegalArgumentException("'after' is at least 0 and 'times' at least 1");
+                throw new IllegalArgumentException("'after' must be at least 0 and 'times' at least 1");
             }
         }
     }
@@ -77,10 +77,10 @@ public record Failpoint(
 
     public Failpoint {
         if (from != null && !point.hasSender()) {
-            throw new IllegalArgumentException("at " + point.text() + " nothing comes from anybody");
+            throw new IllegalArgumentException("'from' does not apply to " + point.text());
         }
         if (action == Action.DELAY == measure.delay().isZero()) {
-            throw new IllegalArgumentException("a duration goes with 'delay', and only with it");
+            throw new IllegalArgumentException("'delay' requires a duration; other actions take none");
         }
     }
 
@@ -92,7 +92,7 @@ public record Failpoint(
 
     static Failpoint parse(Action action, List<String> words) {
         if (words.size() < 2) {
-            throw new IllegalArgumentException("expected a point and a target, such as 'block appends n3'");
+            throw new IllegalArgumentException("expected a failpoint and a target, such as 'block appends n3'");
         }
         List<String> rest = new ArrayList<>(words.subList(2, words.size()));
         @Nullable String from = option("from", rest);
@@ -100,7 +100,7 @@ public record Failpoint(
         @Nullable String times = option("times", rest);
         Duration delay = rest.isEmpty() ? Duration.ZERO : Durations.parse(rest.remove(0));
         if (!rest.isEmpty()) {
-            throw new IllegalArgumentException("'" + String.join(" ", rest) + "' is too much");
+            throw new IllegalArgumentException("unexpected '" + String.join(" ", rest) + "'");
         }
         return new Failpoint(
                 action,
@@ -114,7 +114,7 @@ public record Failpoint(
         return Arrays.stream(Point.values())
                 .filter(point -> point.text().equals(text))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("there is no point '" + text + "', only "
+                .orElseThrow(() -> new IllegalArgumentException("unknown failpoint '" + text + "'; expected one of "
                         + String.join(
                                 ", ",
                                 Arrays.stream(Point.values()).map(Point::text).toList())));
@@ -127,7 +127,7 @@ public record Failpoint(
         }
         words.remove(place);
         if (place == words.size()) {
-            throw new IllegalArgumentException("'" + name + "' wants something after it");
+            throw new IllegalArgumentException("'" + name + "' requires a value");
         }
         return words.remove(place);
     }
@@ -137,7 +137,7 @@ public record Failpoint(
             return otherwise;
         }
         if (!text.matches("\\d{1,9}")) {
-            throw new IllegalArgumentException("'" + text + "' is no number");
+            throw new IllegalArgumentException("'" + text + "' is not a number");
         }
         return Long.parseLong(text);
     }

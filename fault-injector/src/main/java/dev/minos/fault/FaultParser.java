@@ -14,7 +14,7 @@ final class FaultParser {
         List<String> words = LinkPattern.words(line);
         if (words.size() < 2) {
             throw new IllegalArgumentException(
-                    "a fault is a verb and what it is aimed at, such as 'kill leader', not '" + line + "'");
+                    "expected a fault and its target, such as 'kill leader', not '" + line + "'");
         }
         String verb = words.get(0);
         List<String> rest = words.subList(1, words.size());
@@ -98,7 +98,7 @@ final class FaultParser {
         }
         Duration spread = Durations.parse(last(words));
         if (words.size() - 1 != jitter) {
-            throw new IllegalArgumentException("one duration follows 'jitter'");
+            throw new IllegalArgumentException("'jitter' takes one duration");
         }
         words.remove(jitter);
         return new Trouble.Delay(Durations.parse(last(words)), spread);
@@ -106,7 +106,7 @@ final class FaultParser {
 
     private static long rate(String text) {
         if (!text.matches("\\d{1,15}B/s")) {
-            throw new IllegalArgumentException("a rate is written 64000B/s, not '" + text + "'");
+            throw new IllegalArgumentException("expected a rate such as 64000B/s, not '" + text + "'");
         }
         return Long.parseLong(text.substring(0, text.length() - 3));
     }
@@ -120,7 +120,7 @@ final class FaultParser {
 
     private static String only(List<String> words) {
         if (words.size() != 1) {
-            throw new IllegalArgumentException("one target is expected, not '" + String.join(" ", words) + "'");
+            throw new IllegalArgumentException("expected one target, not '" + String.join(" ", words) + "'");
         }
         return words.get(0);
     }

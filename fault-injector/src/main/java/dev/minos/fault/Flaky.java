@@ -13,7 +13,7 @@ public record Flaky(List<LinkPattern> patterns, Duration open, Duration cut) imp
         for (Duration phase : List.of(open, cut)) {
             if (phase.toMillis() < 10 || phase.compareTo(LONGEST) > 0) {
                 throw new IllegalArgumentException(
-                        "a flaky link is open or cut for 10ms to 10s at a time, not " + Durations.text(phase));
+                        "the up and down times of a flaky link must be 10ms to 10s, not " + Durations.text(phase));
             }
         }
     }

@@ -106,7 +106,7 @@ public final class Grudges {
 
     private static List<List<String>> splitAt(List<String> nodes, int size) {
         if (size < 1) {
-            throw new IllegalArgumentException(nodes.size() + " nodes are too few to split like this");
+            throw new IllegalArgumentException(nodes.size() + " nodes are too few for this partition");
         }
         return List.of(List.copyOf(nodes.subList(0, size)), List.copyOf(nodes.subList(size, nodes.size())));
     }

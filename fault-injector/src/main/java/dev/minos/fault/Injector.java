@@ -135,7 +135,8 @@ public final class Injector implements AutoCloseable {
             long nanos = log.nanos();
             Evidence evidence = attempt.effect().installed();
             if (!evidence.proven()) {
-                return givenUp(attempt, begun, FaultLog.Phase.FAILED, evidence, "the effect does not show");
+                return givenUp(
+                        attempt, begun, FaultLog.Phase.FAILED, evidence, "the fault's effect could not be verified");
             }
             FaultLog.Entry entry = attempt.entry(FaultLog.Phase.INSTALLED, begun, nanos, evidence, null);
             Injection injection = new Injection(this, entry, attempt.effect());
@@ -167,7 +168,7 @@ public final class Injector implements AutoCloseable {
             evidence = effect.undone();
             if (!evidence.proven()) {
                 phase = FaultLog.Phase.FAILED;
-                reason = "healing does not show";
+                reason = "healing could not be verified";
             } else if (effect.fruitless() != null) {
                 phase = FaultLog.Phase.FAILED;
                 reason = effect.fruitless();
@@ -233,7 +234,7 @@ public final class Injector implements AutoCloseable {
         try {
             log.write(entry);
         } catch (IOException e) {
-            throw new UncheckedIOException("the fault log cannot be written", e);
+            throw new UncheckedIOException("cannot write the fault log", e);
         }
     }
 }

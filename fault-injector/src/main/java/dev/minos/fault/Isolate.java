@@ -15,7 +15,7 @@ public record Isolate(Target target) implements Fault {
     @Override
     public Fault resolve(Scope scope) throws CannotInjectException {
         if (scope.nodes().size() < 2) {
-            throw new CannotInjectException("there is nobody to be cut from");
+            throw new CannotInjectException("there is no other node to isolate it from");
         }
         return new Isolate(Target.of(target.resolve(scope).toArray(String[]::new)));
     }

@@ -36,7 +36,7 @@ public final class Limits {
     /** Inside namespaces of processes nobody could remove the group of a testbed that is killed. */
     private static @Nullable String cgroupObstacle(Cgroups.Controller controller) {
         return OuterNetwork.isLeft()
-                ? "inside its namespaces the testbed makes no control groups: --network proxy"
+                ? "cgroups are not available in namespaces: use --network proxy"
                 : GROUPS.obstacle(controller);
     }
 

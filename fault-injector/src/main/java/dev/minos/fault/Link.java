@@ -9,7 +9,7 @@ public record Link(String from, String to) implements Comparable<Link> {
         Names.check(from);
         Names.check(to);
         if (from.equals(to)) {
-            throw new IllegalArgumentException("a link joins two different nodes, not " + from + " and itself");
+            throw new IllegalArgumentException("a link needs two different nodes, not " + from + " twice");
         }
     }
 
@@ -17,7 +17,7 @@ public record Link(String from, String to) implements Comparable<Link> {
     public static Link parse(String text) {
         int arrow = text.indexOf('>');
         if (arrow < 0) {
-            throw new IllegalArgumentException("a link is written n1>n2, not '" + text + "'");
+            throw new IllegalArgumentException("expected a link such as n1>n2, not '" + text + "'");
         }
         return new Link(text.substring(0, arrow), text.substring(arrow + 1));
     }

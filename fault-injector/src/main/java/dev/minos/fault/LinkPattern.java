@@ -63,7 +63,7 @@ public record LinkPattern(Target from, Target to, Direction direction) {
             resolved.add(pattern.resolve(scope));
         }
         if (links(resolved, scope).isEmpty()) {
-            throw new CannotInjectException("no two different nodes are meant");
+            throw new CannotInjectException("the pattern matches no link between two different nodes");
         }
         return List.copyOf(resolved);
     }
@@ -87,7 +87,7 @@ public record LinkPattern(Target from, Target to, Direction direction) {
 
     static List<LinkPattern> checked(List<LinkPattern> patterns) {
         if (patterns.isEmpty()) {
-            throw new IllegalArgumentException("at least one link is named");
+            throw new IllegalArgumentException("at least one link is required");
         }
         return List.copyOf(patterns);
     }

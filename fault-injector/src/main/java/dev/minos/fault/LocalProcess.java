@@ -76,7 +76,7 @@ public final class LocalProcess implements NodeProcess {
     @Override
     public synchronized void start() throws IOException {
         if (isAlive()) {
-            throw new IllegalStateException("node " + name() + " runs already, as " + pid());
+            throw new IllegalStateException("node " + name() + " is already running, as " + pid());
         }
         Files.createDirectories(spec.directory());
         if (spec.log().getParent() != null) {
@@ -129,7 +129,7 @@ public final class LocalProcess implements NodeProcess {
         family.forEach(ProcessHandle::destroyForcibly);
         awaitExit(running, PATIENCE);
         // One that is still at an fsync has its ports and its files until then.
-        await(() -> areGone(family), "end with all that it has started");
+        await(() -> areGone(family), "exit with all its child processes");
         paused = false;
     }
 
@@ -161,7 +161,7 @@ public final class LocalProcess implements NodeProcess {
         family.forEach(ProcessHandle::destroy);
         if (!Waiting.until(() -> areGone(family), Duration.ofNanos(Math.max(0, deadline - System.nanoTime())))) {
             family.forEach(ProcessHandle::destroyForcibly);
-            await(() -> areGone(family), "end with all that it has started");
+            await(() -> areGone(family), "exit with all its child processes");
         }
         return running.exitValue();
     }
@@ -187,7 +187,7 @@ public final class LocalProcess implements NodeProcess {
         Process running = running();
         signal("CONT", children(running));
         signal("CONT", List.of(running.pid()));
-        await(() -> Proc.state(running.pid()) != 'T', "go on");
+        await(() -> Proc.state(running.pid()) != 'T', "resume");
         paused = false;
     }
 
@@ -196,7 +196,7 @@ public final class LocalProcess implements NodeProcess {
     public synchronized void strobe(Duration run, Duration stand) throws IOException {
         Process running = running();
         if (paused || isStrobed()) {
-            throw new IllegalStateException("node " + name() + " is paused already");
+            throw new IllegalStateException("node " + name() + " is already paused");
         }
         String script = StrobeScript.of(running.pid(), children(running), run, stand);
         strober = guard.start(new ProcessBuilder("/bin/sh", "-c", script)
@@ -307,9 +307,9 @@ public final class LocalProcess implements NodeProcess {
             return "never started";
         }
         if (!last.isAlive()) {
-            return "pid " + last.pid() + " is gone, exit code " + last.exitValue();
+            return "pid " + last.pid() + " has exited, exit code " + last.exitValue();
         }
-        return "pid " + last.pid() + (Proc.isStopped(last.pid()) ? " is stopped" : " runs");
+        return "pid " + last.pid() + (Proc.isStopped(last.pid()) ? " is stopped" : " is running");
     }
 
     @Override
@@ -330,7 +330,7 @@ public final class LocalProcess implements NodeProcess {
 
     private Process running() {
         if (process == null || !process.isAlive()) {
-            throw new IllegalStateException("node " + name() + " does not run");
+            throw new IllegalStateException("node " + name() + " is not running");
         }
         return process;
     }
@@ -340,15 +340,15 @@ public final class LocalProcess implements NodeProcess {
             ending.onExit().get(patience.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while node " + name() + " ended", e);
+            throw new IOException("interrupted while waiting for node " + name() + " to exit", e);
         } catch (TimeoutException | ExecutionException e) {
-            throw new IOException("node " + name() + ", pid " + ending.pid() + ", does not end", e);
+            throw new IOException("node " + name() + ", pid " + ending.pid() + ", did not exit", e);
         }
     }
 
     private void await(BooleanSupplier condition, String what) throws IOException {
         if (!Waiting.until(condition, PATIENCE)) {
-            throw new IOException("node " + name() + ", pid " + pid() + ", does not " + what);
+            throw new IOException("node " + name() + ", pid " + pid() + ", did not " + what);
         }
     }
 }

@@ -106,7 +106,7 @@ public interface Network extends AutoCloseable {
 
     /** Why it cannot, and what would help; null when it can. */
     default @Nullable String obstacle(Trouble trouble) {
-        return bears(trouble) ? null : "this network cannot do '" + trouble.verb() + "'";
+        return bears(trouble) ? null : "this network does not support '" + trouble.verb() + "'";
     }
 
     /** Lays the trouble on the links: in force for every byte not yet delivered when this returns. */
@@ -123,7 +123,7 @@ public interface Network extends AutoCloseable {
 
     /** Sends many datagrams over each link. Only for a network that bears {@link Trouble.Packets}. */
     default Map<Link, Sample> sample(Set<Link> links, int datagrams, Duration patience) throws IOException {
-        throw new UnsupportedOperationException("this network carries streams, not packets");
+        throw new UnsupportedOperationException("this network carries TCP streams, not packets");
     }
 
     /** Whether {@link #burst} can be asked for. */
@@ -133,7 +133,7 @@ public interface Network extends AutoCloseable {
 
     /** Sends so many bytes over a new connection on each link, all at once, and ends the stream. */
     default Map<Link, Burst> burst(Set<Link> links, int bytes, Duration patience) throws IOException {
-        throw new UnsupportedOperationException("this network measures no streams");
+        throw new UnsupportedOperationException("this network cannot measure streams");
     }
 
     Traffic traffic(Link link);

@@ -23,7 +23,7 @@ public interface NodeProcess extends AutoCloseable {
             command = List.copyOf(command);
             environment = Map.copyOf(environment);
             if (command.isEmpty()) {
-                throw new IllegalArgumentException("node " + name + " has no command to start it with");
+                throw new IllegalArgumentException("node " + name + " has no start command");
             }
         }
     }

@@ -13,10 +13,10 @@ public record Partition(List<Target> groups) implements Fault {
     public Partition {
         groups = List.copyOf(groups);
         if (groups.isEmpty()) {
-            throw new IllegalArgumentException("a partition names at least one group of nodes");
+            throw new IllegalArgumentException("a partition needs at least one group of nodes");
         }
         if (groups.size() == 1 && Split.isShape(groups.get(0).text())) {
-            throw new IllegalArgumentException("'" + groups.get(0).text() + "' is a shape, not a node");
+            throw new IllegalArgumentException("'" + groups.get(0).text() + "' is a partition shape, not a node");
         }
     }
 

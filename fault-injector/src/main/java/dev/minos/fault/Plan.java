@@ -44,7 +44,8 @@ public record Plan(List<Step> steps) {
         public static Step parse(String line) {
             String[] parts = line.strip().split("\\s+", 3);
             if (parts.length < 3 || !parts[1].startsWith("+")) {
-                throw new IllegalArgumentException("a step is written '3s +2s isolate leader', not '" + line + "'");
+                throw new IllegalArgumentException(
+                        "expected a step such as '3s +2s isolate leader', not '" + line + "'");
             }
             return new Step(Durations.parse(parts[0]), Durations.parse(parts[1].substring(1)), Fault.parse(parts[2]));
         }
@@ -144,7 +145,7 @@ public record Plan(List<Step> steps) {
         try {
             return JSON.readTree(line);
         } catch (IOException e) {
-            throw new IOException(file + " holds a line that is not JSON: " + line, e);
+            throw new IOException(file + " contains a line that is not JSON: " + line, e);
         }
     }
 }

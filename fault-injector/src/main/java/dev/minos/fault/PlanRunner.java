@@ -80,7 +80,8 @@ public final class PlanRunner {
         turn.lock();
         try {
             if (System.nanoTime() - latestNanos > 0) {
-                injector.skip(step.fault(), "the same fault was busy until long after the plan's end");
+                injector.skip(
+                        step.fault(), "an earlier instance of this fault was still active long after the plan ended");
                 return;
             }
             beforehand.accept(step.fault());
@@ -116,7 +117,7 @@ public final class PlanRunner {
         hands.shutdown();
         try {
             if (!hands.awaitTermination(patience.toSeconds(), TimeUnit.SECONDS)) {
-                throw new IllegalStateException("a fault does not heal within " + LAST_HEALS.toSeconds() + " s");
+                throw new IllegalStateException("a fault did not heal within " + LAST_HEALS.toSeconds() + " s");
             }
         } catch (InterruptedException e) {
             hands.shutdownNow();

@@ -36,7 +36,7 @@ public record PowerFault(
 
     public PowerFault {
         if (verb == Verb.UNSYNC_DROP && (seed != null || !glob.equals(DiskFault.ANY_FILE))) {
-            throw new IllegalArgumentException("unsync-drop is about all files");
+            throw new IllegalArgumentException("unsync-drop applies to all files and takes no glob");
         }
         // The rules for globs are those of other faults of files.
         DiskFault.checkGlob(glob);

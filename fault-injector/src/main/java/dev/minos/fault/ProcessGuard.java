@@ -73,7 +73,7 @@ public final class ProcessGuard implements AutoCloseable {
         starting.incrementAndGet(); // before the look at what close() sets before it looks at this
         try {
             if (isClosed()) {
-                throw new IOException("the testbed ends, nothing is started any more");
+                throw new IOException("Minos is shutting down and starts no more processes");
             }
             Process process = builder.start();
             try {
@@ -219,7 +219,7 @@ public final class ProcessGuard implements AutoCloseable {
     private static String script() throws IOException {
         try (InputStream in = ProcessGuard.class.getResourceAsStream("guard.sh")) {
             if (in == null) {
-                throw new IOException("guard.sh is missing in the jar");
+                throw new IOException("guard.sh is missing from the jar");
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -102,7 +102,7 @@ public final class ProxyNetwork implements Network {
         try {
             loop.call(() -> address[0] = door(new Door(from, to, target)));
         } catch (IOException e) {
-            throw new UncheckedIOException("no proxy can be opened from " + from + " to " + to, e);
+            throw new UncheckedIOException("cannot open a proxy from " + from + " to " + to, e);
         }
         return address[0];
     }
@@ -125,7 +125,9 @@ public final class ProxyNetwork implements Network {
 
     @Override
     public @Nullable String obstacle(Trouble trouble) {
-        return bears(trouble) ? null : "a proxy cannot do '" + trouble.verb() + "': it carries no packets";
+        return bears(trouble)
+                ? null
+                : "the proxy network does not support '" + trouble.verb() + "': it carries no packets";
     }
 
     @Override

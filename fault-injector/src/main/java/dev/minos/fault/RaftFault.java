@@ -57,7 +57,7 @@ public record RaftFault(Verb verb, Target target) implements Fault {
         List<String> others = new ArrayList<>(nodes.size() > 1 ? nodes : scope.nodes());
         others.remove(scope.theLeader());
         if (others.isEmpty()) {
-            throw new CannotInjectException("there is nobody else who could lead");
+            throw new CannotInjectException("there is no other node to transfer the leadership to");
         }
         return others.get(scope.random().nextInt(others.size()));
     }
@@ -66,7 +66,7 @@ public record RaftFault(Verb verb, Target target) implements Fault {
     public Effect on(Cluster cluster) throws CannotInjectException {
         RaftControl raft = cluster.raft();
         if (raft == null) {
-            throw new CannotInjectException("this cluster cannot be asked to '" + verb.text() + "' a member");
+            throw new CannotInjectException("this cluster does not support '" + verb.text() + "'");
         }
         return new RaftEffect(cluster, raft, verb, target.resolve(Scope.of(cluster)));
     }

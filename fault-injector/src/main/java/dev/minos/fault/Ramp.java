@@ -22,7 +22,7 @@ public record Ramp(List<LinkPattern> patterns, Duration delay, Duration rise) im
         for (Duration time : List.of(delay, rise)) {
             if (time.toMillis() < 10 || time.compareTo(LONGEST) > 0) {
                 throw new IllegalArgumentException(
-                        "the delay of a ramp and its rise are 10ms to 30s, not " + Durations.text(time));
+                        "the delay and the rise time of a ramp must be 10ms to 30s, not " + Durations.text(time));
             }
         }
     }
@@ -30,8 +30,7 @@ public record Ramp(List<LinkPattern> patterns, Duration delay, Duration rise) im
     static Ramp parse(List<String> words) {
         int links = words.size() - 3;
         if (links < 1 || !words.get(links + 1).equals("over")) {
-            throw new IllegalArgumentException(
-                    "expected links, a delay and how long it rises, such as 'ramp n3 4s over 6s'");
+            throw new IllegalArgumentException("expected links, a delay and a rise time, such as 'ramp n3 4s over 6s'");
         }
         return new Ramp(
                 LinkPattern.parseAll(words.subList(0, links)),

@@ -22,7 +22,7 @@ public final class Renewal {
     public static void of(Cluster cluster, String node) throws IOException {
         RaftControl raft = cluster.raft();
         if (raft == null) {
-            throw new IOException("nobody can tell the others that " + node + " comes anew");
+            throw new IOException("this cluster has no membership control to remove and re-add " + node);
         }
         raft.remove(node);
         RaftEffect.join(cluster, raft, node);

@@ -15,7 +15,7 @@ public sealed interface Scarcity {
     record Nice(int level) implements Scarcity {
         public Nice {
             if (level < 1 || level > 19) {
-                throw new IllegalArgumentException("a process is nice by 1 to 19, not " + level);
+                throw new IllegalArgumentException("niceness must be 1 to 19, not " + level);
             }
         }
 
@@ -34,7 +34,7 @@ public sealed interface Scarcity {
     record Cpu(int percent) implements Scarcity {
         public Cpu {
             if (percent < 5 || percent > 95) {
-                throw new IllegalArgumentException("a node gets 5% to 95% of a CPU, not " + percent + "%");
+                throw new IllegalArgumentException("the CPU limit must be 5% to 95%, not " + percent + "%");
             }
         }
 
@@ -53,7 +53,7 @@ public sealed interface Scarcity {
     record Memory(int megabytes) implements Scarcity {
         public Memory {
             if (megabytes < 1) {
-                throw new IllegalArgumentException("a node gets at least 1MB, not " + megabytes + "MB");
+                throw new IllegalArgumentException("the memory limit must be at least 1MB, not " + megabytes + "MB");
             }
         }
 

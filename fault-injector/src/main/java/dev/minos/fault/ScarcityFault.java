@@ -8,7 +8,7 @@ public record ScarcityFault(Target target, Scarcity scarcity) implements Fault {
 
     static ScarcityFault parse(String verb, List<String> words) {
         if (words.size() != 2) {
-            throw new IllegalArgumentException("expected a target and how much, such as 'cpu n3 20%'");
+            throw new IllegalArgumentException("expected a target and a limit, such as 'cpu n3 20%'");
         }
         return new ScarcityFault(Target.parse(words.get(0)), Scarcity.parse(verb, words.get(1)));
     }

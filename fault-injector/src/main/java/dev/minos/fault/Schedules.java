@@ -25,7 +25,7 @@ public final class Schedules {
             Durations.notNegative(quiet);
             Durations.notNegative(hold);
             if (quiet.plus(hold).isZero()) {
-                throw new IllegalArgumentException("a rhythm takes some time");
+                throw new IllegalArgumentException("the period of a schedule must be positive");
             }
         }
     }
@@ -63,7 +63,7 @@ public final class Schedules {
         /** A plan of this shape that is over within the time. */
         public Plan plan(List<Fault> faults, Rhythm rhythm, Duration time, long seed) {
             if (faults.isEmpty()) {
-                throw new IllegalArgumentException("nothing can be drawn from no faults");
+                throw new IllegalArgumentException("a random schedule needs at least one fault");
             }
             return drawing.draw(faults, rhythm, time, seed);
         }

@@ -27,7 +27,7 @@ public record Scope(List<String> nodes, Supplier<@Nullable String> leader, Rando
     public String theLeader() throws CannotInjectException {
         String now = leader.get();
         if (now == null) {
-            throw new CannotInjectException("no node says that it leads");
+            throw new CannotInjectException("no node reports that it is the leader");
         }
         return now;
     }

@@ -31,7 +31,7 @@ public record Split(Shape shape) implements Fault {
         return new Split(Arrays.stream(Shape.values())
                 .filter(shape -> shape.text().equals(text))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("there is no shape '" + text + "'")));
+                .orElseThrow(() -> new IllegalArgumentException("unknown partition shape '" + text + "'")));
     }
 
     @Override

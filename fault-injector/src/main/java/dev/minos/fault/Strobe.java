@@ -14,7 +14,7 @@ public record Strobe(Target target, Duration run, Duration stand) implements Fau
         for (Duration phase : List.of(run, stand)) {
             if (phase.toMillis() < 5 || phase.compareTo(Duration.ofSeconds(10)) > 0) {
                 throw new IllegalArgumentException(
-                        "a node runs or stands for 5ms to 10s at a time, not " + Durations.text(phase));
+                        "the run and pause times of a strobe must be 5ms to 10s, not " + Durations.text(phase));
             }
         }
     }

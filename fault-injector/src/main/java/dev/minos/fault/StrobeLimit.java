@@ -42,7 +42,7 @@ public final class StrobeLimit implements Limit {
     @Override
     public String describe() {
         return process.isStrobed()
-                ? "no control group may be made here: it stands still for " + (100 - percent) + "% of the time instead"
-                : "goes on";
+                ? "no cgroup available: the process is paused " + (100 - percent) + "% of the time instead"
+                : "is running again";
     }
 }

@@ -34,11 +34,11 @@ public sealed interface Target {
         public Named {
             nodes = nodes.stream().map(Names::check).distinct().collect(Collectors.toUnmodifiableList());
             if (nodes.isEmpty()) {
-                throw new IllegalArgumentException("a target names at least one node");
+                throw new IllegalArgumentException("a target needs at least one node");
             }
             for (String node : nodes) {
                 if (Arrays.stream(Role.values()).anyMatch(role -> role.text().equals(node))) {
-                    throw new IllegalArgumentException("'" + node + "' is a role and cannot be a node's name");
+                    throw new IllegalArgumentException("'" + node + "' is a role and cannot be a node name");
                 }
             }
         }

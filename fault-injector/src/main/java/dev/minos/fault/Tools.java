@@ -43,7 +43,7 @@ public final class Tools {
         try {
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
             if (!process.waitFor(30, TimeUnit.SECONDS)) {
-                throw new IOException("'" + String.join(" ", command) + "' does not end");
+                throw new IOException("'" + String.join(" ", command) + "' timed out");
             }
             if (process.exitValue() != 0) {
                 throw new IOException("'" + String.join(" ", command) + "' failed: " + output);
@@ -51,7 +51,7 @@ public final class Tools {
             return output;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while '" + String.join(" ", command) + "' ran", e);
+            throw new IOException("interrupted while running '" + String.join(" ", command) + "'", e);
         } finally {
             process.destroyForcibly();
         }

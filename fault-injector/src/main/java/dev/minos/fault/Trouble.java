@@ -49,7 +49,7 @@ public sealed interface Trouble {
             Durations.notNegative(delay);
             Durations.notNegative(jitter);
             if (jitter.compareTo(delay) > 0) {
-                throw new IllegalArgumentException("the jitter is at most the delay");
+                throw new IllegalArgumentException("the jitter must not exceed the delay");
             }
         }
 
@@ -68,7 +68,7 @@ public sealed interface Trouble {
     record Throttle(long bytesPerSecond) implements Trouble {
         public Throttle {
             if (bytesPerSecond < 1) {
-                throw new IllegalArgumentException("at least one byte a second, not " + bytesPerSecond);
+                throw new IllegalArgumentException("the rate must be at least 1B/s, not " + bytesPerSecond);
             }
         }
 
@@ -114,14 +114,15 @@ public sealed interface Trouble {
 
         public Packets {
             if (basisPoints < 1 || basisPoints > 10_000) {
-                throw new IllegalArgumentException("a chance is more than 0% and at most 100%");
+                throw new IllegalArgumentException("the probability must be above 0% and at most 100%");
             }
         }
 
         static Packets parse(Mishap mishap, String percent) {
             Matcher matcher = PERCENT.matcher(percent);
             if (!matcher.matches()) {
-                throw new IllegalArgumentException("a chance is written 20% or 0.25%, not '" + percent + "'");
+                throw new IllegalArgumentException(
+                        "expected a probability such as 20% or 0.25%, not '" + percent + "'");
             }
             String fraction = matcher.group(2) == null ? "" : matcher.group(2);
             return new Packets(mishap, Integer.parseInt(matcher.group(1) + (fraction + "00").substring(0, 2)));

@@ -34,14 +34,14 @@ public sealed interface Warp {
     record Jump(Duration offset) implements Warp {
         public Jump {
             if (offset.isZero()) {
-                throw new IllegalArgumentException("a jump by nothing is none");
+                throw new IllegalArgumentException("a clock jump must not be zero");
             }
         }
 
         static Jump parse(String text) {
             boolean back = text.startsWith("-");
             if (!back && !text.startsWith("+")) {
-                throw new IllegalArgumentException("a jump is written +5s or -5s, not '" + text + "'");
+                throw new IllegalArgumentException("expected a clock jump such as +5s or -5s, not '" + text + "'");
             }
             Duration size = Durations.parse(text.substring(1));
             return new Jump(back ? size.negated() : size);
@@ -67,7 +67,8 @@ public sealed interface Warp {
     record Strobing(Duration step, Duration period) implements Warp {
         public Strobing {
             if (step.compareTo(Duration.ofMillis(10)) < 0 || period.compareTo(Duration.ofMillis(5)) < 0) {
-                throw new IllegalArgumentException("a strobe has steps of 10ms or more and a period of 5ms or more");
+                throw new IllegalArgumentException(
+                        "a clock strobe needs a step of at least 10ms and a period of at least 5ms");
             }
         }
 
@@ -88,15 +89,14 @@ public sealed interface Warp {
 
         public Drift {
             if (basisPoints == 0 || basisPoints <= -10_000 || basisPoints > 99_999) {
-                throw new IllegalArgumentException(
-                        "a clock drifts by more than -100% and less than +1000%, and not by 0");
+                throw new IllegalArgumentException("clock drift must be above -100%, below +1000% and not 0");
             }
         }
 
         static Drift parse(String text) {
             Matcher matcher = TEXT.matcher(text);
             if (!matcher.matches()) {
-                throw new IllegalArgumentException("a drift is written +10% or -0.5%, not '" + text + "'");
+                throw new IllegalArgumentException("expected a drift such as +10% or -0.5%, not '" + text + "'");
             }
             String fraction = matcher.group(3) == null ? "" : matcher.group(3);
             int points = Integer.parseInt(matcher.group(2) + (fraction + "00").substring(0, 2));

@@ -221,13 +221,13 @@ class InjectorIT {
         assertEquals(FaultLog.Phase.SKIPPED, dead.outcome());
         Injection partly = injector.inject(Fault.parse("kill n1,n2"));
         assertTrue(partly.isInstalled());
-        assertEquals(
-                "left alone, was down already",
-                partly.entry().evidence().facts().get("n1"));
+        assertEquals("skipped, already down", partly.entry().evidence().facts().get("n1"));
         partly.close();
         assertFalse(cluster.process("n1").isAlive());
         assertTrue(cluster.process("n2").isAlive());
-        assertEquals("no node says that it leads", lines().get(0).get("reason").asText());
+        assertEquals(
+                "no node reports that it is the leader",
+                lines().get(0).get("reason").asText());
     }
 
     @Test

@@ -80,7 +80,7 @@ class ProcessGuardIT {
         guard.close();
         IOException refused =
                 assertThrows(IOException.class, () -> guard.start(new ProcessBuilder("/no/such/program")));
-        assertEquals("the testbed ends, nothing is started any more", refused.getMessage());
+        assertEquals("Minos is shutting down and starts no more processes", refused.getMessage());
     }
 
     @Test

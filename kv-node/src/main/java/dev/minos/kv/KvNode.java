@@ -66,7 +66,7 @@ public final class KvNode implements AutoCloseable {
      */
     public static KvNode start(NodeConfig config, Ending ending) throws StartException {
         Peer self = config.self();
-        InetSocketAddress address = Objects.requireNonNull(self.http(), "a node has an HTTP address");
+        InetSocketAddress address = Objects.requireNonNull(self.http(), "a node needs an HTTP address");
         requireFree(self.raft(), "--raft");
         requireFree(address, "--http");
         DataDirectory data;
@@ -93,7 +93,7 @@ public final class KvNode implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             closeAll(e, parts);
-            throw new StartException(ExitCode.TERMINATED, "interrupted while it started", e);
+            throw new StartException(ExitCode.TERMINATED, "interrupted during start-up", e);
         }
     }
 
@@ -178,11 +178,9 @@ public final class KvNode implements AutoCloseable {
                 } else if (!first.toCluster(config.join(), config.peers())) {
                     throw new StartException(
                             ExitCode.UNAVAILABLE,
-                            "--join: no majority of the cluster answered within a minute"
-                                    + (config.security().tls() == null
-                                            ? ""
-                                            : " (with TLS, and with this node's token)"),
-                            new IOException("no answer"));
+                            "--join: no majority of the cluster responded within a minute"
+                                    + (config.security().tls() == null ? "" : " (using TLS and this node's token)"),
+                            new IOException("no response"));
                 }
                 admission.record(config.self().id(), config.join().isEmpty() ? ids(config.peers()) : List.of());
             } catch (Introduction.RefusedException e) {
@@ -334,11 +332,11 @@ public final class KvNode implements AutoCloseable {
         if (config.join().isEmpty() && isRemoved) {
             log.atWarn()
                     .addKeyValue("id", config.self().id())
-                    .log("this node was removed from its cluster: it serves nothing until --join takes it in again");
+                    .log("this node was removed from its cluster: it serves nothing until it rejoins with --join");
         }
         if (!config.join().isEmpty() && (isRemoved || !parts.data.isJoined())) {
             if (raft.isAlone()) {
-                String why = "--join: " + config.self().id() + " is a cluster of its own already, with its data in "
+                String why = "--join: " + config.self().id() + " already forms its own cluster, with data in "
                         + config.data() + "; to join another one, start it with an empty directory";
                 throw new StartException(ExitCode.DATA, why, new IllegalStateException(why));
             }

@@ -53,22 +53,22 @@ public record NodeConfig(
         Set<String> ids = new HashSet<>();
         for (Peer peer : peers) {
             if (!ids.add(peer.id())) {
-                throw new IllegalArgumentException("--peers names " + peer.id() + " twice");
+                throw new IllegalArgumentException("--peers lists " + peer.id() + " twice");
             }
         }
         if (join.isEmpty() && !ids.contains(self.id())) {
-            throw new IllegalArgumentException("--peers does not name this node, " + self.id());
+            throw new IllegalArgumentException("--peers does not list this node, " + self.id());
         }
         if (cacheBytes < StoreMemory.LEAST_BYTES) {
-            throw new IllegalArgumentException("--cache: " + (StoreMemory.LEAST_BYTES >> 20) + "MiB are the least");
+            throw new IllegalArgumentException("--cache: must be at least " + (StoreMemory.LEAST_BYTES >> 20) + "MiB");
         }
         boolean isAlone = join.isEmpty() && ids.size() == 1;
         if (!isAlone && security.tokens() != null && security.nodeToken() == null) {
             throw new IllegalArgumentException(
-                    "--node-token is missing: with --tokens the nodes need one to ask each other");
+                    "--node-token is missing: with --tokens, nodes need it to authenticate to each other");
         }
         if (security.nodeToken() != null && security.tokens() == null) {
-            throw new IllegalArgumentException("--node-token is of no use without --tokens");
+            throw new IllegalArgumentException("--node-token requires --tokens");
         }
         requireSense(electionMin, electionMax, writeTimeout);
         security.requireSafe(self);
@@ -87,11 +87,11 @@ public record NodeConfig(
     private static void requireSense(Duration electionMin, Duration electionMax, Duration write) {
         if (electionMin.compareTo(RaftSettings.LEAST_ELECTION) < 0 || electionMax.compareTo(electionMin) < 0) {
             throw new IllegalArgumentException("--election-timeout " + electionMin.toMillis() + "ms.."
-                    + electionMax.toMillis() + "ms: at least " + RaftSettings.LEAST_ELECTION.toMillis()
-                    + "ms, and the second not less than the first");
+                    + electionMax.toMillis() + "ms: MIN must be at least " + RaftSettings.LEAST_ELECTION.toMillis()
+                    + "ms, and MAX at least MIN");
         }
         if (write.isZero()) {
-            throw new IllegalArgumentException("--write-timeout: no write is done in no time");
+            throw new IllegalArgumentException("--write-timeout: must be positive");
         }
     }
 
@@ -99,7 +99,7 @@ public record NodeConfig(
     private static void requireConcrete(String flag, InetSocketAddress address) {
         if (address.getAddress() != null && address.getAddress().isAnyLocalAddress()) {
             throw new IllegalArgumentException(flag + " " + Peer.hostAndPort(address)
-                    + ": the other nodes need an address by which they reach this one");
+                    + ": must be an address that the other nodes can connect to");
         }
     }
 
@@ -134,12 +134,11 @@ public record NodeConfig(
         List<String> ids = peers.stream().map(Peer::id).toList();
         for (String listener : listeners) {
             if (!ids.contains(listener)) {
-                throw new IllegalArgumentException(
-                        "--listeners: there is no '" + listener + "' among the peers " + ids);
+                throw new IllegalArgumentException("--listeners: '" + listener + "' is not among the peers " + ids);
             }
         }
         if (listeners.containsAll(ids)) {
-            throw new IllegalArgumentException("--listeners: somebody has to vote");
+            throw new IllegalArgumentException("--listeners: at least one peer must be a voter");
         }
         return peers.stream()
                 .map(peer -> listeners.contains(peer.id()) ? peer.as(Peer.Part.LISTENER) : peer)

@@ -38,39 +38,40 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         subcommands = TokenCommand.class,
-        description = "One KV node. Without --peers it is a cluster of its own.")
+        description = "Run one key-value node. Without --peers or --join it forms a single-node cluster.")
 public final class NodeMain implements Callable<Integer> {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "A YAML file with any of these flags, without their dashes; a flag given here wins.")
+            description = "YAML file with any of these options, named without the dashes. Command-line options"
+                    + " take precedence.")
     @SuppressWarnings("UnusedVariable") // read by ConfigFile before the flags are; it is here for --help
     private @Nullable Path config;
 
-    @Option(names = "--id", paramLabel = "ID", description = "This node's name in the cluster, e.g. n1.")
+    @Option(names = "--id", paramLabel = "ID", description = "Name of this node in the cluster, such as n1.")
     private @Nullable String id;
 
     @Option(
             names = "--http",
             paramLabel = "HOST:PORT",
             defaultValue = "127.0.0.1:8080",
-            description = "Where clients reach it (${DEFAULT-VALUE}).")
+            description = "Address for clients. Default: ${DEFAULT-VALUE}.")
     private String http = "";
 
     @Option(
             names = "--raft",
             paramLabel = "HOST:PORT",
             defaultValue = "127.0.0.1:9090",
-            description = "Where other nodes reach it (${DEFAULT-VALUE}).")
+            description = "Address for Raft traffic. Default: ${DEFAULT-VALUE}.")
     private String raft = "";
 
     @Option(
             names = "--peers",
             paramLabel = "ID=RAFT/HTTP[/INNER],...",
             defaultValue = "",
-            description = "All members of the cluster, as this node reaches them. INNER: where it asks them over HTTP"
-                    + " itself, if that is not where clients do. With --join: where they are, should the cluster's own"
-                    + " addresses for them not do.")
+            description = "All members of the cluster, as this node reaches them. INNER: HTTP address for"
+                    + " node-to-node requests, if not the client address. With --join, overrides the"
+                    + " advertised addresses.")
     private String peers = "";
 
     @Option(
@@ -78,7 +79,8 @@ public final class NodeMain implements Callable<Integer> {
             paramLabel = "ID,...",
             split = ",",
             hideParamSyntax = true,
-            description = "Peers that hold the data and serve reads, but neither vote nor are waited for.")
+            description = "Peers that are learners: they replicate data and serve reads, but do not vote or count"
+                    + " toward a quorum.")
     private List<String> listeners = List.of();
 
     @Option(
@@ -86,80 +88,81 @@ public final class NodeMain implements Callable<Integer> {
             paramLabel = "HOST:PORT,...",
             split = ",",
             hideParamSyntax = true,
-            description = "HTTP addresses of a running cluster to become a member of; needed once.")
+            description = "HTTP addresses of a running cluster to join. Ignored once this node is a member.")
     private List<String> join = List.of();
 
-    @Option(names = "--data", paramLabel = "DIR", description = "This node's directory.")
+    @Option(names = "--data", paramLabel = "DIR", description = "Data directory.")
     private @Nullable Path data;
 
     @Option(
             names = "--groups",
             paramLabel = "N",
-            description = "Raft groups that share the keys: fixed when a cluster starts for the first time, the same on"
-                    + " all nodes (1, or what the data directory has).")
+            description = "Number of Raft groups that share the keys; the same on all nodes, and fixed at the"
+                    + " cluster's first start. Default: the data directory's number, or 1.")
     private @Nullable Integer groups;
 
     @Option(
             names = "--cache",
             paramLabel = "SIZE",
             defaultValue = "64MiB",
-            description = "Memory of the store outside of the heap: hot data, indexes, unflushed writes"
-                    + " (${DEFAULT-VALUE}).")
+            description = "Off-heap memory for RocksDB: block cache, indexes and unflushed writes. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private String cache = "";
 
     @Option(
             names = "--election-timeout",
             paramLabel = "MIN..MAX",
             defaultValue = "350ms..700ms",
-            description = "How long a follower waits for its leader (${DEFAULT-VALUE}).")
+            description = "Range of the random election timeout. Default: ${DEFAULT-VALUE}.")
     private String electionTimeout = "";
 
     @Option(
             names = "--consistent-reads",
             paramLabel = "read-index|log|ratis",
             defaultValue = "read-index",
-            description = "How consistent reads are confirmed (${DEFAULT-VALUE}); ratis is not linearizable.")
+            description =
+                    "Method that confirms consistent reads; ratis is not linearizable. Default: ${DEFAULT-VALUE}.")
     private String consistentReads = "";
 
     @Option(
             names = "--write-timeout",
             paramLabel = "TIME",
             defaultValue = "5s",
-            description = "When an unanswered write is reported as unknown (${DEFAULT-VALUE}).")
+            description = "Time after which a pending write is reported as indeterminate. Default: ${DEFAULT-VALUE}.")
     private String writeTimeout = "";
 
     @Option(
             names = "--snapshot-every",
             paramLabel = "ENTRIES",
             defaultValue = "50000",
-            description = "Log entries between snapshots (${DEFAULT-VALUE}); several groups share them.")
+            description = "Log entries between snapshots, divided among the groups. Default: ${DEFAULT-VALUE}.")
     private long snapshotEvery;
 
     @Option(
             names = "--segment-bytes",
             paramLabel = "BYTES",
             defaultValue = "8388608",
-            description = "Size of a log file (${DEFAULT-VALUE}); several groups share it.")
+            description = "Size of a log segment, divided among the groups. Default: ${DEFAULT-VALUE}.")
     private int segmentBytes;
 
     @Option(
             names = "--watch-history",
             paramLabel = "EVENTS",
             defaultValue = "100000",
-            description = "Changes kept for watchers (${DEFAULT-VALUE}); the same on all nodes.")
+            description = "Number of changes kept for watches; the same on all nodes. Default: ${DEFAULT-VALUE}.")
     private long watchHistory;
 
     @Option(
             names = "--failpoints",
             paramLabel = "127.0.0.1:PORT",
-            description = "For tests only: takes rules that disturb this node at http://127.0.0.1:PORT/failpoints.")
+            description = "Accept failpoint rules at http://127.0.0.1:PORT/failpoints. For tests only.")
     private @Nullable String failpoints;
 
     @Option(
             names = "--on-follower",
             paramLabel = "redirect|forward",
             defaultValue = "redirect",
-            description = "What a follower does with what only the leader can answer (${DEFAULT-VALUE}).")
+            description = "Handling of leader-only requests on a follower. Default: ${DEFAULT-VALUE}.")
     private String onFollower = "";
 
     @Mixin
@@ -171,7 +174,7 @@ public final class NodeMain implements Callable<Integer> {
     @Option(
             names = "--train",
             paramLabel = "DIR",
-            description = "Exercise a small cluster in this process below DIR, then end: for making a class archive.")
+            description = "Run a small in-process cluster in DIR and exit. Used to build the class-data archive.")
     private @Nullable Path train;
 
     @CommandLine.Spec
@@ -323,7 +326,8 @@ public final class NodeMain implements Callable<Integer> {
             case "redirect" -> OnFollower.REDIRECT;
             case "forward" -> OnFollower.FORWARD;
             default ->
-                throw new IllegalArgumentException("--on-follower: '" + onFollower + "' is none of redirect, forward");
+                throw new IllegalArgumentException(
+                        "--on-follower: expected redirect or forward, not '" + onFollower + "'");
         };
     }
 
@@ -333,9 +337,8 @@ public final class NodeMain implements Callable<Integer> {
             case "log" -> ConsistentReads.LOG;
             case "ratis" -> ConsistentReads.RATIS;
             default ->
-                throw new IllegalArgumentException("--consistent-reads: '"
-                        + consistentReads.toLowerCase(Locale.ROOT)
-                        + "' is none of read-index, log, ratis");
+                throw new IllegalArgumentException("--consistent-reads: expected read-index, log or ratis, not '"
+                        + consistentReads.toLowerCase(Locale.ROOT) + "'");
         };
     }
 }

@@ -110,13 +110,13 @@ final class ConfigFileTest {
     void mistakesAreToldWithTheirLine() throws IOException {
         assertRefused(
                 file("elektion-timeout: 1s..2s"),
-                "node.yaml:3: there is no 'elektion-timeout' here. Did you mean" + " 'election-timeout'?");
-        assertRefused(file("xyzzy: 1"), "node.yaml:3: there is no 'xyzzy' here. Known: id, http, ");
-        assertRefused(file("failpoints: 127.0.0.1:1"), "node.yaml:3: there is no 'failpoints' here.");
+                "node.yaml:3: unknown setting 'elektion-timeout'. Did you mean" + " 'election-timeout'?");
+        assertRefused(file("xyzzy: 1"), "node.yaml:3: unknown setting 'xyzzy'. Known: id, http, ");
+        assertRefused(file("failpoints: 127.0.0.1:1"), "node.yaml:3: unknown setting 'failpoints'.");
         assertRefused(file("groups: 1", "groups: 2"), "node.yaml:4: ");
-        assertRefused(file("tokens:"), "node.yaml:3: there is no value");
+        assertRefused(file("tokens:"), "node.yaml:3: the value is missing");
         assertRefused(file("peers: {n1: 1}"), "node.yaml:3: expected a single word");
-        assertRefused(file("http: [a"), "this is not YAML");
+        assertRefused(file("http: [a"), "invalid YAML");
         assertRefused(Files.writeString(directory.resolve("list.yaml"), "- id"), "list.yaml:1: expected 'id: n1'");
         assertRefused(directory.resolve("none.yaml"), "none.yaml cannot be read");
     }
@@ -124,7 +124,7 @@ final class ConfigFileTest {
     @Test
     void whatTheCommandLineSaysIsNotBlamedOnTheFile() throws IOException {
         assertRefused(file("groups: 1"), "--groups", "--groups", "0");
-        assertRefused(file("groups: 0"), "node.yaml:3: groups 0: from 1 to 64");
+        assertRefused(file("groups: 0"), "node.yaml:3: groups 0: must be from 1 to 64");
     }
 
     /** The same values are refused by the published schema and by the node, and the node names the line. */

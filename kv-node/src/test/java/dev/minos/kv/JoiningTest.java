@@ -130,7 +130,7 @@ final class JoiningTest {
     void whenNothingArrivesForAMinuteItGivesUpWithTheLastAnswer() {
         answers = attempt -> UNKNOWN;
         String sentence = refused();
-        assertTrue(sentence.contains("for a minute it was sent nothing: {\"error\":\"unknown_outcome\""), sentence);
+        assertTrue(sentence.contains("sent it nothing for a minute: {\"error\":\"unknown_outcome\""), sentence);
         assertTrue(
                 now >= Duration.ofMinutes(1).toNanos()
                         && now < Duration.ofMinutes(2).toNanos(),

@@ -55,7 +55,7 @@ final class NodeMainTest {
     void aClusterWithoutThisNodeIsRefused() {
         String peers = "n2=127.0.0.1:1/127.0.0.1:2";
         assertEquals(64, run("--id", "n1", "--data", directory.toString(), "--peers", peers));
-        assertSays("does not name this node");
+        assertSays("does not list this node");
     }
 
     @Test
@@ -96,7 +96,7 @@ final class NodeMainTest {
     void foreignDataIsRefused() throws IOException {
         Files.writeString(directory.resolve("letter.txt"), "dear");
         assertEquals(65, run("--id", "n1", "--data", directory.toString(), "--http", free(), "--raft", free()));
-        assertSays("not a node's");
+        assertSays("does not belong to a node");
     }
 
     @Test

@@ -138,7 +138,7 @@ final class RollingUpgradeIT {
             String join =
                     "{\"id\":\"n3\",\"addr\":\"" + foreign.raft + "\",\"http\":\"127.0.0.1:" + FreePorts.next() + "\"}";
             String refused = cluster.send("n1", "POST", "/join", join).body();
-            assertTrue(refused.contains("n3 was not added: it does not answer at"), refused);
+            assertTrue(refused.contains("n3 was not added: it must be reachable at"), refused);
             assertEquals("{\"k\":\"own\"}", other.read("n3", "/key/k").body());
         }
     }

@@ -72,10 +72,10 @@ final class SecurityTest {
         assertRefused("give --tls-cert, --tls-key and --tls-ca, or --insecure", "--http", PUBLIC, tokens);
         assertDoesNotThrow(() -> config("--http", PUBLIC, "--raft", PUBLIC, tls, tokens));
         assertDoesNotThrow(() -> config("--http", PUBLIC, "--raft", PUBLIC, "--insecure"));
-        assertRefused("there is no such host", "--http", "no.such.host.invalid:1");
+        assertRefused("unknown host", "--http", "no.such.host.invalid:1");
         assertDoesNotThrow(() -> config("--http", "0.0.0.0:8080", "--insecure"));
         assertRefused(
-                "the other nodes need an address by which they reach this one",
+                "must be an address that the other nodes can connect to",
                 "--http",
                 "0.0.0.0:8080",
                 "--join",
@@ -88,7 +88,7 @@ final class SecurityTest {
         assertRefused("--tls-key is missing", "--tls-cert", tls.get(1));
         assertRefused("--tls-cert is missing", "--tls-ca", tls.get(5));
         assertRefused("--node-token is missing", tokens, "--join", "127.0.0.1:1");
-        assertRefused("--node-token is of no use without --tokens", "--node-token", "x");
+        assertRefused("--node-token requires --tokens", "--node-token", "x");
     }
 
     @Test

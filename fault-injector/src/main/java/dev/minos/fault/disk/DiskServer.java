@@ -86,7 +86,7 @@ public final class DiskServer {
                 return disk.counters();
             }
             case "close" -> disk.close();
-            default -> throw new IllegalArgumentException("a disk does not know '" + verb + "'");
+            default -> throw new IllegalArgumentException("unknown disk command '" + verb + "'");
         }
         return "";
     }

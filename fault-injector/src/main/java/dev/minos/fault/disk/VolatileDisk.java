@@ -98,7 +98,7 @@ public final class VolatileDisk implements Disk {
             throw new IOException(obstacle);
         }
         if (!NamespaceTestbed.inside()) {
-            throw new IOException("the testbed is not inside its namespaces");
+            throw new IOException("Minos is not running inside its namespaces");
         }
         return mounted(directory, store, seed);
     }
@@ -122,7 +122,7 @@ public final class VolatileDisk implements Disk {
             return FuseMount.DEVICE + " is missing: modprobe fuse";
         }
         if (!Files.isReadable(device) || !Files.isWritable(device)) {
-            return FuseMount.DEVICE + " may not be opened: chmod 0666 " + FuseMount.DEVICE + ", as root";
+            return FuseMount.DEVICE + " cannot be opened: chmod 0666 " + FuseMount.DEVICE + ", as root";
         }
         return NamespaceTestbed.obstacle();
     }
@@ -219,8 +219,8 @@ public final class VolatileDisk implements Disk {
                 pages += content.volatilePages();
                 Content.Torn half = content.tear(random, struck ? Content.Strike.ONE_PAGE : Content.Strike.NONE);
                 if (half != null) {
-                    torn = tree.path(inode) + ", of bytes " + half.from() + " to " + half.to() + " those from "
-                            + half.at() + " on are old";
+                    torn = tree.path(inode) + ", write of bytes " + half.from() + " to " + half.to() + " torn at byte "
+                            + half.at();
                 }
             }
         }
@@ -271,7 +271,7 @@ public final class VolatileDisk implements Disk {
             return victim != null;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while an fsync was awaited", e);
+            throw new IOException("interrupted while waiting for an fsync", e);
         } finally {
             lock.unlock();
         }

@@ -32,7 +32,7 @@ public record Interface(String name) {
 
     public Interface {
         if (name.isEmpty() || name.length() >= NAME_BYTES) {
-            throw new IllegalArgumentException("an interface's name has 1 to 15 letters, not '" + name + "'");
+            throw new IllegalArgumentException("an interface name must have 1 to 15 characters, not '" + name + "'");
         }
     }
 
@@ -42,13 +42,13 @@ public record Interface(String name) {
 
     /** It has one neighbour, whose address needs no asking for. */
     void withoutArp() throws IOException {
-        flag("stop interface " + name + " from asking for addresses", IFF_NOARP);
+        flag("disable address resolution on interface " + name, IFF_NOARP);
     }
 
     private void flag(String what, short flag) throws IOException {
         try (Descriptor socket = socket()) {
             ByteBuffer flags = request();
-            socket.ioctl("look at interface " + name, SIOCGIFFLAGS, flags);
+            socket.ioctl("inspect interface " + name, SIOCGIFFLAGS, flags);
             flags.putShort(NAME_BYTES, (short) (flags.getShort(NAME_BYTES) | flag));
             socket.ioctl(what, SIOCSIFFLAGS, flags);
         }
@@ -64,7 +64,7 @@ public record Interface(String name) {
                 ByteBuffer request = request();
                 request.putLong(NAME_BYTES, Pointer.nativeValue(Native.getDirectBufferPointer(value)));
                 try {
-                    socket.ioctl("switch off offloads of " + name, SIOCETHTOOL, request);
+                    socket.ioctl("disable offloads of " + name, SIOCETHTOOL, request);
                 } finally {
                     Reference.reachabilityFence(value);
                 }
@@ -92,10 +92,10 @@ public record Interface(String name) {
 
     public void address(Inet4Address address, int prefixBits) throws IOException {
         try (Descriptor socket = socket()) {
-            socket.ioctl("give " + name + " its address", SIOCSIFADDR, inet(address.getAddress()));
+            socket.ioctl("set the address of " + name, SIOCSIFADDR, inet(address.getAddress()));
             int mask = prefixBits == 0 ? 0 : -1 << (32 - prefixBits);
             byte[] bytes = ByteBuffer.allocate(4).putInt(mask).array();
-            socket.ioctl("give " + name + " its netmask", SIOCSIFNETMASK, inet(bytes));
+            socket.ioctl("set the netmask of " + name, SIOCSIFNETMASK, inet(bytes));
         }
     }
 

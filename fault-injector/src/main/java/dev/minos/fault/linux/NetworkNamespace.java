@@ -30,7 +30,7 @@ public final class NetworkNamespace implements AutoCloseable {
             try {
                 Libc.unshare(Libc.CLONE_NEWNET);
             } catch (LastErrorException e) {
-                throw Descriptor.failed("make a network namespace", e);
+                throw Descriptor.failed("create a network namespace", e);
             }
             Interface.LOOPBACK.up();
             return new NetworkNamespace(Descriptor.openForReading(OF_THIS_THREAD));

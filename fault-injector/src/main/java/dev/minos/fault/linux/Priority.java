@@ -22,7 +22,7 @@ public final class Priority {
             if (e.getErrorCode() == ESRCH) {
                 return GONE;
             }
-            throw Descriptor.failed("ask for the priority of thread " + thread, e);
+            throw Descriptor.failed("read the priority of thread " + thread, e);
         }
     }
 
@@ -32,7 +32,7 @@ public final class Priority {
             Libc.setpriority(PRIO_PROCESS, thread, nice);
         } catch (LastErrorException e) {
             if (e.getErrorCode() != ESRCH) {
-                throw Descriptor.failed("make thread " + thread + " nice by " + nice, e);
+                throw Descriptor.failed("set the niceness of thread " + thread + " to " + nice, e);
             }
         }
     }

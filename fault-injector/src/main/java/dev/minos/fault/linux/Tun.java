@@ -25,7 +25,7 @@ public final class Tun implements PacketDevice {
         try {
             ByteBuffer request = device.request();
             request.putShort(Interface.NAME_BYTES, (short) (IFF_TUN | IFF_NO_PI));
-            opened.ioctl("make TUN interface " + device.name(), TUNSETIFF, request);
+            opened.ioctl("create TUN interface " + device.name(), TUNSETIFF, request);
             return new Tun(opened);
         } catch (IOException e) {
             opened.close();

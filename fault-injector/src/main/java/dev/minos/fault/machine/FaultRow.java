@@ -41,7 +41,7 @@ public record FaultRow(String example, String how, Map<Place, Ability> abilities
     public FaultRow {
         abilities = Map.copyOf(abilities);
         if (abilities.size() != Place.values().length) {
-            throw new IllegalArgumentException("'" + example + "' says nothing of some place");
+            throw new IllegalArgumentException("'" + example + "' needs an entry for every place");
         }
     }
 
@@ -59,7 +59,7 @@ public record FaultRow(String example, String how, Map<Place, Ability> abilities
 
     public Ability ability(Place place) {
         Ability ability = abilities.get(place);
-        return ability == null ? new Ability("nobody knows") : ability;
+        return ability == null ? new Ability("unknown") : ability;
     }
 
     /** Whether it can be done anywhere. */

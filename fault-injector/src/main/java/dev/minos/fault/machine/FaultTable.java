@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class FaultTable {
     private static final Ability YES = Ability.YES;
-    private static final Ability NO_STREAMS =
-            new Ability("it is done to a stream of bytes, which only a proxy has: --network proxy");
-    private static final Ability NO_PACKETS = new Ability("a proxy carries no packets: --network namespace");
+    private static final Ability NO_STREAMS = new Ability("needs the TCP streams of a proxy: --network proxy");
+    private static final Ability NO_PACKETS =
+            new Ability("needs packets, which a proxy does not carry: --network namespace");
     private static final Ability NO_RETURN =
-            new Ability("inside a user namespace the kernel lets nobody take niceness back: --network proxy, as root");
+            new Ability("niceness cannot be reset in a user namespace: --network proxy, as root");
 
     private final List<FaultRow> rows = new ArrayList<>();
     private final @Nullable String namespaces = NamespaceTestbed.obstacle();
@@ -44,16 +44,17 @@ final class FaultTable {
 
     private void processes() {
         Ability shell = Ability.unless(firstOf(
-                Files.isReadable(Path.of("/proc/self/stat")) ? null : "Linux' /proc is missing", tool("sh", "dash")));
+                Files.isReadable(Path.of("/proc/self/stat")) ? null : "/proc is missing (Linux only)",
+                tool("sh", "dash")));
         Ability both = Ability.unless(firstOf(shell.missing(), namespaces));
         for (String verb : List.of("kill", "pause", "stop", "restart", "roll", "wipe")) {
-            row(verb + " n1", "signals, seen in /proc", shell, both, YES);
+            row(verb + " n1", "signals; verified in /proc", shell, both, YES);
         }
-        row("strobe n1 20ms 80ms", "SIGSTOP and SIGCONT in turn, seen in /proc", shell, both, YES);
+        row("strobe n1 20ms 80ms", "alternating SIGSTOP and SIGCONT; verified in /proc", shell, both, YES);
     }
 
     private void links() {
-        String silent = "links that are silent, seen by probes";
+        String silent = "blocked links; verified by probes";
         for (String cut : List.of(
                 "partition n1",
                 "partition halves",
@@ -66,26 +67,26 @@ final class FaultTable {
             row(cut, silent, YES, inNamespaces, YES);
         }
         Ability switched = Ability.unless(firstOf(namespaces, Carrier.packetsObstacle()));
-        row("slow n1 200ms jitter 20ms", "bytes or packets that wait; tc's netem on hosts", YES, switched, YES);
-        row("ramp n1 4s over 6s", "the same, in small steps", YES, switched, YES);
-        row("throttle n1 64000B/s", "bytes or packets that wait; tc's htb on hosts", YES, switched, YES);
-        row("stall n1", "connections are made, and carry nothing", YES, switched, YES);
-        row("reset n1", "streams that are reset", YES, NO_STREAMS, YES);
-        row("slow-close n1 1s", "ends of streams that are late; nft on hosts", YES, NO_STREAMS, YES);
+        row("slow n1 200ms jitter 20ms", "delayed bytes or packets; tc netem on hosts", YES, switched, YES);
+        row("ramp n1 4s over 6s", "a delay that rises in small steps", YES, switched, YES);
+        row("throttle n1 64000B/s", "limited bandwidth; tc htb on hosts", YES, switched, YES);
+        row("stall n1", "connections open but carry no data", YES, switched, YES);
+        row("reset n1", "TCP resets", YES, NO_STREAMS, YES);
+        row("slow-close n1 1s", "delayed connection close; nft on hosts", YES, NO_STREAMS, YES);
         for (String verb : List.of("lose", "duplicate", "reorder", "corrupt")) {
-            row(verb + " n1 20%", "a switch that every packet passes; tc's netem on hosts", NO_PACKETS, switched, YES);
+            row(verb + " n1 20%", "a user-space packet switch; tc netem on hosts", NO_PACKETS, switched, YES);
         }
     }
 
     private void files() {
         for (String verb : List.of("flip-bit", "truncate", "tear", "copy-chunk", "lose-file", "save", "restore")) {
-            row(verb + " n1", "on the files of a node that is down", YES, inNamespaces, YES);
+            row(verb + " n1", "changes the files of a node while it is down", YES, inNamespaces, YES);
         }
     }
 
     private void raft() {
         for (String verb : List.of("transfer", "add", "remove", "replace", "snapshot", "purge")) {
-            row(verb + " n1", "Minos' own nodes are asked to", YES, inNamespaces, YES);
+            row(verb + " n1", "admin requests; Minos nodes only", YES, inNamespaces, YES);
         }
         for (String rule : List.of(
                 "block appends n1",
@@ -93,16 +94,16 @@ final class FaultTable {
                 "fail log-sync n1",
                 "block elections n1",
                 "crash snapshot-chunks n1 after 1")) {
-            row(rule, "rules in Minos' own nodes with node-options: {failpoints: true}", YES, inNamespaces, YES);
+            row(rule, "failpoints; Minos nodes with node-options: {failpoints: true}", YES, inNamespaces, YES);
         }
     }
 
     private void disks() {
         Ability fuse = Ability.unless(firstOf(namespaces, VolatileDisk.obstacle()));
-        Ability proxy = fuse.isThere() ? new Ability("mounts belong into namespaces: --network namespace") : fuse;
+        Ability proxy = fuse.isThere() ? new Ability("needs a mount namespace: --network namespace") : fuse;
         for (String fault : List.of(
                 "unsync-drop n1", "torn-write n1", "disk-error n1 write 20%", "disk-full n1", "slow-fsync n1 200ms")) {
-            row(fault, "a file system in user space (FUSE) under each node", proxy, fuse, YES);
+            row(fault, "a FUSE file system under each node", proxy, fuse, YES);
         }
     }
 
@@ -110,23 +111,21 @@ final class FaultTable {
         Ability clocks = Ability.unless(FakeClock.obstacle());
         Ability inside = Ability.unless(firstOf(namespaces, FakeClock.obstacle()));
         for (String warp : List.of("+5s", "strobe 200ms 20ms", "drift +10%")) {
-            row("clock n1 " + warp, "libfaketime in each node's process", clocks, inside, YES);
+            row("clock n1 " + warp, "libfaketime in each node process", clocks, inside, YES);
         }
         String quota = Limits.cpuQuotaObstacle();
         row(
                 "cpu n1 20%",
-                quota == null
-                        ? "a control group's quota; in namespaces by standing still in turn"
-                        : "by standing still in turn; " + quota,
+                quota == null ? "a cgroup quota; periodic pauses in namespaces" : "periodic pauses; " + quota,
                 Ability.unless(tool("sh", "dash")),
                 inNamespaces,
                 YES);
         row("nice n1 19", "setpriority", Ability.unless(Limits.niceObstacle()), NO_RETURN, YES);
         row(
                 "memory n1 64MB",
-                "a control group's limit",
+                "a cgroup limit",
                 Ability.unless(Limits.memoryObstacle()),
-                new Ability("a testbed in namespaces makes no control groups: --network proxy"),
+                new Ability("cgroups are not available in namespaces: --network proxy"),
                 YES);
     }
 

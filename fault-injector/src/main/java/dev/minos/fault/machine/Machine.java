@@ -26,16 +26,17 @@ public final class Machine {
             }
         }
         return Tools.find("setsid").isPresent()
-                ? "a process in a session of its own ends what a killed testbed leaves"
-                : "a process ends what a killed testbed leaves, but dies with its own group: apt-get install util-linux";
+                ? "a guard process in its own session cleans up if Minos is killed"
+                : "a guard process cleans up if Minos is killed, unless its whole process group is:"
+                        + " apt-get install util-linux";
     }
 
     /** What carries packets in namespaces, in a few words. */
     public static String carrier() {
         @Nullable String device = Carrier.SWITCH.obstacle();
         return device == null
-                ? "a switch on TUN devices that every packet passes"
-                : "a switch on raw sockets that every packet passes; " + device;
+                ? "a user-space packet switch on TUN devices"
+                : "a user-space packet switch on raw sockets; " + device;
     }
 
     /** Why this machine cannot give nodes such surroundings and what would help; null when it can. */

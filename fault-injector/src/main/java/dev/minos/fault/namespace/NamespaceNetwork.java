@@ -55,10 +55,10 @@ public final class NamespaceNetwork implements Network {
         public Settings {
             nodes = List.copyOf(nodes);
             if (port < 1 || port > 65535) {
-                throw new IllegalArgumentException("a port is 1 to 65535, not " + port);
+                throw new IllegalArgumentException("a port must be 1 to 65535, not " + port);
             }
             if (capture != null && carrier == Carrier.BRIDGE) {
-                throw new IllegalArgumentException("packets are captured by the switch only");
+                throw new IllegalArgumentException("packet capture needs the packet switch");
             }
         }
 
@@ -99,7 +99,7 @@ public final class NamespaceNetwork implements Network {
     /** Builds the network; an {@link IOException} says what the machine lacks. */
     public static NamespaceNetwork open(Settings settings) throws IOException {
         if (!NamespaceTestbed.inside()) {
-            throw new IOException("the testbed is not inside its namespaces");
+            throw new IOException("Minos is not running inside its namespaces");
         }
         String obstacle = settings.carrier().obstacle();
         if (obstacle != null) {
@@ -151,7 +151,7 @@ public final class NamespaceNetwork implements Network {
     public synchronized void impose(Rule rule) throws IOException {
         if (!bears(rule.trouble())) {
             throw new IllegalArgumentException(
-                    "this network cannot do '" + rule.trouble().verb() + "'");
+                    "this network does not support '" + rule.trouble().verb() + "'");
         }
         rules.impose(rule);
     }

@@ -54,7 +54,7 @@ public final class NamespaceTestbed {
      */
     public static void ownSharedMemory() throws IOException {
         if (!inside()) {
-            throw new IllegalStateException("outside its namespaces the testbed shares its memory with everybody");
+            throw new IllegalStateException("outside its namespaces Minos shares /dev/shm with other processes");
         }
         Tools.run(List.of("mount", "-t", "tmpfs", "tmpfs", "/dev/shm"));
     }
@@ -150,7 +150,7 @@ public final class NamespaceTestbed {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             end(inner);
-            throw new IOException("interrupted while the testbed ran in its namespaces", e);
+            throw new IOException("interrupted while Minos was running in its namespaces", e);
         }
     }
 

@@ -107,7 +107,7 @@ public final class HostClock implements FakeClock.Machine {
         String output = ssh.run(real + "; " + line(reader.command(environment)) + "; " + real);
         List<Long> times = ClockReader.millis(output);
         if (times.size() != 3) {
-            throw new IOException("host " + ssh.host().node() + ": the faked clock cannot be read: " + output);
+            throw new IOException("host " + ssh.host().node() + ": cannot read the fake clock: " + output);
         }
         return new FakeClock.Reading(times.get(0), times.get(1), times.get(2));
     }

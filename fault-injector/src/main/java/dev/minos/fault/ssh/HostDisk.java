@@ -28,7 +28,7 @@ public final class HostDisk {
     public static @Nullable String obstacle(SshConnection ssh) throws IOException {
         String host = "host " + ssh.host().node() + ": ";
         if (!ssh.execute("id -u").text().equals("0")) {
-            return host + "only root mounts disks that can fail: user: root";
+            return host + "disk faults need root to mount a file system: set user: root";
         }
         if (ssh.execute("[ -c " + FuseMount.DEVICE + " ]").code() != 0) {
             return host + FuseMount.DEVICE + " is missing: modprobe fuse";
@@ -37,8 +37,8 @@ public final class HostDisk {
                         + " | sed -n 's/ *java.specification.version = \\([0-9]*\\).*/\\1/p'")
                 .text();
         return version.isEmpty() || Integer.parseInt(version) < RELEASE
-                ? host + "Java " + RELEASE + " or newer is missing, which serves disks that can fail:"
-                        + " apt-get install openjdk-" + RELEASE + "-jre-headless"
+                ? host + "disk faults need Java " + RELEASE + " or newer: apt-get install openjdk-" + RELEASE
+                        + "-jre-headless"
                 : null;
     }
 
@@ -66,7 +66,7 @@ public final class HostDisk {
         } catch (IOException | NumberFormatException e) {
             boolean ignored = server.end();
             throw new IOException(
-                    "host " + ssh.host().node() + " has no disk that can fail: " + e.getMessage() + " "
+                    "host " + ssh.host().node() + " cannot mount a FUSE disk: " + e.getMessage() + " "
                             + Files.readString(programs.resolve("errors")).strip(),
                     e);
         }
@@ -91,7 +91,7 @@ public final class HostDisk {
             return Path.of(
                     needed.getProtectionDomain().getCodeSource().getLocation().toURI());
         } catch (URISyntaxException e) {
-            throw new IOException("it is not known where " + needed + " comes from", e);
+            throw new IOException("cannot locate the jar or directory of " + needed, e);
         }
     }
 

@@ -18,7 +18,7 @@ public record RemoteHost(String node, Endpoint ssh, InetAddress address, String 
     public record Endpoint(String name, int port) {
         public Endpoint {
             if (name.isBlank() || port < 1 || port > 65_535) {
-                throw new IllegalArgumentException("'" + name + "' port " + port + " is no place for an sshd");
+                throw new IllegalArgumentException("'" + name + "' port " + port + " is not a valid SSH address");
             }
         }
     }
@@ -26,7 +26,7 @@ public record RemoteHost(String node, Endpoint ssh, InetAddress address, String 
     public RemoteHost {
         Objects.requireNonNull(address, "an address");
         if (user.isBlank()) {
-            throw new IllegalArgumentException("host " + node + " has no user to log in as");
+            throw new IllegalArgumentException("host " + node + " has no user");
         }
     }
 }

@@ -131,7 +131,7 @@ public final class RemoteNetwork implements Network {
     public synchronized void impose(Rule rule) throws IOException {
         if (!bears(rule.trouble())) {
             throw new IllegalArgumentException(
-                    "this network cannot do '" + rule.trouble().verb() + "'");
+                    "this network does not support '" + rule.trouble().verb() + "'");
         }
         rules.impose(rule);
     }

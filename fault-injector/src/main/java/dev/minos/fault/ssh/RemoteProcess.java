@@ -65,7 +65,7 @@ public final class RemoteProcess implements NodeProcess {
     @Override
     public synchronized void start() throws IOException {
         if (isAlive()) {
-            throw new IllegalStateException("node " + name() + " runs already, as " + pid);
+            throw new IllegalStateException("node " + name() + " is already running, as " + pid);
         }
         stopStrober();
         forget();
@@ -154,7 +154,7 @@ public final class RemoteProcess implements NodeProcess {
     public synchronized void resume() throws IOException {
         requireRunning();
         signal("CONT");
-        await("go on", "! " + stopped());
+        await("resume", "! " + stopped());
         paused = false;
     }
 
@@ -162,7 +162,7 @@ public final class RemoteProcess implements NodeProcess {
     public synchronized void strobe(Duration run, Duration stand) throws IOException {
         requireRunning();
         if (paused || isStrobed()) {
-            throw new IllegalStateException("node " + name() + " is paused already");
+            throw new IllegalStateException("node " + name() + " is already paused");
         }
         List<Long> children = new ArrayList<>(family());
         children.remove(Long.valueOf(pid));
@@ -337,9 +337,9 @@ public final class RemoteProcess implements NodeProcess {
         }
         String where = "pid " + pid + " on " + ssh.host().ssh().name();
         if (!isAlive()) {
-            return where + " is gone, exit code " + exitCode().orElse(KILLED);
+            return where + " has exited, exit code " + exitCode().orElse(KILLED);
         }
-        return where + (isStopped() ? " is stopped" : " runs");
+        return where + (isStopped() ? " is stopped" : " is running");
     }
 
     @Override
@@ -361,7 +361,7 @@ public final class RemoteProcess implements NodeProcess {
 
     private void requireRunning() {
         if (!isAlive()) {
-            throw new IllegalStateException("node " + name() + " does not run");
+            throw new IllegalStateException("node " + name() + " is not running");
         }
     }
 
@@ -399,7 +399,7 @@ public final class RemoteProcess implements NodeProcess {
 
     private void await(String what, String condition) throws IOException {
         if (!holds(condition, PATIENCE)) {
-            throw new IOException("node " + name() + ", pid " + pid + " on its host, does not " + what);
+            throw new IOException("node " + name() + ", pid " + pid + " on its host, did not " + what);
         }
     }
 }

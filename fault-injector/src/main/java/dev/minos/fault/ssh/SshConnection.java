@@ -62,7 +62,7 @@ public final class SshConnection implements AutoCloseable {
         guard.open().verify(PATIENCE);
         this.toGuard = guard.getInvertedIn();
         if (execute("bash -c true").code() != 0) {
-            throw new IOException("bash is missing, which guards the host: apt-get install bash");
+            throw new IOException("bash is missing, and the cleanup guard needs it: apt-get install bash");
         }
         this.heart = Executors.newSingleThreadScheduledExecutor(task -> {
             Thread thread = new Thread(task, "minos-ssh-" + host.node());
@@ -156,7 +156,7 @@ public final class SshConnection implements AutoCloseable {
             Set<ClientChannelEvent> seen = channel.waitFor(EnumSet.of(ClientChannelEvent.CLOSED), PATIENCE);
             Integer code = channel.getExitStatus();
             if (seen.contains(ClientChannelEvent.TIMEOUT) || code == null) {
-                throw new IOException("host " + host.node() + ": '" + command + "' does not end");
+                throw new IOException("host " + host.node() + ": '" + command + "' timed out");
             }
             return new Output(code, out.toString(StandardCharsets.UTF_8).strip());
         } catch (IllegalStateException closing) {
@@ -215,7 +215,7 @@ public final class SshConnection implements AutoCloseable {
             return null;
         }
         return "the connection to host " + host.node() + " at " + host.ssh().name()
-                + " was lost; what ran there has been ended by its guard";
+                + " was lost; its guard has killed the processes there";
     }
 
     /** A port of this machine's loopback from which what is said goes to one of the host's own. */

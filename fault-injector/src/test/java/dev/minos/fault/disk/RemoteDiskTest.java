@@ -104,6 +104,6 @@ class RemoteDiskTest {
     void whatFailsThereFailsHereInOneSentence() {
         assertEquals(
                 "no space is left", assertThrows(IOException.class, disk::sync).getMessage());
-        assertEquals("error a disk does not know 'format'", DiskServer.answer(there, "format"));
+        assertEquals("error unknown disk command 'format'", DiskServer.answer(there, "format"));
     }
 }

@@ -147,7 +147,7 @@ class RemoteHostsIT {
                 clocks(cluster, injector);
                 scarcity(cluster, injector);
                 entries.removeIf(entry -> entry.phase() == FaultLog.Phase.SKIPPED
-                        && String.valueOf(entry.reason()).matches(".*(control group|libfaketime is missing).*"));
+                        && String.valueOf(entry.reason()).matches(".*(cgroup|libfaketime is missing).*"));
                 entries.forEach(entry -> assertTrue(
                         entry.phase() == FaultLog.Phase.INSTALLED || entry.phase() == FaultLog.Phase.HEALED,
                         entry.toString()));
@@ -356,7 +356,7 @@ class RemoteHostsIT {
         Injection memory = injector.inject(Fault.parse("memory n3 32MB"));
         if (memory.outcome() == FaultLog.Phase.SKIPPED) {
             assertTrue(
-                    String.valueOf(memory.entry().reason()).contains("control group"),
+                    String.valueOf(memory.entry().reason()).contains("cgroup"),
                     memory.entry().toString());
             return;
         }

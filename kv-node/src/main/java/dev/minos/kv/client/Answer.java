@@ -99,7 +99,7 @@ record Answer(
     String message() {
         return json != null && json.get("message") instanceof String sentence
                 ? sentence
-                : "the answer was HTTP " + status + ", and not that of a node";
+                : "the HTTP " + status + " response did not come from a Minos node";
     }
 
     @Nullable

@@ -72,7 +72,7 @@ final class BackupDownload {
         try {
             return body.read(buffer, offset, BUFFER_BYTES);
         } catch (IOException e) {
-            throw new UnavailableException("the backup from " + node + " broke off before its end");
+            throw new UnavailableException("the backup from " + node + " was cut short");
         } finally {
             isReading = false;
         }

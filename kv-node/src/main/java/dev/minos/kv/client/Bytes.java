@@ -35,7 +35,7 @@ public final class Bytes implements Comparable<Bytes> {
             encoded.get(bytes);
             return new Bytes(bytes);
         } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException("the text holds half a surrogate pair, which UTF-8 cannot say", e);
+            throw new IllegalArgumentException("the text contains an unpaired surrogate, which UTF-8 cannot encode", e);
         }
     }
 
@@ -61,7 +61,7 @@ public final class Bytes implements Comparable<Bytes> {
     public String text() {
         String text = decoded();
         if (text == null) {
-            throw new IllegalStateException("these " + bytes.length + " bytes are no UTF-8 text");
+            throw new IllegalStateException("these " + bytes.length + " bytes are not valid UTF-8");
         }
         return text;
     }

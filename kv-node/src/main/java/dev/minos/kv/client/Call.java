@@ -54,7 +54,7 @@ final class Call {
 
     private boolean mayHaveHappened;
     private int failures;
-    private String lastTrouble = "no node answered";
+    private String lastTrouble = "no node responded";
 
     /**
      * What is asked.
@@ -143,7 +143,7 @@ final class Call {
             case REDIRECT -> redirected(origin, hops, answer);
             case TRY_AGAIN -> {
                 mayHaveHappened |= !answer.isDefinite();
-                lastTrouble = origin + " says: " + answer.message();
+                lastTrouble = origin + " responded: " + answer.message();
                 tryAgain(origin);
             }
             case REJECTED ->
@@ -169,12 +169,12 @@ final class Call {
         URI location = answer.location();
         if (location == null || !origin.getScheme().equals(location.getScheme()) || location.getHost() == null) {
             // A token must not travel in the clear because one node says so.
-            lastTrouble = origin + " sends this client to " + location + ", which is no address of the same kind";
+            lastTrouble = origin + " redirects to " + location + ", which is not a node address with the same scheme";
             giveUp();
             return;
         }
         URI leader = Endpoints.originOf(location);
-        lastTrouble = origin + " says that " + leader + " leads, which did not answer";
+        lastTrouble = origin + " reports " + leader + " as the leader, which did not respond";
         if (hops < MOST_HOPS) {
             endpoints.leads(leader);
             sender = origin;
@@ -188,7 +188,7 @@ final class Call {
         boolean unknown = need.effect() == Need.Effect.WRITES && (mayHaveHappened || !answer.isDefinite());
         result.completeExceptionally(
                 unknown
-                        ? new UnknownOutcomeException(need.what() + " may have happened: " + answer.message())
+                        ? new UnknownOutcomeException(need.what() + " may have taken effect: " + answer.message())
                         : new RequestRefusedException(answer.status(), answer.error(), answer.message()));
     }
 
@@ -219,13 +219,13 @@ final class Call {
 
     static String trouble(Throwable cause) {
         if (cause instanceof HttpConnectTimeoutException) {
-            return "no connection in time";
+            return "connect timed out";
         }
         if (cause instanceof HttpTimeoutException) {
-            return "no answer in time";
+            return "request timed out";
         }
         if (cause instanceof ConnectException || cause instanceof UnresolvedAddressException) {
-            return "no connection";
+            return "connection failed";
         }
         String message = cause.getMessage();
         return cause instanceof SSLException
@@ -267,11 +267,12 @@ final class Call {
     private void giveUp() {
         KvException outcome;
         if (need.effect() == Need.Effect.READS) {
-            outcome = new UnavailableException(need.what() + " was not answered in time; last, " + lastTrouble);
+            outcome = new UnavailableException(need.what() + " timed out; last error: " + lastTrouble);
         } else if (mayHaveHappened) {
-            outcome = new UnknownOutcomeException(need.what() + " may or may not have happened; last, " + lastTrouble);
+            outcome = new UnknownOutcomeException(
+                    need.what() + " may or may not have taken effect; last error: " + lastTrouble);
         } else {
-            outcome = new UnavailableException(need.what() + " has not happened; last, " + lastTrouble);
+            outcome = new UnavailableException(need.what() + " did not take effect; last error: " + lastTrouble);
         }
         result.completeExceptionally(outcome);
     }

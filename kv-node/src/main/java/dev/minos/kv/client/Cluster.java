@@ -195,7 +195,7 @@ public final class Cluster {
             } catch (IOException e) {
                 if (System.nanoTime() - deadline >= 0) {
                     throw new UnavailableException(
-                            "no node sent " + what + " in time; last, " + origin + ": " + e.getMessage());
+                            "no node sent " + what + " in time; last error: " + origin + ": " + e.getMessage());
                 }
             }
             origin = client.endpoints().behind(origin);

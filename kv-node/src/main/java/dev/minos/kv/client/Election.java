@@ -51,7 +51,7 @@ public final class Election {
                 return Optional.empty();
             }
             if (!lease.isHeld()) {
-                throw new UnavailableException("the term was over before the cluster's response arrived");
+                throw new UnavailableException("the leadership expired before the response arrived");
             }
             lease.renewal().requireToo(() -> holds(result.version()));
             elected = true;

@@ -97,7 +97,7 @@ public final class KvClient implements AutoCloseable {
         /** The bearer token that nodes ask for. It is sent to the endpoints and to whom they redirect by the same scheme. */
         public Builder token(String secret) {
             if (secret.isBlank() || !secret.chars().allMatch(c -> c > 32 && c < 127)) {
-                throw new IllegalArgumentException("a token consists of printable ASCII characters without blanks");
+                throw new IllegalArgumentException("a token must consist of printable ASCII characters without spaces");
             }
             token = secret;
             return this;
@@ -348,7 +348,7 @@ public final class KvClient implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw effect == Call.Need.Effect.READS
                     ? new UnavailableException("the caller was interrupted")
-                    : new UnknownOutcomeException("the caller was interrupted; the write may happen");
+                    : new UnknownOutcomeException("the caller was interrupted; the write may still take effect");
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
             if (cause instanceof KvException known) {

@@ -48,7 +48,7 @@ final class Leases {
                 new Renewal(ttl, requests, renewing, client.http().executor().orElseThrow(), held::remove);
         // The answer may have come after the time was over, and another may hold the key by now.
         if (began.isOver(ttl)) {
-            return givenBack(renewal, "the lease was over before the cluster's answer came");
+            return givenBack(renewal, "the lease expired before the response arrived");
         }
         if (!register(renewal)) {
             return givenBack(renewal, "the client was closed");
@@ -59,7 +59,7 @@ final class Leases {
 
     private static CompletableFuture<Renewal> givenBack(Renewal renewal, String why) {
         return renewal.giveUp().handle((released, unanswered) -> {
-            throw new UnavailableException(why + "; it is given back");
+            throw new UnavailableException(why + "; it is released");
         });
     }
 

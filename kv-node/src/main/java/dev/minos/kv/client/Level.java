@@ -27,6 +27,6 @@ public enum Level {
                 return level;
             }
         }
-        throw new IllegalArgumentException("there is no level '" + text + "': consistent, default or stale");
+        throw new IllegalArgumentException("unknown level '" + text + "': expected consistent, default or stale");
     }
 }

@@ -77,7 +77,7 @@ public final class Op {
 
     private Op withLifetime(String field, Object lifetime) {
         if (kind != Kind.PUT || fields.size() > 1) {
-            throw new IllegalArgumentException("only a put has a time to live or a lease, and only one of them");
+            throw new IllegalArgumentException("only a put takes a time to live or a lease, and not both");
         }
         Map<String, Object> more = new LinkedHashMap<>(fields);
         more.put(field, lifetime);

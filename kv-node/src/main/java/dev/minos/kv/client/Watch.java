@@ -59,7 +59,7 @@ public final class Watch implements AutoCloseable {
                 long left = deadline - System.nanoTime();
                 if (left <= 0) {
                     close();
-                    throw new UnavailableException("no node took up the watch in time");
+                    throw new UnavailableException("no node accepted the watch in time");
                 }
                 try {
                     TimeUnit.NANOSECONDS.timedWait(lock, left);
@@ -274,7 +274,7 @@ public final class Watch implements AutoCloseable {
         private void dispatch(@Nullable String id, String kind, @Nullable String data) {
             try {
                 if (data != null && "error".equals(kind)) {
-                    fail(new WatchCompactedException("this watch was too slow: what comes next is forgotten"));
+                    fail(new WatchCompactedException("this watch fell behind: its next events have been compacted"));
                     return;
                 }
                 if (data != null && id != null) {
@@ -290,7 +290,7 @@ public final class Watch implements AutoCloseable {
                 }
             } catch (IOException | IllegalArgumentException e) {
                 // No node of ours sends this; to go on would be to leave out a change.
-                fail(new RequestRefusedException(200, "not_understood", "an event is not understood: " + data));
+                fail(new RequestRefusedException(200, "not_understood", "malformed event: " + data));
             }
         }
 

@@ -72,7 +72,7 @@ public final class Write {
      */
     public static Write batch(Map<String, String> texts) {
         if (texts.isEmpty()) {
-            throw new IllegalArgumentException("a batch sets at least one key");
+            throw new IllegalArgumentException("a batch needs at least one key");
         }
         Map<Bytes, Bytes> values = new LinkedHashMap<>();
         texts.forEach((key, value) -> values.put(notEmpty(Bytes.of(key)), Bytes.of(value)));
@@ -112,7 +112,7 @@ public final class Write {
     /** The key goes by itself after this time, by the leader's clock. From a millisecond to ten years. */
     public Write expiringAfter(Duration time) {
         if (kind != Kind.PUT || time.toMillis() < 1) {
-            throw new IllegalArgumentException("only a put has a time to live, of a millisecond at least");
+            throw new IllegalArgumentException("only a put takes a time to live, which must be at least 1 ms");
         }
         return new Write(kind, values, headers, previous, "ttl=" + time.toMillis() + "ms");
     }
@@ -120,7 +120,7 @@ public final class Write {
     /** The key is removed when this lease ends. It takes the place of a time to live. */
     public Write withLease(long lease) {
         if (kind != Kind.PUT) {
-            throw new IllegalArgumentException("only a put attaches its key to a lease");
+            throw new IllegalArgumentException("only a put can attach its key to a lease");
         }
         return new Write(kind, values, headers, previous, "lease=" + lease);
     }
@@ -128,7 +128,7 @@ public final class Write {
     private Write with(String header, String value) {
         refuseForBatch("conditions");
         if (headers.containsKey(header)) {
-            throw new IllegalArgumentException("this write has a condition " + header + " already");
+            throw new IllegalArgumentException("this write already has the condition " + header);
         }
         Map<String, String> more = new LinkedHashMap<>(headers);
         more.put(header, value);
@@ -137,13 +137,13 @@ public final class Write {
 
     private void refuseForBatch(String what) {
         if (kind == Kind.BATCH) {
-            throw new IllegalArgumentException("a batch has no " + what);
+            throw new IllegalArgumentException("a batch takes no " + what);
         }
     }
 
     private static Bytes notEmpty(Bytes key) {
         if (key.size() == 0) {
-            throw new IllegalArgumentException("a key has at least one byte");
+            throw new IllegalArgumentException("a key must not be empty");
         }
         return key;
     }

@@ -34,7 +34,7 @@ public final class RaftFailpoints implements Interference, AutoCloseable {
      */
     public static RaftFailpoints open(InetSocketAddress address) throws IOException {
         if (address.isUnresolved() || !address.getAddress().isLoopbackAddress()) {
-            throw new IllegalArgumentException("--failpoints: " + address + " is no loopback address");
+            throw new IllegalArgumentException("--failpoints: " + address + " is not a loopback address");
         }
         Failpoints rules = new Failpoints(Runtime.getRuntime()::halt);
         RaftFailpoints failpoints = new RaftFailpoints(rules, RuleServer.start(rules, address));

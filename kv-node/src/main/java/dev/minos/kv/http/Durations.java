@@ -32,6 +32,6 @@ public final class Durations {
         } catch (ArithmeticException tooFineOrTooLong) {
             // Told below.
         }
-        throw new IllegalArgumentException("'" + text + "' is no time like 500ms, 1.5s, 5m or 1h");
+        throw new IllegalArgumentException("'" + text + "' is not a duration such as 500ms, 1.5s, 5m or 1h");
     }
 }

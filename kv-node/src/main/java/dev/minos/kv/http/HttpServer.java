@@ -136,12 +136,12 @@ public final class HttpServer implements AutoCloseable {
             exchange.getResponseHeaders().put(Headers.RETRY_AFTER, "1");
             Replies.sendError(exchange, 503, "starting", "this node is starting", true);
         } else if (here.isEmpty()) {
-            Replies.sendError(exchange, 404, "no_such_path", "there is nothing at " + target.path(), true);
+            Replies.sendError(exchange, 404, "no_such_path", "no such path: " + target.path(), true);
         } else {
             String allowed = here.stream().map(Route::method).collect(Collectors.joining(", "));
             exchange.getResponseHeaders().put(Headers.ALLOW, allowed);
             Replies.sendError(
-                    exchange, 405, "method_not_allowed", method + " is not known here; " + allowed + " is", true);
+                    exchange, 405, "method_not_allowed", method + " is not allowed here; use " + allowed, true);
         }
     }
 
@@ -173,7 +173,7 @@ public final class HttpServer implements AutoCloseable {
                 log.error("{} {} failed", exchange.getRequestMethod(), exchange.getRequestURI(), e);
             }
             if (now == null) {
-                Replies.sendError(exchange, 500, "internal", "this node is starting, and failed", false);
+                Replies.sendError(exchange, 500, "internal", "internal error during start-up", false);
             } else if (route.method().equals("GET")) {
                 now.replies().readFailed(exchange, now.raft().groups().get(0), e);
             } else {

@@ -90,10 +90,10 @@ public final class IdentityHandler {
         String id = fields.get("id");
         String incarnation = fields.get("incarnation");
         if (id == null || incarnation == null) {
-            throw new BadRequestException("the body has \"id\" and \"incarnation\"");
+            throw new BadRequestException("the body needs \"id\" and \"incarnation\"");
         }
         if (!id.matches("[A-Za-z0-9_.-]{1,64}") || !incarnation.matches("[A-Za-z0-9-]{1,64}")) {
-            throw new BadRequestException("id or incarnation has other characters than it may have");
+            throw new BadRequestException("id or incarnation contains invalid characters");
         }
         try {
             if (!identities.mayBe(id, incarnation) && isRemoved(id)) {

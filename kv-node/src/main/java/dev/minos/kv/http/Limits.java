@@ -19,7 +19,7 @@ public record Limits(int keyBytes, int valueBytes, int batchBytes, int batchKeys
         require("--max-value", valueBytes, MOST_BATCH_BYTES);
         if (valueBytes > batchBytes) {
             throw new IllegalArgumentException(
-                    "--max-value " + valueBytes + " is more than a whole request may have, --max-batch " + batchBytes);
+                    "--max-value " + valueBytes + " exceeds the request limit, --max-batch " + batchBytes);
         }
     }
 

@@ -129,7 +129,7 @@ public final class PeerHttp {
             if (reply.status() == 409) {
                 return null;
             }
-            throw new IllegalStateException("answered with " + reply.status());
+            throw new IllegalStateException("responded with " + reply.status());
         });
     }
 }

@@ -32,6 +32,6 @@ public final class Sizes {
         } catch (NumberFormatException e) {
             // Told below.
         }
-        throw new IllegalArgumentException("'" + text + "' is no size like 512KiB, 64MiB or 2GiB");
+        throw new IllegalArgumentException("'" + text + "' is not a size such as 512KiB, 64MiB or 2GiB");
     }
 }

@@ -34,7 +34,7 @@ public abstract class Chore implements AutoCloseable {
             look();
         } catch (RuntimeException e) {
             // A timer drops a task that throws; the next look may find things in order again.
-            log.warn("{} could not do its work", name, e);
+            log.warn("periodic task {} failed", name, e);
         }
     }
 

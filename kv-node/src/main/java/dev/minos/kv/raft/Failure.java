@@ -60,7 +60,7 @@ public record Failure(Effect effect, Reason reason, String message) {
         Throwable cause = unwrap(failure);
         if (isTimeout(cause)) {
             // Whoever waited has given up; the request itself may still be on its way to the log.
-            return new Failure(Effect.UNKNOWN, Reason.TIMEOUT, "no answer in time: it may or may not have happened");
+            return new Failure(Effect.UNKNOWN, Reason.TIMEOUT, "timed out: the write may or may not have taken effect");
         }
         if (cause instanceof NotReplicatedException) {
             return new Failure(Effect.HAPPENED, Reason.INTERNAL, "committed, but not on every member");

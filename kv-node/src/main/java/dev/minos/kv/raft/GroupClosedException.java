@@ -5,6 +5,6 @@ public final class GroupClosedException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
     public GroupClosedException() {
-        super("this node takes no part any more: it was removed, or is stopping");
+        super("this node was removed from its cluster or is stopping");
     }
 }

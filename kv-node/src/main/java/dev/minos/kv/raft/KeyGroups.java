@@ -20,7 +20,7 @@ public record KeyGroups(int number) {
 
     public KeyGroups {
         if (number < 1 || number > MAX) {
-            throw new IllegalArgumentException("--groups " + number + ": from 1 to " + MAX + " groups are possible");
+            throw new IllegalArgumentException("--groups " + number + ": must be from 1 to " + MAX);
         }
     }
 

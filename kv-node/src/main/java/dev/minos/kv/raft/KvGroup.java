@@ -159,7 +159,7 @@ public final class KvGroup {
             commits.signal();
             return result;
         }
-        IllegalStateException odd = new IllegalStateException("an answer without a result: " + answer);
+        IllegalStateException odd = new IllegalStateException("a response without a result: " + answer);
         throw new WriteFailedException(Failure.ofWrite(odd, proposal.mayBeInLog()), odd);
     }
 

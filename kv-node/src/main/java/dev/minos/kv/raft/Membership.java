@@ -84,8 +84,7 @@ public final class Membership {
     }
 
     public static String ofAnotherCluster(String id) {
-        return id + " has data of another cluster, which would be mixed with this one's; start it anew with an empty"
-                + " directory and --join";
+        return id + " has data of another cluster; restart it with an empty directory and --join";
     }
 
     /**
@@ -98,7 +97,7 @@ public final class Membership {
             return running.peer().id().equals(peer.id())
                             && running.peer().raft().equals(peer.raft())
                     ? timed(running.result())
-                    : busy(running.peer().id() + " is joining; ask again, or cancel that join with /remove");
+                    : busy(running.peer().id() + " is joining; try again, or cancel that join with /remove");
         }
         RaftPeer added = peer.toRaft();
         Conf current = members();
@@ -108,15 +107,15 @@ public final class Membership {
         if (known.isPresent()) {
             return known.get().getAddress().equals(added.getAddress())
                     ? timed(change(current, current))
-                    : refused("a member " + peer.id() + " exists at "
-                            + known.get().getAddress() + "; remove it first, and give the new one another id");
+                    : refused("member " + peer.id() + " already exists at "
+                            + known.get().getAddress() + "; remove it first, and give the new node another id");
         }
         Optional<RaftPeer> there = current.all()
                 .filter(member -> member.getAddress().equals(added.getAddress()))
                 .findFirst();
         if (there.isPresent()) {
-            return refused("the member " + there.get().getId() + " is at " + added.getAddress()
-                    + " already, and one process has one vote; remove it first");
+            return refused("member " + there.get().getId() + " already uses the address " + added.getAddress()
+                    + "; remove it first");
         }
         Join join = new Join(peer, joins);
         lastJoin = join;
@@ -162,7 +161,7 @@ public final class Membership {
         Conf current = members();
         Conf next = current.without(id);
         if (next.voters().isEmpty()) {
-            return refused(id + " is the only member that votes");
+            return refused(id + " is the only voter");
         }
         return timed(change(current, next)).thenApply(done -> current.has(id) ? Removal.REMOVED : Removal.NOT_A_MEMBER);
     }
@@ -171,7 +170,7 @@ public final class Membership {
     public CompletableFuture<Void> transfer(String id) {
         if (members().voters().stream()
                 .noneMatch(member -> member.getId().toString().equals(id))) {
-            return refused(id + " is no member that votes");
+            return refused(id + " is not a voter");
         }
         return transfer(RaftPeerId.valueOf(id), TIMEOUT).exceptionallyCompose(thrown -> {
             Throwable failure = Failure.unwrap(thrown);
@@ -179,7 +178,7 @@ public final class Membership {
                             && NOT_BEGUN
                                     .matcher(String.valueOf(failure.getMessage()))
                                     .find()
-                    ? busy("the leadership cannot move during a membership change or another transfer; ask again")
+                    ? busy("the leadership cannot move during a membership change or another transfer; try again")
                     : CompletableFuture.failedFuture(failure);
         });
     }
@@ -202,7 +201,7 @@ public final class Membership {
     /** One that has only just started again may be unable to take it: then the next. */
     private CompletableFuture<Void> handOver(List<RaftPeerId> followers, Duration timeout) {
         if (followers.isEmpty()) {
-            log.info("could not hand the leadership over; the others elect");
+            log.info("leadership transfer failed; the other members will hold an election");
             return CompletableFuture.completedFuture(null);
         }
         RaftPeerId to = followers.get(0);
@@ -319,7 +318,7 @@ public final class Membership {
             // Who has led may have sent the change to the others, and the next leader may carry it out.
             boolean mayHappen = led && Failure.unwrap(failure) instanceof NotLeadingException;
             return CompletableFuture.failedFuture(
-                    mayHappen ? new IOException("this node has lost its office meanwhile") : failure);
+                    mayHappen ? new IOException("this node is no longer the leader") : failure);
         });
     }
 
@@ -354,7 +353,7 @@ public final class Membership {
                 return CompletableFuture.completedFuture(null);
             }
             return answer.getException() instanceof NotLeaderException
-                    ? CompletableFuture.failedFuture(new NotLeadingException("this node does not lead"))
+                    ? CompletableFuture.failedFuture(new NotLeadingException("this node is not the leader"))
                     : CompletableFuture.failedFuture(answer.getException());
         });
     }

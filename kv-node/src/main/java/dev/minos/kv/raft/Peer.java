@@ -36,7 +36,7 @@ public record Peer(
     public Peer {
         if (!id.matches("[A-Za-z0-9_.-]{1,64}")) {
             throw new IllegalArgumentException(
-                    "node id '" + id + "': letters, digits, '_', '.' and '-' are allowed, 64 of them at most");
+                    "node id '" + id + "': only letters, digits, '_', '.' and '-' are allowed, at most 64 characters");
         }
     }
 
@@ -78,7 +78,7 @@ public record Peer(
         } catch (NumberFormatException e) {
             // Told below.
         }
-        throw new IllegalArgumentException("'" + text + "' is no address of the form HOST:PORT");
+        throw new IllegalArgumentException("'" + text + "' is not an address of the form HOST:PORT");
     }
 
     /** As it is read back; an IPv6 address stands in brackets. */

@@ -150,7 +150,7 @@ public final class RaftNode implements AutoCloseable {
             Path group = directory(settings, keys.id(i));
             if (!Files.isDirectory(group) || isEmpty(group)) {
                 throw new IOException("the directory of Raft group " + i + ", " + group
-                        + ", is gone or empty; remove this member and let a new one join under another id");
+                        + ", is missing or empty; remove this member and add a new one under another id");
             }
         }
     }
@@ -238,7 +238,7 @@ public final class RaftNode implements AutoCloseable {
 
     private static void require(RaftClientReply reply, RaftGroupId id) throws IOException {
         if (!reply.isSuccess()) {
-            throw new IOException("the Raft group " + id + " could not be made: " + reply.getException());
+            throw new IOException("the Raft group " + id + " could not be created: " + reply.getException());
         }
     }
 

@@ -39,8 +39,8 @@ public record RaftSettings(
 
     public RaftSettings {
         if (electionMin.compareTo(LEAST_ELECTION) < 0 || electionMax.compareTo(electionMin) < 0) {
-            throw new IllegalArgumentException(
-                    "election timeout " + electionMin + ".." + electionMax + ": at least 50ms, and growing");
+            throw new IllegalArgumentException("election timeout " + electionMin + ".." + electionMax
+                    + ": MIN must be at least 50ms, and MAX at least MIN");
         }
     }
 }

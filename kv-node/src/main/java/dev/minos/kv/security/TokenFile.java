@@ -48,7 +48,7 @@ final class TokenFile {
             Line line = line(at, text.split("\\s+", -1));
             if (!names.add(line.grant().name())) {
                 throw new IllegalArgumentException(
-                        at + "the name " + line.grant().name() + " is taken by a line above");
+                        at + "the name " + line.grant().name() + " is already used on an earlier line");
             }
             lines.add(line);
         }
@@ -58,14 +58,14 @@ final class TokenFile {
     static Line line(String at, String[] words) {
         // No word of the line is repeated in a message: whoever mixes up the columns has put a token there.
         if (words.length < 3 || words.length > 4) {
-            throw new IllegalArgumentException(at + "a line has NAME SHA256 SCOPES [PREFIX,PREFIX...]");
+            throw new IllegalArgumentException(at + "expected NAME SHA256 SCOPES [PREFIX,PREFIX...]");
         }
         if (!NAME.matcher(words[0]).matches()) {
-            throw new IllegalArgumentException(at + "the name has other characters than letters, digits, '_.@-'");
+            throw new IllegalArgumentException(at + "the name may contain only letters, digits and '_.@-'");
         }
         if (!HASH.matcher(words[1]).matches()) {
             throw new IllegalArgumentException(
-                    at + "the second word is no SHA-256 in hex; 'minos node token' makes such a line");
+                    at + "the second word is not a SHA-256 in hex; 'minos node token' generates valid lines");
         }
         List<byte[]> prefixes = words.length == 3
                 ? List.of()
@@ -87,7 +87,7 @@ final class TokenFile {
                 case "admin" -> scopes.add(Scope.ADMIN);
                 default ->
                     throw new IllegalArgumentException(
-                            at + "the third word must be of read, write, admin with commas between, or none");
+                            at + "the third word must be a comma-separated list of read, write and admin, or none");
             }
         }
         return scopes;
@@ -111,7 +111,7 @@ final class TokenFile {
             i += 2;
         }
         if (bytes.size() == 0) {
-            throw new IllegalArgumentException(at + "a prefix is empty; leave the word out for all keys");
+            throw new IllegalArgumentException(at + "a prefix is empty; omit the prefixes to allow all keys");
         }
         return bytes.toByteArray();
     }

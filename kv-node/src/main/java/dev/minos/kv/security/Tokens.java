@@ -93,7 +93,9 @@ public final class Tokens implements AutoCloseable {
                     .log("tokens read again");
             changed.run();
         } catch (RuntimeException e) {
-            log.atError().addKeyValue("reason", e.getMessage()).log("tokens are left as they were");
+            log.atError()
+                    .addKeyValue("reason", e.getMessage())
+                    .log("could not reload the tokens; keeping the previous ones");
         }
     }
 

@@ -16,7 +16,7 @@ public record Change(byte[] key, byte @Nullable [] value, long expiresMillis, lo
 
     public Change {
         if (lease != NO_LEASE && (lease < 0 || expiresMillis != NEVER)) {
-            throw new IllegalArgumentException("a key has a time to live or a lease with a positive id, not both");
+            throw new IllegalArgumentException("a key can have a time to live or a lease with a positive id, not both");
         }
     }
 

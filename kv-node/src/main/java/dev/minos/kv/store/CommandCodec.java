@@ -132,7 +132,8 @@ public final class CommandCodec {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             int format = in.readUnsignedByte();
             if (format < 1 || format > FORMAT) {
-                throw new IOException("a log entry of format " + format + "; this node knows formats 1 to " + FORMAT);
+                throw new IOException(
+                        "a log entry of format " + format + "; this node supports formats 1 to " + FORMAT);
             }
             int kind = in.readUnsignedByte();
             return switch (kind) {

@@ -14,7 +14,8 @@ public record Session(String client, long sequence) {
     public Session {
         if (!client.matches("[A-Za-z0-9_.-]{1,64}") || sequence < 1) {
             throw new IllegalArgumentException(
-                    "a client id of up to 64 letters, digits, '_', '.', '-', and a sequence number from 1 on");
+                    "expected a client id of up to 64 letters, digits, '_', '.' or '-', and a sequence"
+                            + " number of at least 1");
         }
     }
 

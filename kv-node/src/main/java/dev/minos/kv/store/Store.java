@@ -199,7 +199,7 @@ public final class Store implements AutoCloseable {
             stored.status();
             return new Page(items, false, index(db.get(options, APPLIED)));
         } catch (RocksDBException e) {
-            throw new StoreException("reading a page failed", e);
+            throw new StoreException("a range scan failed", e);
         } finally {
             db.releaseSnapshot(moment);
         }
@@ -225,14 +225,14 @@ public final class Store implements AutoCloseable {
         try {
             return keys.nextExpiryMillis();
         } catch (RocksDBException e) {
-            throw new StoreException("looking for the next key that expires failed", e);
+            throw new StoreException("finding the next key to expire failed", e);
         }
     }
 
     /** Applies the command of the log entry at this position; only ever called with growing positions. */
     public Result apply(Position position, Command command) {
         if (position.index() <= applied.index()) {
-            throw new IllegalArgumentException(position + " is applied already, the store is at " + applied);
+            throw new IllegalArgumentException(position + " is already applied, the store is at " + applied);
         }
         try (WriteBatch batch = new WriteBatch()) {
             Result result = commands.apply(position.index(), command, batch);

@@ -12,7 +12,7 @@ public record StoreLimits(long events, long eventBytes, int sessions) {
                     "--watch-history " + events + " is less than " + LEAST_EVENTS + " changes");
         }
         if (eventBytes < 1 << 20 || sessions < 1) {
-            throw new IllegalArgumentException("1 MiB of changes and one session are the least to keep");
+            throw new IllegalArgumentException("the store must keep at least 1 MiB of changes and one session");
         }
     }
 }

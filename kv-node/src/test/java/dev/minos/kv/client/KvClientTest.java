@@ -144,7 +144,7 @@ final class KvClientTest {
         try (KvClient client = client(Duration.ofMillis(300), nobody())) {
             KvException failure = assertThrows(UnavailableException.class, () -> client.put("a", "1"));
             assertTrue(failure.isDefinite());
-            assertTrue(String.valueOf(failure.getMessage()).contains("no connection"), failure::getMessage);
+            assertTrue(String.valueOf(failure.getMessage()).contains("connection failed"), failure::getMessage);
         }
     }
 
@@ -289,7 +289,8 @@ final class KvClientTest {
             node.then(307, NO_LEADER, "Location", "https://127.0.0.1:1/key/a");
             KvException failure = assertThrows(UnavailableException.class, () -> client.put("a", "1"));
             assertTrue(
-                    String.valueOf(failure.getMessage()).contains("no address of the same kind"), failure::getMessage);
+                    String.valueOf(failure.getMessage()).contains("not a node address with the same scheme"),
+                    failure::getMessage);
             assertFalse(String.valueOf(failure.getMessage()).contains("secret"), failure::getMessage);
             assertEquals("Bearer secret", node.asked.get(0).header("Authorization"));
         }

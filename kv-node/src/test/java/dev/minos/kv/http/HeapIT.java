@@ -147,7 +147,7 @@ final class HeapIT {
     void everyFailedConditionGetsTheValue() throws Exception {
         String expected = summary(
                 412,
-                "{\"error\":\"condition_failed\",\"message\":\"the key has another value or version\","
+                "{\"error\":\"condition_failed\",\"message\":\"the key has a different value or version\","
                         + "\"definite\":true,\"actual\":\"" + ESCAPED + "\",\"version\":" + version + "}");
         assertAll(expected, CLIENTS, i -> () -> ask(leader, "PUT /key/zeros?prevValue=other", new byte[1]));
     }

@@ -163,15 +163,15 @@ final class RawRequestsIT {
     @Test
     void theLimitsAreThoseOfTheFileAndViolationsAreToldInASentence() throws Exception {
         assertEquals(200, put("k".repeat(16), "v".repeat(4096)).statusCode());
-        assertRefused(400, "the key has 17 bytes; 16 are allowed", put("k".repeat(17), "v"));
+        assertRefused(400, "the key has 17 bytes; the limit is 16", put("k".repeat(17), "v"));
         // Bytes count, not characters.
-        assertRefused(400, "the key has 18 bytes; 16 are allowed", put("%C3%BC".repeat(9), "v"));
-        assertRefused(413, "the value has 4097 bytes; 4096 are allowed", put("k", "v".repeat(4097)));
+        assertRefused(400, "the key has 18 bytes; the limit is 16", put("%C3%BC".repeat(9), "v"));
+        assertRefused(413, "the value has 4097 bytes; the limit is 4096", put("k", "v".repeat(4097)));
         assertRefused(413, "the body is larger than 8192 bytes", put("k", "v".repeat(8193)));
 
         assertEquals(200, post("{\"a\":\"1\",\"b\":\"2\",\"c\":\"3\"}").statusCode());
         assertRefused(
-                413, "the body sets 4 keys; 3 are allowed", post("{\"a\":\"9\",\"b\":\"9\",\"c\":\"9\",\"d\":\"9\"}"));
+                413, "the body sets 4 keys; the limit is 3", post("{\"a\":\"9\",\"b\":\"9\",\"c\":\"9\",\"d\":\"9\"}"));
         assertRefused(400, "the key has 17 bytes", post("{\"a\":\"9\",\"" + "k".repeat(17) + "\":\"9\"}"));
         assertRefused(413, "the value has 4097 bytes", post("{\"a\":\"9\",\"b\":\"" + "v".repeat(4097) + "\"}"));
         assertEquals(

@@ -145,8 +145,7 @@ final class IdentityIT {
             cluster.stop("n2");
             cluster.join("n2", "n1");
             assertEquals(65, cluster.awaitExit("n2"), cluster.output("n2"));
-            assertTrue(
-                    cluster.output("n2").contains("--join: n2 is a cluster of its own already"), cluster.output("n2"));
+            assertTrue(cluster.output("n2").contains("--join: n2 already forms its own cluster"), cluster.output("n2"));
             assertEquals("{\"k\":\"n1\"}", cluster.read("n1", "/key/k").body());
         }
     }

@@ -33,7 +33,7 @@ final class StuckJoinIT {
             String join = "{\"id\":\"n3\",\"addr\":\"" + joiner.raft + "\"}";
 
             HttpResponse<String> unanswered = cluster.send(leader, "POST", "/join", join);
-            assertDefinite(503, "n3 was not added: no node answers at " + joiner.raft, unanswered);
+            assertDefinite(503, "n3 was not added: no node responds at " + joiner.raft, unanswered);
             String unchanged = cluster.change("/remove", "{\"id\":\"n9\"}");
             assertTrue(unchanged.contains("\"changed\":false,\"message\":\"n9 is not a member"), unchanged);
 

@@ -292,7 +292,7 @@ final class SecurityIT {
         Files.writeString(tokens, String.join("\n", before) + "\nbroken");
         cluster.await(
                 "the broken line to be told",
-                () -> cluster.log(leader).contains(before.size() + 1 + ": a line has NAME"));
+                () -> cluster.log(leader).contains(before.size() + 1 + ": expected NAME"));
         assertEquals(200, as(OPERATOR, "GET", "/status", null).statusCode());
         Files.write(tokens, before);
     }

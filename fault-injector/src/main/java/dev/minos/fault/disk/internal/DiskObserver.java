@@ -42,7 +42,7 @@ public final class DiskObserver {
         String said = Tools.run(List.of("/bin/sh", "-c", TRY + commands, file.toString()));
         List<String> lines = said.lines().toList();
         if (lines.size() != commands.lines().count()) {
-            throw new IOException(file + " cannot be tried: " + said);
+            throw new IOException(file + " cannot be probed: " + said);
         }
         return lines;
     }
@@ -57,7 +57,7 @@ public final class DiskObserver {
         if (line.endsWith("No space left on device")) {
             return ENOSPC;
         }
-        throw new IOException("the disk cannot be tried: " + line);
+        throw new IOException("cannot probe the disk: " + line);
     }
 
     /** The MD5 sum of each file under the directory, by its path there. */

@@ -222,7 +222,7 @@ public final class Session {
     private void send(Reply reply) throws IOException {
         try {
             if (!mount.device().write(reply.finished())) {
-                throw new IOException("the kernel does not take an answer");
+                throw new IOException("the kernel rejected a FUSE reply");
             }
         } catch (LinuxException e) {
             if (e.errno() != Refusal.ENOENT) { // the caller has given up
@@ -244,11 +244,11 @@ public final class Session {
         }
         open = false;
         if (thread.isAlive()) {
-            throw new IOException("the file system does not end");
+            throw new IOException("the file system did not stop");
         }
         Exception why = failure;
         if (why != null) {
-            throw new IOException("the file system has broken down: " + why, why);
+            throw new IOException("the file system failed: " + why, why);
         }
     }
 }

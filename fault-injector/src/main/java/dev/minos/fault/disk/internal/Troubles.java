@@ -109,7 +109,7 @@ public final class Troubles {
     }
 
     public String counters() {
-        return reads + " reads, " + writes + " writes, " + fsyncs + " fsyncs so far; " + errors + " answered EIO, "
-                + full + " ENOSPC, " + slowed + " fsyncs slowed";
+        return reads + " reads, " + writes + " writes, " + fsyncs + " fsyncs so far; " + errors + " failed with EIO, "
+                + full + " with ENOSPC, " + slowed + " fsyncs slowed";
     }
 }

@@ -31,8 +31,8 @@ public enum ClockReader {
 
     /** Why {@link #find} found none, and what would help. */
     public static final String NONE_WORKS =
-            "no program here reads a faked clock to the millisecond (tried date, busybox,"
-                    + " perl and python3; a statically linked one cannot): apt-get install python3-minimal";
+            "no program on this machine can read a fake clock to the millisecond (tried date,"
+                    + " busybox, perl and python3; static binaries cannot): apt-get install python3-minimal";
 
     /** Seconds, then nanoseconds as an integer or microseconds as a fraction; warnings may stand around it. */
     private static final Pattern TIME = Pattern.compile("time=(\\d{1,15})(?::(\\d{1,9})|[.,](\\d{6}))(?!\\S)");

@@ -60,7 +60,7 @@ public final class ClockEffect implements Effect {
             if (clock == null || !clock.take(this)) {
                 clocks.values().forEach(ClockControl::release);
                 clocks.clear();
-                throw new CannotInjectException("the clock of " + node + " is wrong already");
+                throw new CannotInjectException("a clock fault is already active on " + node);
             }
             clocks.put(node, clock);
         }
@@ -114,7 +114,7 @@ public final class ClockEffect implements Effect {
     @Override
     public @Nullable String fruitless() {
         IOException failed = failure;
-        return failed == null ? null : "the clock could not be set all the time: " + failed.getMessage();
+        return failed == null ? null : "could not keep the clock skewed: " + failed.getMessage();
     }
 
     @Override
@@ -172,7 +172,7 @@ public final class ClockEffect implements Effect {
                             : readings.get(readings.size() - 1)
                                     + (loaded
                                             ? ""
-                                            : ", but the node does not take its time from libfaketime (no program in Go does)"));
+                                            : ", but the node does not take its time from libfaketime (Go programs never do)"));
         }
         return new Evidence(proven, facts);
     }

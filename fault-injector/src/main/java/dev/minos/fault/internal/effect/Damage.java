@@ -43,7 +43,7 @@ public final class Damage {
         if (verb == DiskFault.Verb.LOSE_FILE) {
             long size = Files.size(file);
             Files.delete(file);
-            return new Damage(file, -1, 0, new byte[0], "lost, " + size + " bytes");
+            return new Damage(file, -1, 0, new byte[0], "deleted, " + size + " bytes");
         }
         try (FileChannel open = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             long end = end(open);
@@ -52,7 +52,7 @@ public final class Damage {
                 case TRUNCATE -> truncate(file, open, random.nextLong(end));
                 case TEAR -> tear(file, open, end - 1 - random.nextLong(Math.min(end, PAGE_BYTES)), end);
                 case COPY_CHUNK -> copyChunk(file, open, end, random);
-                default -> throw new IllegalArgumentException(verb + " is not about one file");
+                default -> throw new IllegalArgumentException(verb + " does not apply to a single file");
             };
         }
     }
@@ -77,7 +77,7 @@ public final class Damage {
     }
 
     private static Damage truncate(Path file, FileChannel open, long size) throws IOException {
-        String what = "ends after " + size + " of " + open.size() + " bytes";
+        String what = "truncated to " + size + " of " + open.size() + " bytes";
         open.truncate(size);
         open.force(true);
         return new Damage(file, size, 0, new byte[0], what);
@@ -96,7 +96,7 @@ public final class Damage {
         long target = random.nextLong(end - length + 1);
         byte[] chunk = read(open, source, length);
         write(open, target, chunk);
-        String what = length + " bytes at " + target + " are those at " + source;
+        String what = length + " bytes at " + target + " overwritten with those at " + source;
         return new Damage(file, open.size(), target, chunk, what);
     }
 

@@ -30,7 +30,7 @@ import java.util.TreeMap;
 public final class DiskEffect implements Effect {
     private static final Duration BACK = Duration.ofSeconds(60);
     /** What starts it again must find what it has left. */
-    private static final String DOWN = "left alone, was down already";
+    private static final String DOWN = "skipped, already down";
 
     private final Cluster cluster;
     private final DiskFault fault;
@@ -74,7 +74,7 @@ public final class DiskEffect implements Effect {
     private void save(String node) throws IOException, CannotInjectException {
         NodeProcess process = cluster.process(node);
         if (process.isStrobed()) {
-            throw new CannotInjectException(node + " is paused over and over, and would not be any more afterwards");
+            throw new CannotInjectException(node + " is being strobed, and a restart would end the strobe");
         }
         boolean stopForIt = process.isAlive() && !process.isPaused();
         if (stopForIt) {
@@ -160,14 +160,14 @@ public final class DiskEffect implements Effect {
         for (var entry : damages.entrySet()) {
             boolean there = entry.getValue().isThere();
             proven &= there;
-            facts.put(entry.getKey(), entry.getValue().description() + (there ? "" : ": not to be seen"));
+            facts.put(entry.getKey(), entry.getValue().description() + (there ? "" : ": not verified"));
         }
         for (var entry : expected.entrySet()) {
             Path compared =
                     fault.verb() == DiskFault.Verb.SAVE ? saved(entry.getKey()) : cluster.directory(entry.getKey());
             boolean same = Directories.checksums(compared).equals(entry.getValue());
             proven &= same;
-            String what = entry.getValue().size() + " files as they were when the copy was taken";
+            String what = entry.getValue().size() + " files match the saved copy";
             facts.put(entry.getKey(), (same ? "" : "not as expected: ") + what);
         }
         return new Evidence(proven, facts);
@@ -184,7 +184,7 @@ public final class DiskEffect implements Effect {
             if (process.endedByItself() && (Renewal.isPossible(cluster) || !killed.hasServed(node))) {
                 bringBack(node);
                 boolean ignored = Waiting.until(() -> Renewal.isDone(cluster, node) || !process.isAlive(), BACK);
-                facts.put(node, "refused its files; without them: " + process.describe());
+                facts.put(node, "rejected its damaged files; after a wipe: " + process.describe());
             }
         }
         told = new Evidence(true, facts);

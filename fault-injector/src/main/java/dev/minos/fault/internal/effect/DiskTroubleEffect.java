@@ -101,7 +101,7 @@ public final class DiskTroubleEffect implements Effect {
 
     @Override
     public @Nullable String fruitless() {
-        return met > 0 ? null : "the disk was in trouble, and nothing that the node did met it";
+        return met > 0 ? null : "the disk fault was active, but no I/O of the node hit it";
     }
 
     private interface Sign {

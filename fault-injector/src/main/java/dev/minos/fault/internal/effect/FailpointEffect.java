@@ -84,7 +84,7 @@ public final class FailpointEffect implements Effect {
             }
         }
         if (pids.isEmpty()) {
-            throw new CannotInjectException("none of " + nodes + " runs: " + leftOut);
+            throw new CannotInjectException("none of " + nodes + " is running: " + leftOut);
         }
     }
 
@@ -130,9 +130,9 @@ public final class FailpointEffect implements Effect {
                     : ask(node, TRIES, () -> raft.hits(node).containsKey(name));
             proven &= there == null || there;
             if (there == null) {
-                facts.put(node, "took the rule, and has ended since or stands still");
+                facts.put(node, "accepted the rule, then exited or was paused");
             } else {
-                facts.put(node, hasCrashed(node) ? "has crashed" : there ? "has the rule" : "has no such rule");
+                facts.put(node, hasCrashed(node) ? "crashed" : there ? "rule installed" : "rule not installed");
             }
         }
         return new Evidence(proven, facts);
@@ -149,14 +149,14 @@ public final class FailpointEffect implements Effect {
                 takeAway(node);
             } else if (!hasCrashed(node) && crashes() && isTheSame(node)) {
                 healed = false;
-                facts.put(node, "ended otherwise: " + process.describe());
+                facts.put(node, "exited unexpectedly: " + process.describe());
             } else if (!hasCrashed(node)) {
                 countLost = true;
-                facts.put(node, "was started anew or ended meanwhile, and its rules with it");
+                facts.put(node, "restarted or exited meanwhile, which cleared its rules");
             }
             if (hasCrashed(node)) {
                 hits++;
-                facts.put(node, "crashed as it should");
+                facts.put(node, "crashed as intended");
                 process.start();
                 started.add(node);
             }
@@ -190,12 +190,12 @@ public final class FailpointEffect implements Effect {
                 // Of a crash that was wanted the caller takes care.
                 if (!hasCrashed(node)) {
                     countLost = true;
-                    facts.put(node, "was ended meanwhile, and its rules with it");
+                    facts.put(node, "was killed meanwhile, which cleared its rules");
                 }
                 return;
             }
         }
-        throw failure == null ? new IOException(node + " was not asked") : failure;
+        throw failure == null ? new IOException(node + " was not queried") : failure;
     }
 
     private boolean hasEnded(String node) {
@@ -230,6 +230,6 @@ public final class FailpointEffect implements Effect {
 
     @Override
     public @Nullable String fruitless() {
-        return hits > 0 || countLost ? null : "the rule was in force and nothing met it";
+        return hits > 0 || countLost ? null : "the rule was active but never hit";
     }
 }

@@ -120,7 +120,7 @@ public final class FlakyEffect implements Effect {
         boolean ended = Waiting.until(() -> !thread.isAlive(), Duration.ofSeconds(10));
         network.lift(rule);
         if (!ended) {
-            throw new IOException("the thread that cuts flaky links does not end");
+            throw new IOException("the thread for flaky links did not stop");
         }
     }
 
@@ -149,7 +149,7 @@ public final class FlakyEffect implements Effect {
         }
 
         String describe() {
-            return open + " of " + (open + silent) + " probes arrived at once";
+            return open + " of " + (open + silent) + " probes arrived without delay";
         }
     }
 }

@@ -155,8 +155,8 @@ public final class LinkEffect implements Effect {
             String seen = switch (probe.reach()) {
                 case OPEN -> "probe arrived after " + micros(probe.after());
                 case SILENT -> "probe silent for " + micros(probe.after());
-                case PARTLY -> "probe arrived in part within " + micros(probe.after());
-                case RESET -> "probe's connection was reset";
+                case PARTLY -> "probe partly arrived within " + micros(probe.after());
+                case RESET -> "probe connection was reset";
             };
             return seen + (probe.reach() == reach ? "" : ", expected " + reach) + "; " + counters;
         }

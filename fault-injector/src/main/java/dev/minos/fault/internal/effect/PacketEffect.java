@@ -95,7 +95,7 @@ public final class PacketEffect implements Effect {
         boolean proven = true;
         SortedMap<String, String> facts = new TreeMap<>();
         for (Link link : rule.links()) {
-            Network.Sample sample = Objects.requireNonNull(samples.get(link), "no sample of a link");
+            Network.Sample sample = Objects.requireNonNull(samples.get(link), "no link was sampled");
             boolean cut = isCut(link);
             proven &= cut || look.isGood(sample);
             facts.put(link.toString(), (cut ? "cut at the same time; " : "") + describe(sample));
@@ -113,8 +113,8 @@ public final class PacketEffect implements Effect {
     }
 
     private String describe(Network.Sample sample) {
-        return "of " + sample.sent() + " datagrams " + sample.missing() + " did not arrive, " + sample.repeated()
-                + " came again, " + sample.late() + " came late; " + network.counters(sample.link());
+        return "of " + sample.sent() + " datagrams, " + sample.missing() + " lost, " + sample.repeated()
+                + " duplicated, " + sample.late() + " reordered; " + network.counters(sample.link());
     }
 
     private boolean isCut(Link link) {

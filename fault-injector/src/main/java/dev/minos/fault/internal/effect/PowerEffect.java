@@ -63,7 +63,7 @@ public final class PowerEffect implements Effect {
         for (String node : aimedAt) {
             if (!DiskTroubleEffect.Disks.of(cluster, node).isUsed()) {
                 throw new CannotInjectException(
-                        "there is nothing on the disk of " + node + ": its data lies elsewhere");
+                        "the FUSE disk of " + node + " is empty: the node keeps its data elsewhere");
             }
             if (fault.verb() == PowerFault.Verb.TORN_WRITE
                     && !cluster.process(node).isAlive()) {
@@ -84,7 +84,7 @@ public final class PowerEffect implements Effect {
             }
         });
         if (wanted && !idle.isEmpty()) {
-            throw new CannotInjectException("no fsync of " + fault.glob() + " that writes anything came from "
+            throw new CannotInjectException("no fsync of " + fault.glob() + " with pending data came from "
                     + String.join(", ", new TreeSet<>(idle)) + " within " + FSYNC_PATIENCE.toSeconds() + " s");
         }
     }
@@ -102,8 +102,8 @@ public final class PowerEffect implements Effect {
             facts.put(
                     entry.getKey(),
                     entry.getValue()
-                            + (seen ? "" : "; but files show more than what was durable")
-                            + (torn ? "" : "; but nothing is torn"));
+                            + (seen ? "" : "; but files still contain unsynced data")
+                            + (torn ? "" : "; but no write was torn"));
         }
         return new Evidence(proven, facts);
     }

@@ -61,11 +61,11 @@ public final class ProcessEffect implements Effect {
         for (String node : aimedAt) {
             NodeProcess process = cluster.process(node);
             if (!startsItself() && !process.isAlive()) {
-                notes.put(node, "left alone, was down already");
+                notes.put(node, "skipped, already down");
             } else if (startsItself() && !process.isAlive() && Directories.isEmpty(cluster.directory(node))) {
-                notes.put(node, "left alone, has lost everything and is to join first");
+                notes.put(node, "skipped, was wiped and must rejoin first");
             } else if (verb == ProcessFault.Verb.PAUSE && (process.isPaused() || process.isStrobed())) {
-                notes.put(node, "left alone, was paused already");
+                notes.put(node, "skipped, already paused");
             } else {
                 pidBefore.put(node, process.isAlive() ? process.pid() : -1);
                 if (verb != ProcessFault.Verb.WIPE && !Directories.isEmpty(cluster.directory(node))) {
@@ -85,7 +85,7 @@ public final class ProcessEffect implements Effect {
         switch (verb) {
             case KILL -> process.kill();
             case PAUSE -> process.pause();
-            case STOP -> notes.put(node, "ended with exit code " + process.stop(GRACE));
+            case STOP -> notes.put(node, "exited with exit code " + process.stop(GRACE));
             case WIPE -> wipe(cluster, node);
             case RESTART -> {
                 process.restart();
@@ -93,7 +93,7 @@ public final class ProcessEffect implements Effect {
             }
             case ROLL -> {
                 if (process.isAlive()) {
-                    notes.put(node, "ended with exit code " + process.stop(GRACE));
+                    notes.put(node, "exited with exit code " + process.stop(GRACE));
                 }
                 process.start();
                 awaitUp(node, UP);
@@ -157,7 +157,7 @@ public final class ProcessEffect implements Effect {
 
     private void resume(NodeProcess process, String node) throws IOException {
         if (isNew(process, node)) {
-            notes.put(node, "was started anew meanwhile");
+            notes.put(node, "was restarted meanwhile");
         } else if (process.isAlive()) {
             process.resume();
         } else {
@@ -214,11 +214,11 @@ public final class ProcessEffect implements Effect {
                 patience);
         // That an end was foreseen is known a moment later.
         if (!process.isAlive() && Waiting.until(process::wasEnded, TELLING)) {
-            notes.put(node, "was ended again meanwhile");
+            notes.put(node, "was killed again meanwhile");
             cameUp.add(node);
         } else if (process.isAlive() && (settled || isBrokenBeside(cluster, node))) {
             if (!process.isPaused() && !process.isStrobed() && !takesPart(node)) {
-                notes.put(node, "cannot take part while other faults are in force");
+                notes.put(node, "cannot serve while other faults are active");
             }
             cameUp.add(node);
         }

@@ -61,7 +61,7 @@ public final class RaftEffect implements Effect {
                 if (cluster.leader() != null && cluster.isUp(node) && !ProcessEffect.isBrokenBeside(cluster, node)) {
                     throw e;
                 }
-                throw new CannotInjectException("while others are broken, too, it is refused: " + e.getMessage());
+                throw new CannotInjectException("rejected while other faults are active: " + e.getMessage());
             }
         }
     }
@@ -91,7 +91,7 @@ public final class RaftEffect implements Effect {
 
     private static RaftControl.Snapshot some(String node, RaftControl.Snapshot taken) throws IOException {
         if (taken.index() < 0) {
-            throw new IOException(node + " takes no snapshot");
+            throw new IOException(node + " did not take a snapshot");
         }
         return taken;
     }
@@ -102,12 +102,12 @@ public final class RaftEffect implements Effect {
             raft.transfer(node);
         }
         boolean leads = Waiting.until(() -> Objects.equals(cluster.leader(), node), PATIENCE);
-        see(node, leads, (leads ? "leads" : "does not lead") + "; before: " + before);
+        see(node, leads, (leads ? "leads" : "is not the leader") + "; before: " + before);
     }
 
     private void add(String node) throws IOException, CannotInjectException {
         if (raft.members().contains(node)) {
-            throw new CannotInjectException(node + " is a member already");
+            throw new CannotInjectException(node + " is already a member");
         }
         join(node);
     }
@@ -118,7 +118,7 @@ public final class RaftEffect implements Effect {
         removed.add(node);
         leave(node);
         boolean gone = Waiting.until(() -> !isMember(node), PATIENCE);
-        see(node, gone, gone ? "is no member, and " + process.describe() : "is still a member");
+        see(node, gone, gone ? "is not a member, and " + process.describe() : "is still a member");
     }
 
     /** From then on whoever starts the node, after another fault perhaps, starts one that joins with an empty directory. */

@@ -53,7 +53,7 @@ public final class RampEffect implements Effect {
         for (long step = 1; step <= count; step++) {
             long due = begun + rise.toNanos() * step / count;
             if (!Waiting.until(() -> System.nanoTime() - due >= 0, rise)) {
-                throw new InterruptedIOException("interrupted while the delay rose");
+                throw new InterruptedIOException("interrupted while raising the delay");
             }
             long moreNanos = delay.toNanos() * step / count - delay.toNanos() * (step - 1) / count;
             steps.push(new Network.Rule(links(), new Trouble.Delay(Duration.ofNanos(moreNanos), Duration.ZERO)));

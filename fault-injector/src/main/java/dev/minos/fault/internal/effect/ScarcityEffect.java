@@ -40,11 +40,11 @@ public final class ScarcityEffect implements Effect {
         for (String node : nodes) {
             NodeProcess process = cluster.process(node);
             if (!process.isAlive() || process.isPaused() || process.isStrobed()) {
-                throw new CannotInjectException(node + " does not run: " + process.describe());
+                throw new CannotInjectException(node + " is not running: " + process.describe());
             }
             Held own = new Held(process, scarcity instanceof Scarcity.Nice);
             if (SCARCE.contains(own)) {
-                throw new CannotInjectException(node + " gets too little already");
+                throw new CannotInjectException(node + " already has a resource limit");
             }
             held.add(own);
             processes.put(node, process);
@@ -52,7 +52,7 @@ public final class ScarcityEffect implements Effect {
             try {
                 limits.put(node, process.limit(scarcity));
             } catch (IOException e) {
-                throw new CannotInjectException(node + " cannot be asked: " + e.getMessage());
+                throw new CannotInjectException(node + " cannot be queried: " + e.getMessage());
             }
         }
         SCARCE.addAll(held);
@@ -101,8 +101,8 @@ public final class ScarcityEffect implements Effect {
             facts.put(
                     entry.getKey(),
                     String.format(Locale.ROOT, "%.2f s of CPU in %.1f s", used / 100.0, seconds)
-                            + (lifted ? "" : "; still in force")
-                            + (isNew(entry.getKey()) ? "; was started anew meanwhile, without limit" : ""));
+                            + (lifted ? "" : "; still active")
+                            + (isNew(entry.getKey()) ? "; was restarted meanwhile, without the limit" : ""));
         }
         return new Evidence(proven, facts);
     }

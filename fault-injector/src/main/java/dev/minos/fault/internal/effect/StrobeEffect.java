@@ -40,9 +40,9 @@ public final class StrobeEffect implements Effect {
         for (String node : aimedAt) {
             NodeProcess process = cluster.process(node);
             if (!process.isAlive()) {
-                notes.put(node, "left alone, was down already");
+                notes.put(node, "skipped, already down");
             } else if (process.isPaused() || process.isStrobed()) {
-                notes.put(node, "left alone, was paused already");
+                notes.put(node, "skipped, already paused");
             } else {
                 pids.put(node, process.pid());
                 process.strobe(fault.run(), fault.stand());
@@ -82,7 +82,7 @@ public final class StrobeEffect implements Effect {
         }
         facts.put(
                 process.name(),
-                "pid " + process.pid() + " stood still at " + stood + " of " + (stood + ran) + " glances");
+                "pid " + process.pid() + " was stopped in " + stood + " of " + (stood + ran) + " samples");
         return stood > 0 && ran > 0;
     }
 
@@ -102,7 +102,7 @@ public final class StrobeEffect implements Effect {
         pids.forEach((node, pid) -> {
             NodeProcess process = cluster.process(node);
             boolean isNew = process.isAlive() && process.pid() != pid;
-            facts.put(node, process.describe() + (isNew ? "; was started anew meanwhile" : ""));
+            facts.put(node, process.describe() + (isNew ? "; was restarted meanwhile" : ""));
         });
         boolean proven = pids.keySet().stream().map(cluster::process).noneMatch(NodeProcess::isStrobed);
         return new Evidence(proven, facts);

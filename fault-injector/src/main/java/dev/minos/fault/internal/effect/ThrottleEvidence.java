@@ -64,7 +64,7 @@ public final class ThrottleEvidence {
         if (!burst.arrived()) {
             return bytes + " bytes did not all arrive within " + millis(burst.took());
         }
-        return bytes + " bytes took " + millis(burst.took()) + ", the end of their stream " + millis(burst.endTook());
+        return bytes + " bytes took " + millis(burst.took()) + ", the end of the stream " + millis(burst.endTook());
     }
 
     private static String millis(Duration duration) {

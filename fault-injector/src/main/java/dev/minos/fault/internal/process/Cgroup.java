@@ -66,7 +66,7 @@ public final class Cgroup {
 
     public String describe(Cgroups.Controller controller) throws IOException {
         String file = limitFile(controller, place.version());
-        return "control group of version " + place.version() + ", " + file + " "
+        return "cgroup v" + place.version() + ", " + file + " "
                 + Files.readString(directory.resolve(file)).strip();
     }
 
@@ -86,7 +86,7 @@ public final class Cgroup {
                 },
                 PATIENCE);
         if (!removed) {
-            throw new IOException("the control group " + directory + " cannot be removed", last[0]);
+            throw new IOException("cannot remove the cgroup " + directory, last[0]);
         }
     }
 

@@ -72,7 +72,7 @@ public record LocalClock(String library, String file, ClockReader reader) implem
         long after = System.currentTimeMillis();
         List<Long> seen = ClockReader.millis(output);
         if (seen.size() != 1) {
-            throw new IOException("the faked clock cannot be read: " + output);
+            throw new IOException("cannot read the fake clock: " + output);
         }
         return new FakeClock.Reading(before, seen.get(0), after);
     }

@@ -27,8 +27,7 @@ public final class NiceLimit implements Limit {
         try {
             return Priority.mayBeRaised()
                     ? null
-                    : "the kernel lets nobody take niceness back here: run as root, outside of namespaces, or ulimit"
-                            + " -e 40";
+                    : "niceness cannot be reset without privileges: run as root outside namespaces, or ulimit -e 40";
         } catch (IOException e) {
             return String.valueOf(e.getMessage());
         }
@@ -83,6 +82,6 @@ public final class NiceLimit implements Limit {
         for (int thread : threads.get()) {
             nice += Priority.of(thread) == level ? 1 : 0;
         }
-        return nice + " of " + all + " threads are nice by " + level;
+        return nice + " of " + all + " threads have niceness " + level;
     }
 }

@@ -101,7 +101,7 @@ final class ProbeLine implements SelectorLoop.Handler {
             count = channel.read(incoming);
         }
         if (count < 0) {
-            throw new IOException("the other end has closed");
+            throw new IOException("the peer closed the connection");
         }
     }
 

@@ -88,7 +88,7 @@ public final class Prober implements SelectorLoop.Handler {
     public void awaitReady() throws IOException {
         boolean ready = Waiting.until(this::allConnected, SETUP);
         if (!ready) {
-            throw new IOException("the probes of the proxy network do not connect");
+            throw new IOException("the probes of the proxy network could not connect");
         }
     }
 

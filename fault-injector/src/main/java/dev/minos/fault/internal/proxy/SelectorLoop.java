@@ -83,10 +83,10 @@ public final class SelectorLoop implements AutoCloseable {
         } catch (ExecutionException e) {
             throw new IOException(e.getCause());
         } catch (TimeoutException e) {
-            throw new IOException("the proxy's thread does not answer", e);
+            throw new IOException("the proxy thread is not responding", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while waiting for the proxy's thread", e);
+            throw new IOException("interrupted while waiting for the proxy thread", e);
         }
     }
 
@@ -143,7 +143,7 @@ public final class SelectorLoop implements AutoCloseable {
                 }
                 fireTimers();
             } catch (IOException e) {
-                throw new UncheckedIOException("the proxy's selector failed", e);
+                throw new UncheckedIOException("the proxy selector failed", e);
             }
         }
         for (SelectionKey key : selector.keys()) {
@@ -185,7 +185,7 @@ public final class SelectorLoop implements AutoCloseable {
         } catch (IOException e) {
             handler.broken(e);
         } catch (RuntimeException e) {
-            LOG.error("a connection of the proxy is given up", e);
+            LOG.error("dropping a proxy connection", e);
             handler.broken(new IOException(e));
         }
     }
@@ -194,7 +194,7 @@ public final class SelectorLoop implements AutoCloseable {
         try {
             task.run();
         } catch (IOException | RuntimeException e) {
-            LOG.warn("a task of the proxy ended early", e);
+            LOG.warn("a proxy task ended early", e);
         }
     }
 
@@ -217,7 +217,7 @@ public final class SelectorLoop implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         if (thread.isAlive()) {
-            throw new IOException("the proxy's thread does not end");
+            throw new IOException("the proxy thread did not stop");
         }
     }
 }

@@ -11,7 +11,7 @@ public final class Names {
     public static String check(String name) {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
-                    "a node's name has letters, digits, '.', '_' and '-' only, not '" + name + "'");
+                    "a node name may contain only letters, digits, '.', '_' and '-', not '" + name + "'");
         }
         return name;
     }

@@ -94,7 +94,7 @@ public final class BridgeFabric implements Fabric {
     public String counters(Link link) {
         Count all = count(link, "");
         Count dropped = count(link, "DROP");
-        return all.packets() + " packets sent, " + dropped.packets() + " of them dropped by the cut in force";
+        return all.packets() + " packets sent, " + dropped.packets() + " of them dropped by the active cut";
     }
 
     private record Count(long packets, long bytes) {}

@@ -164,7 +164,7 @@ public final class DatagramProber implements AutoCloseable {
         try {
             socket(link.from()).send(datagram, socket(link.to()).getLocalAddress());
         } catch (IOException e) {
-            throw new IOException("the probe of " + link + " cannot be sent: " + e.getMessage(), e);
+            throw new IOException("cannot send the probe of " + link + ": " + e.getMessage(), e);
         }
     }
 
@@ -172,7 +172,7 @@ public final class DatagramProber implements AutoCloseable {
         selector.select(Math.max(1, (untilNanos - System.nanoTime()) / 1_000_000));
         if (Thread.interrupted()) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while a probe was under way");
+            throw new IOException("interrupted while waiting for a probe");
         }
         ByteBuffer datagram = ByteBuffer.allocate(DATAGRAM_BYTES);
         for (SelectionKey key : selector.selectedKeys()) {

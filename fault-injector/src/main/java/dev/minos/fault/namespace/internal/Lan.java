@@ -27,7 +27,7 @@ public record Lan(String device, Inet4Address testbed, Map<String, Inet4Address>
         if (names.isEmpty()
                 || names.size() > MOST_NODES
                 || names.stream().distinct().count() != names.size()) {
-            throw new IllegalArgumentException("1 to " + MOST_NODES + " different nodes, not " + names);
+            throw new IllegalArgumentException("expected 1 to " + MOST_NODES + " different nodes, not " + names);
         }
         int number = 0;
         while (NetworkInterface.getByName("minos" + number) != null) {

@@ -224,7 +224,7 @@ final class PacketSwitch implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         if (thread.isAlive()) {
-            throw new IOException("the packet switch does not end");
+            throw new IOException("the packet switch did not stop");
         }
         ports.forEach(port -> port.device().close());
         if (capture != null) {

@@ -24,8 +24,8 @@ public final class HostNiceness implements Limit {
     public static @Nullable String obstacle(SshConnection ssh) throws IOException {
         return ssh.execute("sh -c 'renice -n 1 -p $$ && renice -n 0 -p $$'").code() == 0
                 ? null
-                : "user " + ssh.host().user() + " cannot take niceness back, or renice is missing: log in as root, "
-                        + "apt-get install util-linux";
+                : "user " + ssh.host().user()
+                        + " cannot reset niceness, or renice is missing: log in as root, apt-get install util-linux";
     }
 
     @Override
@@ -52,7 +52,7 @@ public final class HostNiceness implements Limit {
 
     @Override
     public String describe() throws IOException {
-        return "its threads are nice by " + levels().replace("\n", ", ");
+        return "its threads have niceness " + levels().replace("\n", ", ");
     }
 
     /** The different ones of all threads; nothing when it has ended. */

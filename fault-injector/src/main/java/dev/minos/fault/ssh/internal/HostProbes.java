@@ -62,7 +62,7 @@ public final class HostProbes {
                     String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while links were probed", e);
+            throw new IOException("interrupted while probing links", e);
         } finally {
             hands.shutdownNow();
         }
@@ -249,8 +249,7 @@ public final class HostProbes {
             }
             LockSupport.parkNanos(GLANCE_NANOS);
         }
-        throw new IOException(
-                "host " + link.to() + " does not count what comes from " + link.from() + ": '" + said + "'");
+        throw new IOException("host " + link.to() + " has no packet count for " + link.from() + ": '" + said + "'");
     }
 
     private static Duration since(long nanos) {

@@ -90,7 +90,7 @@ record Iptables(String chain, List<InetAddress> peers) implements Firewall {
     public @Nullable String lacks(Trouble trouble) {
         boolean ordered = trouble instanceof Trouble.Packets packets && packets.mishap() == Trouble.Mishap.REORDER;
         return ordered || trouble instanceof Trouble.SlowClose
-                ? "iptables remembers no streams: apt-get install nftables"
+                ? "iptables cannot track single streams: apt-get install nftables"
                 : null;
     }
 

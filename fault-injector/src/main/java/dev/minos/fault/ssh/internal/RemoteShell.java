@@ -53,9 +53,9 @@ public final class RemoteShell {
             }
         } catch (IOException late) {
             channel.close();
-            throw new IOException("host " + host + " does not answer: " + late.getMessage(), late);
+            throw new IOException("host " + host + " is not responding: " + late.getMessage(), late);
         }
-        throw new IOException("host " + host + " says nothing more: the program there has ended");
+        throw new IOException("host " + host + " closed the channel: the remote program has exited");
     }
 
     /** Ends the program's input; whether the program has ended then. */

@@ -176,7 +176,7 @@ public final class Shaper {
         String address = peers.get(peer).getHostAddress();
         String device = ssh.run("ip -o route get " + address + " | sed -n 's/.* dev \\([^ ]*\\) .*/\\1/p'");
         if (device.isBlank()) {
-            throw new IOException("host " + ssh.host().node() + " knows no way to " + address);
+            throw new IOException("host " + ssh.host().node() + " has no route to " + address);
         }
         return device;
     }

@@ -49,8 +49,8 @@ class FailpointEffectIT {
         try (Injection delayed = inject("delay appends all 20ms", List.of("n1"))) {
             assertTrue(delayed.isInstalled(), delayed.entry().toString());
             Map<String, String> facts = delayed.entry().evidence().facts();
-            assertEquals("has the rule", facts.get("n2"));
-            assertTrue(String.valueOf(facts.get("n1")).contains("is gone"), facts.toString());
+            assertEquals("rule installed", facts.get("n2"));
+            assertTrue(String.valueOf(facts.get("n1")).contains("has exited"), facts.toString());
         }
         assertEquals(FaultLog.Phase.HEALED, entries.get(1).phase(), entries.toString());
     }

@@ -76,7 +76,7 @@ public final class Failpoints {
     /** Puts a rule in the place of what had the name; its counts begin anew. */
     void put(String name, Rule rule) {
         if (rules.size() >= MOST_RULES && !rules.containsKey(name)) {
-            throw new IllegalArgumentException(MOST_RULES + " rules are the most");
+            throw new IllegalArgumentException(MOST_RULES + " rules are the maximum");
         }
         rules.put(name, new Counted(rule));
         tellWaiting();

@@ -29,6 +29,7 @@ public enum Point {
         return Arrays.stream(values())
                 .filter(point -> point.text().equals(text))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("there is no point '" + text + "', only " + texts()));
+                .orElseThrow(
+                        () -> new IllegalArgumentException("unknown point '" + text + "'; expected one of " + texts()));
     }
 }

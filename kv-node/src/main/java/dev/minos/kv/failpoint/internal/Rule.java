@@ -35,7 +35,7 @@ public record Rule(Point point, Action action, List<String> from, Duration delay
                     .filter(action -> action.text().equals(text))
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException(
-                            "there is no action '" + text + "', only delay, block, fail, crash"));
+                            "unknown action '" + text + "'; expected delay, block, fail or crash"));
         }
     }
 
@@ -44,13 +44,13 @@ public record Rule(Point point, Action action, List<String> from, Duration delay
     public Rule {
         from = List.copyOf(from);
         if (delay.isNegative() || delay.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException("a delay takes between nothing and a minute");
+            throw new IllegalArgumentException("a delay must be between 0 and one minute");
         }
         if (action == Action.DELAY == delay.isZero()) {
-            throw new IllegalArgumentException("'millis' goes with the action delay, and only with it");
+            throw new IllegalArgumentException("the action delay requires 'millis'; other actions do not take it");
         }
         if (after < 0 || times < 1) {
-            throw new IllegalArgumentException("'after' is at least 0 and 'times' at least 1");
+            throw new IllegalArgumentException("'after' must be at least 0 and 'times' at least 1");
         }
     }
 

@@ -64,19 +64,19 @@ public final class RuleServer implements AutoCloseable {
         String path = exchange.getRequestURI().getPath();
         String name = path.startsWith(PATH + "/") ? path.substring(PATH.length() + 1) : "";
         if (!path.equals(PATH) && !name.matches("[A-Za-z0-9._-]{1,64}")) {
-            return Answer.refusal(404, "there is nothing at " + path);
+            return Answer.refusal(404, "no such path: " + path);
         }
         return switch (exchange.getRequestMethod()) {
             case "GET" -> Answer.of(rules.rules());
             case "PUT" -> put(name, exchange);
             case "DELETE" -> delete(name);
-            default -> Answer.refusal(405, "GET, PUT and DELETE are known here");
+            default -> Answer.refusal(405, "only GET, PUT and DELETE are allowed");
         };
     }
 
     private Answer put(String name, HttpExchange exchange) throws IOException {
         if (name.isEmpty()) {
-            return Answer.refusal(405, "a rule has a name");
+            return Answer.refusal(405, "the rule name is missing");
         }
         rules.put(name, rule(exchange.getRequestBody().readNBytes(MOST_BYTES)));
         return Answer.of(rules.rules());
@@ -103,7 +103,7 @@ public final class RuleServer implements AutoCloseable {
         long after = 0;
         long times = Long.MAX_VALUE;
         try (JsonParser json = JSON.createParser(body)) {
-            require(json.nextToken() == JsonToken.START_OBJECT, "a rule is a JSON object");
+            require(json.nextToken() == JsonToken.START_OBJECT, "a rule must be a JSON object");
             while (json.nextToken() == JsonToken.FIELD_NAME) {
                 String field = json.currentName();
                 json.nextToken();
@@ -114,23 +114,23 @@ public final class RuleServer implements AutoCloseable {
                     case "after" -> after = json.getLongValue();
                     case "times" -> times = json.getLongValue();
                     case "from" -> {
-                        require(json.currentToken() == JsonToken.START_ARRAY, "'from' is a list of members");
+                        require(json.currentToken() == JsonToken.START_ARRAY, "'from' must be a list of members");
                         while (json.nextToken() == JsonToken.VALUE_STRING) {
                             from.add(json.getText());
                         }
-                        require(json.currentToken() == JsonToken.END_ARRAY, "'from' is a list of members");
+                        require(json.currentToken() == JsonToken.END_ARRAY, "'from' must be a list of members");
                     }
                     default ->
                         throw new IllegalArgumentException("unknown field '" + field + "'."
                                 + Suggestion.of(field, List.of("point", "action", "millis", "from", "after", "times")));
                 }
             }
-            require(json.currentToken() == JsonToken.END_OBJECT, "the rule does not end");
+            require(json.currentToken() == JsonToken.END_OBJECT, "unexpected end of the rule");
         } catch (IOException e) {
-            throw new IllegalArgumentException("this is no rule: " + e.getMessage(), e);
+            throw new IllegalArgumentException("invalid rule: " + e.getMessage(), e);
         }
         if (point == null || action == null) {
-            throw new IllegalArgumentException("a rule has a point and an action");
+            throw new IllegalArgumentException("a rule needs a point and an action");
         }
         return new Rule(Point.parse(point), Rule.Action.parse(action), from, delay, after, times);
     }

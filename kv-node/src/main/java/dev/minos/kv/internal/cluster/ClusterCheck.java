@@ -129,7 +129,8 @@ public final class ClusterCheck implements ServerInterceptor {
                 if (encoded == null) {
                     stamp = null;
                     return isAddedAgain(message, header)
-                            ? "this node is a member already, and " + sender + " of an older build tries to add it"
+                            ? "this node is already a member, and " + sender
+                                    + ", which runs an older build, is trying to add it"
                             : identity.refusalOfUnstamped(sender);
                 }
                 Stamp decoded = Stamp.decode(encoded);

@@ -146,10 +146,10 @@ public final class ClusterIdentity {
         UUID ours = id();
         if (ours == null || theirs == null) {
             if (ours != null && System.nanoTime() - graceEndNanos >= 0) {
-                return self + " belongs to cluster " + ours + ", and " + sender + " knows no cluster identity";
+                return self + " belongs to cluster " + ours + ", and " + sender + " has no cluster identity";
             }
             if (!knows(stamp.incarnation())) {
-                return self + " does not know the disk of " + sender + " as part of its cluster";
+                return self + " does not recognize the disk of " + sender + " as part of its cluster";
             }
         }
         if (theirs != null && !theirs.equals(ours) && !adopt(theirs)) {
@@ -173,7 +173,7 @@ public final class ClusterIdentity {
         boolean isOld =
                 disk == null ? knowsNoOther() && !upgraded.containsKey(sender) : !disk.equals(upgraded.get(sender));
         if (!isOld) {
-            return self + " knows no " + sender + " that runs an older build as part of its cluster";
+            return self + " does not recognize " + sender + ", which runs an older build, as part of its cluster";
         }
         endFounding();
         return null;

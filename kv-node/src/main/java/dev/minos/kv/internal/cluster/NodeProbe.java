@@ -81,13 +81,13 @@ public final class NodeProbe {
 
     private static String reason(StatusRuntimeException failure) {
         if (failure.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
-            return "no answer in time";
+            return "request timed out";
         }
         Throwable cause = failure;
         while (cause.getCause() != null) {
             cause = cause.getCause();
         }
-        return String.valueOf(cause.getMessage()).lines().findFirst().orElse("no answer");
+        return String.valueOf(cause.getMessage()).lines().findFirst().orElse("no response");
     }
 
     private static final class Text implements MethodDescriptor.Marshaller<String> {

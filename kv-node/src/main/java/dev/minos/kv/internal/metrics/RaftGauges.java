@@ -39,26 +39,35 @@ public final class RaftGauges {
 
     private List<GaugeSnapshot> all() {
         return List.of(
-                gauge("minos_leader", "1 on the node that leads.", s -> s.role().equals("leader") ? 1 : 0),
-                gauge("minos_ready", "1 when the node can serve.", s -> s.ready() ? 1 : 0),
-                gauge("minos_term", "The Raft term.", NodeStatus::term),
-                gauge("minos_commit_index", "The last log index known to be committed.", NodeStatus::commit),
-                gauge("minos_applied_index", "The last log index applied.", NodeStatus::applied),
-                gauge("minos_last_log_index", "The last index of the log.", NodeStatus::last),
+                gauge(
+                        "minos_leader",
+                        "1 if this node is the leader.",
+                        s -> s.role().equals("leader") ? 1 : 0),
+                gauge("minos_ready", "1 if this node can serve requests.", s -> s.ready() ? 1 : 0),
+                gauge("minos_term", "Current Raft term.", NodeStatus::term),
+                gauge("minos_commit_index", "Last log index known to be committed.", NodeStatus::commit),
+                gauge("minos_applied_index", "Last log index applied.", NodeStatus::applied),
+                gauge("minos_last_log_index", "Last index in the log.", NodeStatus::last),
                 gauge(
                         "minos_commit_lag",
-                        "Log entries that are not known to be committed.",
+                        "Log entries not known to be committed.",
                         s -> Math.max(0, s.last() - s.commit())),
-                gauge("minos_apply_lag", "Committed and not applied.", s -> Math.max(0, s.commit() - s.applied())),
-                gauge("minos_members", "Members of the group.", s -> s.members().size()),
+                gauge(
+                        "minos_apply_lag",
+                        "Log entries committed but not applied.",
+                        s -> Math.max(0, s.commit() - s.applied())),
+                gauge(
+                        "minos_members",
+                        "Number of members in the group.",
+                        s -> s.members().size()),
                 roles(),
                 followers(
                         "minos_follower_lag",
-                        "On the leader: log entries that are not known to be on the follower's disk.",
+                        "Log entries not known to be on the follower's disk (leader only).",
                         (s, follower) -> (double) Math.max(0, s.last() - follower.match())),
                 followers(
                         "minos_follower_silent_seconds",
-                        "On the leader: time since the follower answered last.",
+                        "Seconds since the follower's last response (leader only).",
                         (s, follower) -> follower.silentMillis() / 1000.0));
     }
 
@@ -67,7 +76,7 @@ public final class RaftGauges {
     }
 
     private GaugeSnapshot roles() {
-        GaugeSnapshot.Builder gauge = named("minos_role", "1 for the Raft role that the node has.");
+        GaugeSnapshot.Builder gauge = named("minos_role", "1 for the node's current Raft role.");
         for (int i = 0; i < groups.size(); i++) {
             for (String role : ROLES) {
                 gauge.dataPoint(point(

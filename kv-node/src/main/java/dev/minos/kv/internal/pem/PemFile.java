@@ -55,10 +55,10 @@ public record PemFile(String role, Path path) {
                         .forEach(certificate -> certificates.add((X509Certificate) certificate));
             }
         } catch (CertificateException e) {
-            throw problem(blocks.isEmpty() ? "is no certificate in PEM form" : "holds a damaged certificate");
+            throw problem(blocks.isEmpty() ? "is not a PEM certificate" : "contains a damaged certificate");
         }
         if (certificates.isEmpty()) {
-            throw problem("holds no certificate" + found(blocks));
+            throw problem("contains no certificate" + found(blocks));
         }
         return certificates;
     }
@@ -72,7 +72,7 @@ public record PemFile(String role, Path path) {
             index++;
         }
         if (index == blocks.size()) {
-            throw problem("holds no private key in PEM form" + found(blocks));
+            throw problem("contains no PEM private key" + found(blocks));
         }
         Object key = parse(bytes, index, blocks.get(index).getType());
         if (key instanceof PEMEncryptedKeyPair || key instanceof PKCS8EncryptedPrivateKeyInfo) {
@@ -82,21 +82,21 @@ public record PemFile(String role, Path path) {
             return new JcaPEMKeyConverter()
                     .getPrivateKey(key instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : (PrivateKeyInfo) key);
         } catch (IOException e) {
-            throw problem("holds a key of an unsupported algorithm or curve; supported: " + KEY_FORMS);
+            throw problem("contains a key of an unsupported algorithm or curve; supported: " + KEY_FORMS);
         }
     }
 
     private Object parse(byte[] bytes, int index, String type) {
         try (PEMParser parser = new PEMParser(text(bytes))) {
             if (!parser.getSupportedTypes().contains(type)) {
-                throw problem("holds a key of the type " + type + "; supported: " + KEY_FORMS);
+                throw problem("contains a key of type " + type + "; supported: " + KEY_FORMS);
             }
             for (int i = 0; i < index; i++) {
                 parser.readPemObject();
             }
             return parser.readObject();
         } catch (IOException e) {
-            throw problem("holds a damaged " + type);
+            throw problem("contains a damaged " + type);
         }
     }
 

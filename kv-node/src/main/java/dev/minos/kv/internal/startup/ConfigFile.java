@@ -76,7 +76,7 @@ public final class ConfigFile implements IDefaultValueProvider {
         try {
             bytes = Files.readAllBytes(file);
         } catch (NoSuchFileException e) {
-            throw new MistakeException("--config " + file + " cannot be read: there is no such file");
+            throw new MistakeException("--config " + file + " cannot be read: no such file");
         } catch (AccessDeniedException e) {
             throw new MistakeException("--config " + file + " cannot be read: permission denied");
         } catch (IOException e) {
@@ -103,7 +103,7 @@ public final class ConfigFile implements IDefaultValueProvider {
             int line = line(tuple.getKeyNode());
             String name = scalar(file, tuple.getKeyNode());
             if (!known.contains(name)) {
-                throw mistake(file, line, "there is no '" + name + "' here." + Suggestion.of(name, known));
+                throw mistake(file, line, "unknown setting '" + name + "'." + Suggestion.of(name, known));
             }
             if (fields.put(name, new Field(value(file, tuple.getValueNode()), line)) != null) {
                 throw mistake(file, line, "'" + name + "' is given twice");
@@ -132,9 +132,9 @@ public final class ConfigFile implements IDefaultValueProvider {
             }
         } catch (MarkedYamlEngineException e) {
             int line = e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
-            throw mistake(file, line, "this is not YAML: " + e.getProblem());
+            throw mistake(file, line, "invalid YAML: " + e.getProblem());
         }
-        throw mistake(file, 1, "expected 'id: n1' and so on, a map");
+        throw mistake(file, 1, "expected a map of settings, such as 'id: n1'");
     }
 
     /** A list is what the flag has commas for. */
@@ -152,7 +152,7 @@ public final class ConfigFile implements IDefaultValueProvider {
     private static String scalar(Path file, Node node) throws MistakeException {
         if (node instanceof ScalarNode scalar) {
             if (scalar.getTag().equals(Tag.NULL)) {
-                throw mistake(file, line(node), "there is no value; leave the whole line out for the default");
+                throw mistake(file, line(node), "the value is missing; remove the line to use the default");
             }
             return scalar.getValue();
         }

@@ -208,7 +208,7 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
         boolean foreign = !Files.exists(root.resolve(MARK)) && !isEmpty(root);
         if (foreign) {
             throw new UnusableException("the data directory " + root
-                    + " is not empty and not a node's: choose an empty one, or the one that this node had");
+                    + " is not empty and does not belong to a node: use an empty directory or this node's own");
         }
         FileChannel channel =
                 FileChannel.open(root.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -259,8 +259,8 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
         String format = properties.getProperty("format", "?");
         String owner = properties.getProperty("id", "?");
         if (!format.equals(FORMAT) && !format.equals("1")) {
-            throw new UnusableException(
-                    "the data directory " + root + " has format " + format + ", this release knows format " + FORMAT);
+            throw new UnusableException("the data directory " + root + " has format " + format
+                    + ", and this release supports format " + FORMAT);
         }
         if (!owner.equals(id)) {
             throw new UnusableException("the data directory " + root + " belongs to node " + owner + ", not to " + id);
@@ -268,7 +268,7 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
         String number = properties.getProperty(GROUPS, "1");
         if (!number.matches("[1-9]\\d{0,3}")) {
             throw new UnusableException(
-                    "the data directory " + root + " names no number of groups but '" + number + "'");
+                    "the data directory " + root + " has an invalid number of groups: '" + number + "'");
         }
         String cluster = properties.getProperty(CLUSTER);
         if (cluster != null && !cluster.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {

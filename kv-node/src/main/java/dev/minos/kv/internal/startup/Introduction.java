@@ -218,11 +218,9 @@ public final class Introduction implements AutoCloseable {
             throw new RefusedException(
                     true,
                     "the id " + id
-                            + " belongs to another disk of this cluster, and this one is empty: a"
-                            + " node that lost its disk has forgotten its votes and writes, and must not come back as "
-                            + id
-                            + ". Remove " + id
-                            + " from the cluster, and start this node with --join, best under a new id");
+                            + " belongs to another disk of this cluster, and this one is empty: a node that lost its"
+                            + " disk has lost its votes and writes, and must not rejoin as " + id + ". Remove " + id
+                            + " from the cluster, then start this node with --join, preferably under a new id");
         }
     }
 
@@ -255,7 +253,7 @@ public final class Introduction implements AutoCloseable {
             try {
                 answers.put(other, answer.join());
             } catch (CompletionException e) {
-                log.debug("{} did not answer", other, e);
+                log.debug("{} did not respond", other, e);
             }
         });
         return answers;
@@ -307,7 +305,7 @@ public final class Introduction implements AutoCloseable {
                         .log("another disk is known under this node's id");
             }
         } catch (CompletionException e) {
-            log.debug("{} did not answer; told again in a second", member, e);
+            log.debug("{} did not respond; retrying in a second", member, e);
         }
     }
 

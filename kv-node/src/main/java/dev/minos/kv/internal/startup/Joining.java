@@ -35,7 +35,7 @@ public final class Joining {
     private final int groups;
     private final Newcomer newcomer;
     private final Pauses pauses;
-    private String lastAnswer = "nobody answered";
+    private String lastAnswer = "no member responded";
 
     /** The node that wants to be taken in. */
     public interface Newcomer {
@@ -98,7 +98,7 @@ public final class Joining {
                 log.atInfo().addKeyValue("answer", lastAnswer).log("still asking to be taken in");
             }
         }
-        throw refused("--join: nobody took this node in, and for a minute it was sent nothing: " + lastAnswer);
+        throw refused("--join: the cluster did not add this node and sent it nothing for a minute: " + lastAnswer);
     }
 
     private static Duration min(Duration a, Duration b) {
@@ -118,7 +118,7 @@ public final class Joining {
                 throw refused("--join: the cluster does not accept this node's --node-token");
             }
             if (reply.statusCode() == 409 && !lastAnswer.contains("\"error\":\"busy\"")) {
-                throw refused("--join: the cluster refuses this node: " + lastAnswer);
+                throw refused("--join: the cluster rejected this node: " + lastAnswer);
             }
             return reply.statusCode() == 200;
         } catch (IOException e) {

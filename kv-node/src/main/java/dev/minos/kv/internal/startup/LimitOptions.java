@@ -10,36 +10,38 @@ public final class LimitOptions {
             names = "--max-key",
             paramLabel = "SIZE",
             defaultValue = "4KiB",
-            description = "Largest key (${DEFAULT-VALUE}); more is answered with 400.")
+            description = "Maximum key size; larger keys get status 400. Default: ${DEFAULT-VALUE}.")
     private String key = "";
 
     @Option(
             names = "--max-value",
             paramLabel = "SIZE",
             defaultValue = "1MiB",
-            description = "Largest value (${DEFAULT-VALUE}); more is answered with 413.")
+            description = "Maximum value size; larger values get status 413. Default: ${DEFAULT-VALUE}.")
     private String value = "";
 
     @Option(
             names = "--max-batch",
             paramLabel = "SIZE",
             defaultValue = "2MiB",
-            description = "Largest body of any request (${DEFAULT-VALUE}, at most 3MiB); more is answered with 413.")
+            description =
+                    "Maximum request body, at most 3MiB; larger bodies get status 413. Default: ${DEFAULT-VALUE}.")
     private String batch = "";
 
     @Option(
             names = "--max-batch-keys",
             paramLabel = "KEYS",
             defaultValue = "1000",
-            description = "Most keys in one batch (${DEFAULT-VALUE}); more is answered with 413.")
+            description =
+                    "Maximum number of keys in a batch; larger batches get status 413. Default: ${DEFAULT-VALUE}.")
     private int batchKeys;
 
     @Option(
             names = "--quota",
             paramLabel = "SIZE",
             defaultValue = "0",
-            description = "Storage quota for keys and values; a write that would exceed it fails with 507."
-                    + " The leader's setting counts. Default: 0, no quota.")
+            description = "Storage quota for keys and values; a write that would exceed it gets status 507. The"
+                    + " leader's setting applies. Default: 0 (no quota).")
     private String quota = "";
 
     public Limits limits() {

@@ -34,21 +34,20 @@ public record Security(
         requireSafe("--http", Objects.requireNonNull(self.http()));
         requireSafe("--raft", self.raft());
         if (tokens != null && tls == null && !insecure && !isLoopback(self)) {
-            throw new IllegalArgumentException("--tokens without TLS would show every token to the network");
+            throw new IllegalArgumentException("--tokens without TLS would send tokens in plain text");
         }
     }
 
     private void requireSafe(String flag, InetSocketAddress address) {
         if (address.isUnresolved()) {
-            throw new IllegalArgumentException(flag + " " + address.getHostString() + ": there is no such host");
+            throw new IllegalArgumentException(flag + " " + address.getHostString() + ": unknown host");
         }
         if (!insecure && !address.getAddress().isLoopbackAddress() && (tls == null || tokens == null)) {
-            throw new IllegalArgumentException(flag + " " + Peer.hostAndPort(address)
-                    + " can be reached from outside this machine: give "
-                    + (tls == null ? "--tls-cert, --tls-key and --tls-ca" : "")
-                    + (tls == null && tokens == null ? ", and " : "")
-                    + (tokens == null ? "--tokens" : "")
-                    + ", or --insecure where the network itself is guarded");
+            throw new IllegalArgumentException(
+                    flag + " " + Peer.hostAndPort(address) + " can be reached from outside this machine: set "
+                            + (tls == null ? "--tls-cert, --tls-key and --tls-ca" : "")
+                            + (tls == null && tokens == null ? ", and " : "") + (tokens == null ? "--tokens" : "")
+                            + ", or --insecure on a trusted network");
         }
     }
 
@@ -66,14 +65,14 @@ public record Security(
         try {
             secret = Files.readString(nodeToken).strip();
             if (isReadableByOthers(nodeToken)) {
-                log.atWarn().addKeyValue("file", nodeToken).log("others can read this secret: chmod 600");
+                log.atWarn().addKeyValue("file", nodeToken).log("this secret is readable by other users: chmod 600");
             }
         } catch (IOException e) {
             throw new IllegalArgumentException("--node-token " + nodeToken + " cannot be read: " + e, e);
         }
         if (secret.length() < LEAST_SECRET || !secret.matches("[\\x21-\\x7e]+")) {
-            throw new IllegalArgumentException("--node-token " + nodeToken + " must hold one word of at least "
-                    + LEAST_SECRET + " characters; 'minos node token --secret' makes one");
+            throw new IllegalArgumentException("--node-token " + nodeToken + " must contain one word of at least "
+                    + LEAST_SECRET + " characters; 'minos node token --secret' generates one");
         }
         return secret;
     }

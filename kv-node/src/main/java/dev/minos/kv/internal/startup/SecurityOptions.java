@@ -10,7 +10,7 @@ public final class SecurityOptions {
     @Option(
             names = "--tls-cert",
             paramLabel = "FILE",
-            description = "This node's certificate chain (PEM); it names the addresses of --http and --raft.")
+            description = "Certificate chain (PEM) of this node. It must cover the addresses of --http and --raft.")
     private @Nullable Path certificate;
 
     @Option(names = "--tls-key", paramLabel = "FILE", description = "Private key (PEM: PKCS#8, PKCS#1 or SEC1).")
@@ -19,24 +19,26 @@ public final class SecurityOptions {
     @Option(
             names = "--tls-ca",
             paramLabel = "FILE",
-            description = "The authority (PEM) of all nodes' certificates, and of nothing else: who has one is a node.")
+            description = "CA certificate (PEM) for mutual TLS between nodes. Use a dedicated CA: any certificate"
+                    + " it signs is trusted as a node.")
     private @Nullable Path authority;
 
     @Option(
             names = "--tokens",
             paramLabel = "FILE",
-            description = "Who may ask what; 'minos node token' makes its lines. Read again when it changes.")
+            description = "File of client tokens, with lines from 'minos node token'. Reloaded when it changes.")
     private @Nullable Path tokens;
 
     @Option(
             names = "--node-token",
             paramLabel = "FILE",
-            description = "A secret that the nodes share, needed with --tokens.")
+            description = "File with the secret that nodes use to authenticate to each other. Required with --tokens.")
     private @Nullable Path nodeToken;
 
     @Option(
             names = "--insecure",
-            description = "Listen beyond this machine without TLS and tokens: anybody there can read and write all.")
+            description = "Allow non-loopback addresses without TLS and tokens. Anyone who can connect can read"
+                    + " and write every key.")
     private boolean insecure;
 
     public Security security() {
@@ -48,7 +50,7 @@ public final class SecurityOptions {
             return null;
         }
         if (certificate == null || key == null || authority == null) {
-            throw new IllegalArgumentException("--tls-cert, --tls-key and --tls-ca belong together; "
+            throw new IllegalArgumentException("--tls-cert, --tls-key and --tls-ca must be set together; "
                     + (certificate == null ? "--tls-cert" : key == null ? "--tls-key" : "--tls-ca") + " is missing");
         }
         return new Tls(certificate, key, authority);

@@ -17,25 +17,26 @@ import picocli.CommandLine.Spec;
         name = "token",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Makes a token: the token itself on standard error, its line for --tokens on standard output.")
+        description = "Generate a token. Prints the token to standard error, and its line for the --tokens"
+                + " file to standard output.")
 public final class TokenCommand implements Callable<Integer> {
-    @Option(names = "--name", paramLabel = "NAME", description = "Whose it is; this may appear in logs.")
+    @Option(names = "--name", paramLabel = "NAME", description = "Name of the token's owner. It may appear in logs.")
     private @Nullable String name;
 
     @Option(
             names = "--scopes",
             paramLabel = "SCOPES",
             defaultValue = "read",
-            description = "Of read, write, admin with commas between, or none (${DEFAULT-VALUE}).")
+            description = "Comma-separated scopes (read, write, admin), or none. Default: ${DEFAULT-VALUE}.")
     private String scopes = "";
 
     @Option(
             names = "--prefixes",
             paramLabel = "PREFIXES",
-            description = "Key prefixes with commas between, percent-encoded as in a URL; all keys without.")
+            description = "Comma-separated key prefixes, percent-encoded as in a URL. Default: all keys.")
     private @Nullable String prefixes;
 
-    @Option(names = "--secret", description = "Prints a bare secret for --node-token instead.")
+    @Option(names = "--secret", description = "Print a secret for --node-token instead.")
     private boolean secret;
 
     @Spec

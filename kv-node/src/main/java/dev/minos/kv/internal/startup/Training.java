@@ -57,7 +57,7 @@ public final class Training {
             }
             exercise(peers);
         } catch (ExecutionException e) {
-            throw new IOException("a node of the training did not start: " + e.getMessage(), e);
+            throw new IOException("a training node did not start: " + e.getMessage(), e);
         } finally {
             end(nodes, starters);
             starters.shutdown();
@@ -72,7 +72,7 @@ public final class Training {
                 try (KvNode node = starting.get()) {
                     log.debug("closing {}", node.http());
                 } catch (ExecutionException | IOException e) {
-                    log.debug("did not start, or not stop cleanly", e);
+                    log.debug("did not start or stop cleanly", e);
                 }
                 return null;
             });
@@ -115,7 +115,7 @@ public final class Training {
         long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
         while (send(client, peers.get(0), "PUT", "/key/a") != 200) {
             if (System.nanoTime() - deadline > 0) {
-                throw new IOException("three nodes found no leader in 30 s");
+                throw new IOException("three nodes elected no leader within 30 s");
             }
             Thread.sleep(50);
         }

@@ -144,7 +144,7 @@ public final class Fields {
     public static byte[] requiredBytes(DataInputStream in) throws IOException {
         byte[] bytes = readBytes(in);
         if (bytes == null) {
-            throw new IOException("a log entry lacks bytes that it must have");
+            throw new IOException("a log entry is truncated");
         }
         return bytes;
     }

@@ -97,17 +97,17 @@ final class PemFileTest {
     void aWrongOrDamagedFileIsDescribed() throws Exception {
         TestKeys keys = TestKeys.of("EC");
         PemFile certificate = file("certificate", keys.certificate());
-        assertRejected(certificate, "holds no private key in PEM form, only: CERTIFICATE", certificate::privateKey);
+        assertRejected(certificate, "contains no PEM private key, only: CERTIFICATE", certificate::privateKey);
         PemFile key = file("key", keys.pair().getPrivate());
-        assertRejected(key, "holds no certificate, only: EC PRIVATE KEY", key::certificates);
+        assertRejected(key, "contains no certificate, only: EC PRIVATE KEY", key::certificates);
         Files.writeString(key.path(), Files.readString(key.path()).substring(0, 80));
         assertRejected(key, "is a damaged PEM file", key::privateKey);
         for (String type : new String[] {"PRIVATE KEY", "RSA PRIVATE KEY", "EC PRIVATE KEY"}) {
             PemFile noise = file("noise", new PemObject(type, new byte[] {0x30, 3, 2, 1, 0}));
-            assertRejected(noise, "holds a damaged " + type, noise::privateKey);
+            assertRejected(noise, "contains a damaged " + type, noise::privateKey);
         }
         PemFile ssh = file("ssh", new PemObject("OPENSSH PRIVATE KEY", new byte[9]));
-        assertRejected(ssh, "holds a key of the type OPENSSH PRIVATE KEY", ssh::privateKey);
+        assertRejected(ssh, "contains a key of type OPENSSH PRIVATE KEY", ssh::privateKey);
         PemFile missing = new PemFile("missing", directory.resolve("missing"));
         assertRejected(missing, "cannot be read: no such file", missing::privateKey);
     }

@@ -100,7 +100,7 @@ public final class Endpoints {
         } catch (IllegalArgumentException e) {
             // Told below.
         }
-        throw new IllegalArgumentException("'" + text + "' is no address of a node like http://127.0.0.1:8081");
+        throw new IllegalArgumentException("'" + text + "' is not a node address such as http://127.0.0.1:8081");
     }
 
     public static URI originOf(URI uri) {

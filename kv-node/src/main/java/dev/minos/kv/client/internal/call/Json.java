@@ -99,7 +99,7 @@ public final class Json {
                 return fields;
             }
         }
-        throw new IOException("no JSON object");
+        throw new IOException("not a JSON object");
     }
 
     private static @Nullable Object value(JsonParser json) throws IOException {
@@ -130,7 +130,7 @@ public final class Json {
             return json.getBooleanValue();
         }
         if (token == null) {
-            throw new IOException("the JSON ends early");
+            throw new IOException("unexpected end of JSON");
         }
         return json.getText();
     }

@@ -17,10 +17,10 @@ public record Settings(List<URI> endpoints, @Nullable String token, Level level,
     public Settings {
         endpoints = List.copyOf(endpoints);
         if (endpoints.isEmpty()) {
-            throw new IllegalArgumentException("a client needs the address of one node at least");
+            throw new IllegalArgumentException("a client needs at least one node address");
         }
         if (deadline.isNegative() || deadline.isZero() || attempt.isNegative() || attempt.isZero()) {
-            throw new IllegalArgumentException("a deadline is longer than nothing");
+            throw new IllegalArgumentException("a deadline must be positive");
         }
     }
 

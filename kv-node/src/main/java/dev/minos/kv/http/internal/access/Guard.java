@@ -47,19 +47,19 @@ public final class Guard {
         String token = token(exchange);
         Grant grant = tokens.find(token);
         if (grant == null) {
-            throw unauthorized(exchange, "this token is not known here");
+            throw unauthorized(exchange, "unknown token");
         }
         Scope needed = route.access().scope();
         if (needed != null && !grant.allows(needed)) {
             throw new BadRequestException(
-                    403, "the token of " + grant.name() + " has no scope '" + word(needed) + "', which this needs");
+                    403, "the token of " + grant.name() + " lacks the required scope '" + word(needed) + "'");
         }
         if (route.path().equals("/key/{key}")) {
             requireCovered(grant, target.pathAfter("/key/"), "this key");
         } else if (route.access() == Route.Access.READ && !route.path().equals("/lease/{id}")) {
             // Without a prefix a read needs every key. A lease has its owner checked instead.
             byte[] prefix = target.bytes("prefix");
-            requireCovered(grant, prefix == null ? new byte[0] : prefix, "everything with this prefix");
+            requireCovered(grant, prefix == null ? new byte[0] : prefix, "this prefix");
         }
         exchange.putAttachment(GRANT, grant);
         if (route.path().equals("/watch")) {
@@ -121,25 +121,26 @@ public final class Guard {
                     String.join(", ", grant.prefixes().stream().map(Guard::text).toList());
             throw new BadRequestException(
                     403,
-                    "the token of " + grant.name() + " is for keys that begin with " + prefixes + ", not for " + what);
+                    "the token of " + grant.name() + " is limited to keys that begin with " + prefixes
+                            + " and does not cover " + what);
         }
     }
 
     private static String text(byte[] prefix) {
         String text = Json.text(prefix);
-        return text == null ? "bytes that are no text" : "'" + text + "'";
+        return text == null ? "non-text bytes" : "'" + text + "'";
     }
 
     private static String token(HttpServerExchange exchange) {
         HeaderValues values = exchange.getRequestHeaders().get(Headers.AUTHORIZATION);
         if (values == null || values.isEmpty()) {
-            throw unauthorized(exchange, "a token is needed: Authorization: Bearer TOKEN");
+            throw unauthorized(exchange, "a token is required: Authorization: Bearer TOKEN");
         }
         String value = values.getFirst();
         if (values.size() > 1
                 || value.length() > TOKEN_LENGTH
                 || !value.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
-            throw unauthorized(exchange, "one header of the form Authorization: Bearer TOKEN is understood");
+            throw unauthorized(exchange, "expected exactly one header of the form Authorization: Bearer TOKEN");
         }
         return value.substring(BEARER.length()).trim();
     }

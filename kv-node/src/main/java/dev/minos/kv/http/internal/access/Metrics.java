@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class Metrics {
     private final Histogram requests = Histogram.builder()
             .name("minos_request_seconds")
-            .help("Time from a request to its response.")
+            .help("Request latency in seconds.")
             .labelNames("method", "path", "level", "status")
             .classicOnly()
             .classicUpperBounds(
@@ -75,13 +75,13 @@ public final class Metrics {
         all.add(requests.collect());
         all.add(InfoSnapshot.builder()
                 .name("minos_build")
-                .help("The version of the node's build.")
+                .help("Build version of the node.")
                 .dataPoint(new InfoSnapshot.InfoDataPointSnapshot(Labels.of("version", BuildVersion.NAME)))
                 .build());
         if (certificateExpiry != null) {
             all.add(RaftGauges.single(
                     "minos_certificate_expiry_timestamp_seconds",
-                    "When the certificate in use ceases to be valid, in Unix time.",
+                    "Expiry of the node's certificate, in Unix time.",
                     certificateExpiry.getEpochSecond()));
         }
         ByteArrayOutputStream text = new ByteArrayOutputStream();

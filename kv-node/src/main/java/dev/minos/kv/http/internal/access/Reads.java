@@ -116,7 +116,7 @@ public final class Reads {
         long missing = confirmed - group.appliedIndex();
         return missing > FAR_BEHIND
                 ? CompletableFuture.failedFuture(new UnconfirmedReadException(
-                        "this node has " + missing + " log entries to apply before it can answer"))
+                        "this node must apply " + missing + " more log entries before it can respond"))
                 : group.awaitApplied(confirmed);
     }
 

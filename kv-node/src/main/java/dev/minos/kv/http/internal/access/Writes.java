@@ -57,7 +57,8 @@ public final class Writes {
                     exchange,
                     503,
                     "upgrade_pending",
-                    "transactions, leases and prefix deletes are refused until every member runs a version that has them"
+                    "transactions, leases and prefix deletes are rejected until every member runs a version"
+                            + " that supports them"
                             + (raft.awaitedUpgrades().isEmpty()
                                     ? ""
                                     : "; waiting for " + String.join(", ", raft.awaitedUpgrades())),
@@ -178,10 +179,10 @@ public final class Writes {
         String message = switch (reason) {
             case QUOTA_EXCEEDED -> "the write would exceed the storage quota; delete keys or raise --quota";
             case LEASE_NOT_FOUND -> LEASE_ENDED;
-            case LEASE_FULL -> "a lease has at most " + LeaseState.MAX_KEYS + " keys";
+            case LEASE_FULL -> "a lease can have at most " + LeaseState.MAX_KEYS + " keys";
             case VALUE_TOO_LARGE -> "an append would make a value larger than " + limits.valueBytes() + " bytes";
             case TRANSACTION_TOO_LARGE ->
-                "a transaction may read " + Evaluation.MAX_BYTES + " bytes of values and write as many";
+                "a transaction may read and write at most " + Evaluation.MAX_BYTES + " bytes of values each";
         };
         // A keep-alive asks for the lease itself, as a GET does.
         boolean isTarget = status == 404 && command instanceof Command.KeepAlive;
@@ -203,7 +204,7 @@ public final class Writes {
                         exchange,
                         409,
                         "idempotency_key_too_old",
-                        "so much happened since in this session that nobody remembers whether this write did",
+                        "this Idempotency-Key is too old: the outcome of its write is no longer recorded",
                         false);
         }
     }

@@ -47,7 +47,7 @@ final class BackupHandler {
         reads.atAll(Level.CONSISTENT, exchange, () -> {
             if (!slots.tryAcquire()) {
                 Replies.bad(
-                        exchange, new BadRequestException(503, "this node is sending " + AT_ONCE + " backups already"));
+                        exchange, new BadRequestException(503, "this node is already sending " + AT_ONCE + " backups"));
                 return;
             }
             Thread thread = new Thread(() -> send(exchange), "minos-backup");

@@ -69,7 +69,7 @@ final class KeyHandler {
 
     /** Several keys at once, all or nothing. */
     void post(HttpServerExchange exchange, byte[] body) {
-        Conditions.refuse(exchange, "a batch has no conditions");
+        Conditions.refuse(exchange, "a batch takes no conditions");
         List<Change> changes = new ArrayList<>();
         Json.batch(body, limits.batchKeys()).forEach((name, value) -> {
             byte[] key = Json.utf8(name);
@@ -87,7 +87,7 @@ final class KeyHandler {
                 .sum();
         if (bytes > limits.batchBytes()) {
             throw new BadRequestException(
-                    413, "the batch has " + bytes + " bytes; " + limits.batchBytes() + " are allowed");
+                    413, "the batch has " + bytes + " bytes; the limit is " + limits.batchBytes());
         }
         write(exchange, changes, List.of());
     }
@@ -126,7 +126,7 @@ final class KeyHandler {
         if (refused.repeated()) {
             // What the key holds now says nothing about why this was refused then.
             Replies.sendError(
-                    exchange, 412, "condition_failed", "the condition did not hold when this was first tried", true);
+                    exchange, 412, "condition_failed", "the condition did not hold on the first attempt", true);
             return;
         }
         values.conflict(exchange, group, key, refused);

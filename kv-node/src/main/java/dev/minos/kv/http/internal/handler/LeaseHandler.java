@@ -50,7 +50,7 @@ final class LeaseHandler {
     }
 
     void grant(HttpServerExchange exchange, Target target) {
-        Conditions.refuse(exchange, "a lease has no conditions");
+        Conditions.refuse(exchange, "a lease takes no conditions");
         String text = target.text("ttl");
         if (text == null) {
             throw new BadRequestException("the parameter ttl is missing, as in POST /lease?ttl=10s");
@@ -91,7 +91,7 @@ final class LeaseHandler {
     }
 
     private void change(HttpServerExchange exchange, long id, Command command, Consumer<Result> applied) {
-        Conditions.refuse(exchange, "a lease has no conditions");
+        Conditions.refuse(exchange, "a lease takes no conditions");
         KvGroup group = writes.groupOfLease(id);
         if (!group.leads()) {
             replies.notLeader(exchange, group);

@@ -89,7 +89,7 @@ final class MembershipHandler {
                     409,
                     "refused",
                     "this cluster has --groups " + raft.groups().size() + " and " + peer.id() + " has --groups "
-                            + groups + "; start it anew with the cluster's number and an empty directory",
+                            + groups + "; restart it with the cluster's number and an empty directory",
                     true);
             return;
         }
@@ -115,16 +115,15 @@ final class MembershipHandler {
             if (identity.knows(peer.id())) {
                 return false;
             }
-            String message = peer.id() + " was not added: it does not answer at " + address
-                    + ", which it must until every member is upgraded";
+            String message = peer.id() + " was not added: it must be reachable at " + address
+                    + " until every member is upgraded";
             Replies.sendError(exchange, 503, "join_failed", message, true);
             return true;
         }
         if (answer == null || !answer.data() || !answer.members().containsKey(peer.id()) || identity.hasMet(answer)) {
             return false;
         }
-        String message = peer.id() + " has data of another cluster, which would be mixed with this one's; start it anew"
-                + " with an empty directory and --join";
+        String message = peer.id() + " has data of another cluster; restart it with an empty directory and --join";
         Replies.sendError(exchange, 409, "refused", message, true);
         return true;
     }
@@ -226,7 +225,8 @@ final class MembershipHandler {
     private static void require(KvGroup group, HttpResponse<String> reply) {
         if (reply.statusCode() == 409 && reply.body().contains("\"error\":\"busy\"")) {
             throw new ChangeRejectedException(
-                    ChangeRejectedException.Reason.BUSY, "group " + group.number() + " is being changed; ask again");
+                    ChangeRejectedException.Reason.BUSY,
+                    "a membership change is in progress in group " + group.number() + "; try again");
         }
         if (reply.statusCode() == 409 || reply.body().contains("\"error\":\"join_failed\"")) {
             throw new GroupRefusedException(reply.statusCode(), reply.body());
@@ -287,8 +287,8 @@ final class MembershipHandler {
             failed(exchange, groups.get(0), worst);
             return;
         }
-        String message = "some of the groups have changed and some have not: " + failure.getMessage()
-                + "; ask again, which completes it";
+        String message =
+                "only some groups were changed: " + failure.getMessage() + "; repeat the request to complete it";
         Replies.sendError(exchange, 504, "unknown_outcome", message, false);
     }
 
@@ -318,7 +318,7 @@ final class MembershipHandler {
             exchange.getResponseHeaders().put(Headers.RETRY_AFTER, "1");
             String message = failure instanceof ChangeRejectedException
                     ? String.valueOf(failure.getMessage())
-                    : "other members come or go just now; ask again";
+                    : "another membership change is in progress; try again";
             Replies.sendError(exchange, 409, "busy", message, true);
         }
     }

@@ -69,7 +69,7 @@ final class PageHandler {
         } catch (NumberFormatException e) {
             // Told below.
         }
-        throw new BadRequestException("limit=" + text + " is no number between 1 and " + MAX_KEYS);
+        throw new BadRequestException("limit=" + text + " is not a number between 1 and " + MAX_KEYS);
     }
 
     private MergedPage read(HttpServerExchange exchange, byte[] prefix, byte @Nullable [] after, int limit) {

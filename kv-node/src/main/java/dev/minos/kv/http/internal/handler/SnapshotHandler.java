@@ -27,7 +27,7 @@ final class SnapshotHandler {
     void post(HttpServerExchange exchange, Target target) {
         String purge = target.text("purge");
         if (purge != null && !purge.equals("true") && !purge.equals("false")) {
-            throw new BadRequestException("purge=" + purge + " is neither true nor false");
+            throw new BadRequestException("purge must be true or false, not " + purge);
         }
         List<CompletableFuture<Map<String, Object>>> each = raft.groups().stream()
                 .map(group -> snapshot(group, "true".equals(purge)))
@@ -47,7 +47,7 @@ final class SnapshotHandler {
                     exchange,
                     503,
                     "no_snapshot",
-                    "no snapshot was taken: this node is catching up, or sends a snapshot to another one; ask again",
+                    "no snapshot was taken: this node is catching up or sending a snapshot; try again",
                     true);
             return;
         }

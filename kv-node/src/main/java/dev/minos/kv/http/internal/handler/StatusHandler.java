@@ -135,15 +135,15 @@ public final class StatusHandler {
         if (raft.groups().stream().allMatch(group -> group.status().ready())) {
             Replies.sendJson(exchange, 200, Map.of("healthy", true));
         } else {
-            Replies.sendError(exchange, 503, "no_leader", "this node knows no leader that is ready", true);
+            Replies.sendError(exchange, 503, "no_leader", "this node knows no ready leader", true);
         }
     }
 
     void metrics(HttpServerExchange exchange) {
-        GaugeSnapshot quota = storeGauge("minos_quota_bytes", "The storage quota; 0 for none.", Store::quotaBytes);
+        GaugeSnapshot quota = storeGauge("minos_quota_bytes", "Storage quota in bytes; 0 for none.", Store::quotaBytes);
         GaugeSnapshot used = storeGauge("minos_quota_used_bytes", "Bytes counted against the quota.", Store::usedBytes);
-        GaugeSnapshot format = RaftGauges.single(
-                "minos_cluster_format", "The format of log commands that every member supports.", format());
+        GaugeSnapshot format =
+                RaftGauges.single("minos_cluster_format", "Log format that every member supports.", format());
         Replies.sendBytes(
                 exchange,
                 200,

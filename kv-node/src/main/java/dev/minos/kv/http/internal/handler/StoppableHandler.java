@@ -35,7 +35,7 @@ public final class StoppableHandler implements HttpHandler {
         BodyReader.leave(exchange);
         exchange.setPersistent(false);
         exchange.getResponseHeaders().put(Headers.RETRY_AFTER, "1");
-        Replies.sendError(exchange, 503, "stopping", "this node is stopping; ask another one", true);
+        Replies.sendError(exchange, 503, "stopping", "this node is stopping; try another node", true);
         return true;
     }
 

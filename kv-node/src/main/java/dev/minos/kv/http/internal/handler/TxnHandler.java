@@ -55,7 +55,7 @@ final class TxnHandler {
     }
 
     void post(HttpServerExchange exchange, byte[] body) {
-        Conditions.refuse(exchange, "a transaction has its conditions in \"compare\"");
+        Conditions.refuse(exchange, "the conditions of a transaction belong in \"compare\"");
         Transaction transaction = TxnParser.parse(body, limits, clock);
         List<byte[]> keys = transaction.keys();
         keys.forEach(key -> Guard.requireCovered(exchange, key, "every key of the transaction"));
@@ -163,9 +163,9 @@ final class TxnHandler {
     }
 
     void deletePrefix(HttpServerExchange exchange, Target target) {
-        Conditions.refuse(exchange, "deleting by prefix has no conditions");
+        Conditions.refuse(exchange, "a prefix delete takes no conditions");
         byte[] prefix = prefix(target);
-        Guard.requireCovered(exchange, prefix, "everything with this prefix");
+        Guard.requireCovered(exchange, prefix, "this prefix");
         if (raft.groups().size() > 1 && !KeyGroups.hasTag(prefix)) {
             throw new BadRequestException(
                     "keys with this prefix belong to different Raft groups and cannot be deleted in"
@@ -186,7 +186,7 @@ final class TxnHandler {
         byte[] prefix = Objects.requireNonNullElse(target.bytes("prefix"), new byte[0]);
         String all = Objects.requireNonNullElse(target.text("all"), "false");
         if (!all.equals("true") && !all.equals("false")) {
-            throw new BadRequestException("all=" + all + " is neither true nor false");
+            throw new BadRequestException("all must be true or false, not " + all);
         }
         if (all.equals("true") != (prefix.length == 0)) {
             throw new BadRequestException(

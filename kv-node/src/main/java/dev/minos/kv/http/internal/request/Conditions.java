@@ -50,7 +50,7 @@ public final class Conditions {
     public static void refuse(HttpServerExchange exchange, String sentence) {
         for (HttpString name : List.of(Headers.IF_MATCH, Headers.IF_NONE_MATCH)) {
             if (exchange.getRequestHeaders().contains(name)) {
-                throw new BadRequestException(name + " is not understood here: " + sentence);
+                throw new BadRequestException(name + " is not supported here: " + sentence);
             }
         }
     }
@@ -74,7 +74,7 @@ public final class Conditions {
             versions.add(tag.group(1) == null || weak == Weak.MATCHES ? version(tag.group(2)) : NEVER);
         }
         if (end != header.length() || versions.isEmpty()) {
-            throw new BadRequestException("'" + header + "' is no list of entity tags like \"17\"");
+            throw new BadRequestException("'" + header + "' is not a list of entity tags such as \"17\"");
         }
         return versions;
     }

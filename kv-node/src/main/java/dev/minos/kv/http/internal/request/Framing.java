@@ -18,16 +18,16 @@ public final class Framing {
         HeaderValues lengths = headers.get(Headers.CONTENT_LENGTH);
         HeaderValues encodings = headers.get(Headers.TRANSFER_ENCODING);
         if (lengths != null && encodings != null) {
-            throw refused(exchange, "a request has either a Content-Length or a Transfer-Encoding");
+            throw refused(exchange, "a request must not have both Content-Length and Transfer-Encoding");
         }
         if (lengths != null && (lengths.size() != 1 || !isNumber(lengths.getFirst()))) {
             throw refused(exchange, "Content-Length must be one number");
         }
         if (encodings != null && (encodings.size() != 1 || !encodings.getFirst().equalsIgnoreCase("chunked"))) {
-            throw refused(exchange, "chunked is the only Transfer-Encoding that is understood");
+            throw refused(exchange, "chunked is the only supported Transfer-Encoding");
         }
         if (headers.count(Headers.HOST) > 1) {
-            throw refused(exchange, "a request has one Host");
+            throw refused(exchange, "a request must have exactly one Host header");
         }
     }
 

@@ -41,7 +41,7 @@ public final class IdentityJson {
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("not the answer of a node", e);
+            throw new UncheckedIOException("the response did not come from a Minos node", e);
         }
         return new PeerHttp.Identity(data, groups, identities, members, cluster, founding, backup);
     }

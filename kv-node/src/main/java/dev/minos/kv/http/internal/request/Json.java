@@ -53,13 +53,13 @@ public final class Json {
         try (JsonParser json = FACTORY.createParser(body)) {
             T value = reading.from(json);
             if (json.nextToken() != null) {
-                throw new BadRequestException("the body goes on after its JSON object");
+                throw new BadRequestException("the body has data after its JSON object");
             }
             return value;
         } catch (JsonProcessingException e) {
-            throw new BadRequestException("the body is no JSON: " + e.getOriginalMessage());
+            throw new BadRequestException("the body is not valid JSON: " + e.getOriginalMessage());
         } catch (IOException e) {
-            throw new BadRequestException("the body is no JSON: " + e.getMessage());
+            throw new BadRequestException("the body is not valid JSON: " + e.getMessage());
         }
     }
 
@@ -109,7 +109,7 @@ public final class Json {
         Map<String, String> batch = new LinkedHashMap<>();
         int count = readStrings(body, mostKeys, name -> {}, batch);
         if (count > mostKeys) {
-            throw new BadRequestException(413, "the body sets " + count + " keys; " + mostKeys + " are allowed");
+            throw new BadRequestException(413, "the body sets " + count + " keys; the limit is " + mostKeys);
         }
         return batch;
     }
@@ -163,7 +163,7 @@ public final class Json {
             bytes.get(copy);
             return copy;
         } catch (CharacterCodingException e) {
-            throw new BadRequestException("the body holds half a surrogate pair, which no UTF-8 can say");
+            throw new BadRequestException("the body contains an unpaired surrogate, which UTF-8 cannot encode");
         }
     }
 

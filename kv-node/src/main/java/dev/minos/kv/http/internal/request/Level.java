@@ -21,6 +21,6 @@ public enum Level {
                 return level;
             }
         }
-        throw new BadRequestException("unknown level '" + text + "': default, consistent or stale");
+        throw new BadRequestException("unknown level '" + text + "': expected default, consistent or stale");
     }
 }

@@ -19,7 +19,7 @@ public final class Lifetimes {
     public static Change put(
             byte[] key, byte[] value, @Nullable String ttl, @Nullable String lease, InstantSource clock) {
         if (ttl != null && lease != null) {
-            throw new BadRequestException("a key has a ttl or a lease, not both");
+            throw new BadRequestException("a key can have a ttl or a lease, not both");
         }
         return new Change(
                 key,

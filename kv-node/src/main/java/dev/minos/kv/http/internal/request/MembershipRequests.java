@@ -34,6 +34,6 @@ public final class MembershipRequests {
         if (role.equals("listener")) {
             return Peer.Part.LISTENER;
         }
-        throw new IllegalArgumentException("the role '" + role + "' is neither voter nor listener");
+        throw new IllegalArgumentException("the role must be voter or listener, not '" + role + "'");
     }
 }

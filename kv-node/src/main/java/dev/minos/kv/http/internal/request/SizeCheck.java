@@ -11,15 +11,14 @@ public final class SizeCheck {
             throw new BadRequestException("the key is empty");
         }
         if (key.length > limits.keyBytes()) {
-            throw new BadRequestException(
-                    "the key has " + key.length + " bytes; " + limits.keyBytes() + " are allowed");
+            throw new BadRequestException("the key has " + key.length + " bytes; the limit is " + limits.keyBytes());
         }
     }
 
     public static void value(byte[] value, Limits limits) {
         if (value.length > limits.valueBytes()) {
             throw new BadRequestException(
-                    413, "the value has " + value.length + " bytes; " + limits.valueBytes() + " are allowed");
+                    413, "the value has " + value.length + " bytes; the limit is " + limits.valueBytes());
         }
     }
 }

@@ -107,8 +107,8 @@ public final class Target {
         return groups.stream()
                 .filter(group -> String.valueOf(group.number()).equals(number))
                 .findFirst()
-                .orElseThrow(() -> new BadRequestException(
-                        "group=" + number + " is none of the groups 0 to " + (groups.size() - 1)));
+                .orElseThrow(() ->
+                        new BadRequestException("group=" + number + " is not between 0 and " + (groups.size() - 1)));
     }
 
     public void allow(List<String> parameters) {
@@ -116,7 +116,9 @@ public final class Target {
             if (!parameters.contains(given)) {
                 String shown = Names.shortened(given);
                 throw new BadRequestException("unknown parameter '" + shown + "'."
-                        + (parameters.isEmpty() ? " This request has no parameters." : Names.hint(shown, parameters)));
+                        + (parameters.isEmpty()
+                                ? " This request takes no parameters."
+                                : Names.hint(shown, parameters)));
             }
         }
     }

@@ -67,7 +67,8 @@ public final class TxnParser {
 
     private Transaction transaction() throws IOException {
         if (json.nextToken() != JsonToken.START_OBJECT) {
-            throw new BadRequestException("a transaction is a JSON object with the lists compare, success and failure");
+            throw new BadRequestException(
+                    "a transaction must be a JSON object with the lists compare, success and failure");
         }
         List<Transaction.Compare> compares = new ArrayList<>();
         List<Transaction.Operation> success = new ArrayList<>();
@@ -101,7 +102,7 @@ public final class TxnParser {
             }
             if (++elements > limits.batchKeys()) {
                 throw new BadRequestException(
-                        413, "a transaction has at most " + limits.batchKeys() + " compares and operations");
+                        413, "a transaction can have at most " + limits.batchKeys() + " compares and operations");
             }
             int line = line();
             Map<String, String> fields = fields(known);
@@ -151,7 +152,7 @@ public final class TxnParser {
             conditions.add(Boolean.parseBoolean(absent) ? new Condition.Absent() : new Condition.Present());
         }
         if (conditions.size() != 1) {
-            throw new BadRequestException("a compare has exactly one of \"value\", \"version\" and \"absent\"");
+            throw new BadRequestException("a compare needs exactly one of \"value\", \"version\" and \"absent\"");
         }
         return new Transaction.Compare(key, conditions.get(0));
     }
@@ -199,7 +200,7 @@ public final class TxnParser {
         String text = fields.get(name);
         String base64 = fields.get(name + "Base64");
         if (text != null && base64 != null) {
-            throw new BadRequestException("\"" + name + "\" and \"" + name + "Base64\" exclude each other");
+            throw new BadRequestException("\"" + name + "\" and \"" + name + "Base64\" are mutually exclusive");
         }
         byte[] decoded;
         try {
@@ -212,7 +213,7 @@ public final class TxnParser {
         // A body in UTF-16 can be smaller than its log entry.
         bytes += decoded == null ? 0 : decoded.length;
         if (bytes > limits.batchBytes()) {
-            throw new BadRequestException(413, "a transaction has at most " + limits.batchBytes() + " bytes");
+            throw new BadRequestException(413, "a transaction can have at most " + limits.batchBytes() + " bytes");
         }
         return decoded;
     }

@@ -96,7 +96,7 @@ public final class Forwarder {
             return;
         }
         if (!room.tryAcquire()) {
-            Replies.sendError(exchange, 503, "overloaded", AT_ONCE + " requests are being forwarded already", true);
+            Replies.sendError(exchange, 503, "overloaded", AT_ONCE + " requests are already being forwarded", true);
             return;
         }
         long deadlineNanos = System.nanoTime() + Heap.PATIENCE.toNanos();
@@ -176,10 +176,10 @@ public final class Forwarder {
                     exchange,
                     503,
                     "no_leader",
-                    "the leader at " + leaderAddress + " cannot be reached; ask again",
+                    "the leader at " + leaderAddress + " cannot be reached; try again",
                     true);
         } else if (failure instanceof HttpTimeoutException || failure instanceof TimeoutException) {
-            Replies.sendError(exchange, 504, "timeout", "the leader gave no answer in time" + outcome(read), read);
+            Replies.sendError(exchange, 504, "timeout", "the leader did not respond in time" + outcome(read), read);
         } else {
             Replies.sendError(
                     exchange, 502, "forward_lost", "the connection to the leader broke" + outcome(read), read);
@@ -187,6 +187,6 @@ public final class Forwarder {
     }
 
     private static String outcome(boolean read) {
-        return read ? "" : ": the request may or may not have happened";
+        return read ? "" : ": the request may or may not have taken effect";
     }
 }

@@ -44,7 +44,7 @@ public record ReadConditions(LongPredicate required, LongPredicate known) {
         if (!required.test(version)) {
             Map<String, Object> body = Replies.errorBody(
                     "condition_failed",
-                    version == UNTAGGED ? "a page has no entity tag" : "the key has another version",
+                    version == UNTAGGED ? "a range scan has no entity tag" : "the key has a different version",
                     true);
             if (version != UNTAGGED) {
                 body.put("version", version);

@@ -121,7 +121,7 @@ public final class Replies {
         String address = leader == null || leader.equals(raft.id()) ? null : raft.httpAddress(leader);
         if (leader == null || address == null) {
             exchange.getResponseHeaders().put(Headers.RETRY_AFTER, "1");
-            sendError(exchange, 503, "no_leader", "no leader is known; ask again", true);
+            sendError(exchange, 503, "no_leader", "no leader is known; try again", true);
             return;
         }
         if (forwarder != null) {

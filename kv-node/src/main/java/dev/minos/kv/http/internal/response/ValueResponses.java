@@ -50,7 +50,7 @@ public final class ValueResponses {
         Entry entry = group.read(store -> store.get(key));
         replies.mark(exchange, group, index);
         if (entry == null) {
-            return Response.json(404, Replies.errorBody("not_found", "the key has no value", true));
+            return Response.json(404, Replies.errorBody("not_found", "the key does not exist", true));
         }
         exchange.getResponseHeaders().put(Headers.ETAG, Replies.etag(entry.version()));
         if (entry.expiresMillis() != Change.NEVER) {
@@ -66,7 +66,8 @@ public final class ValueResponses {
         String name = Json.text(key);
         if (name == null || !Utf8.isValid(entry.value())) {
             return Response.json(
-                    406, Replies.errorBody("not_text", "key or value is no UTF-8 text; ask with Accept: " + RAW, true));
+                    406,
+                    Replies.errorBody("not_text", "the key or value is not valid UTF-8; use Accept: " + RAW, true));
         }
         return conditions.apply(
                 entry.version(),
@@ -125,7 +126,7 @@ public final class ValueResponses {
     private static Response conflict(HttpServerExchange exchange, @Nullable Entry actual) {
         Map<String, Object> body = Replies.errorBody(
                 "condition_failed",
-                actual == null ? "the key has no value" : "the key has another value or version",
+                actual == null ? "the key does not exist" : "the key has a different value or version",
                 true);
         if (actual == null) {
             body.put("actual", null);

@@ -27,8 +27,8 @@ public record WatchCursor(List<Event.Cursor> places) {
         }
         String[] parts = text.split(",", -1);
         if (parts.length != groups) {
-            throw new BadRequestException("'" + text + "' names " + parts.length + " of " + groups
-                    + " places, one a group: it is no id of an event of this cluster");
+            throw new BadRequestException("'" + text + "' is not an event id of this cluster: it has " + parts.length
+                    + " positions for " + groups + " groups");
         }
         List<Event.Cursor> places = new ArrayList<>();
         for (String part : parts) {
@@ -50,7 +50,7 @@ public record WatchCursor(List<Event.Cursor> places) {
         } catch (NumberFormatException e) {
             // Told below.
         }
-        throw new BadRequestException("'" + text + "' is neither the id of an event nor a log index");
+        throw new BadRequestException("'" + text + "' is neither an event id nor a log index");
     }
 
     Event.Cursor of(int group) {

@@ -74,18 +74,23 @@ public final class WatchHandler implements AutoCloseable {
                         410,
                         "compacted",
                         "changes up to index " + forgotten + (groups.size() == 1 ? "" : " of group " + group.number())
-                                + " are forgotten; list the keys, then watch from there",
+                                + " have been compacted; list the keys, then watch from there",
                         true);
                 return;
             }
         }
         if (isCutOff()) {
             Replies.sendError(
-                    exchange, 503, "no_leader", "no leader is known, so no change would come; ask others", true);
+                    exchange,
+                    503,
+                    "no_leader",
+                    "no leader is known, so no changes would arrive; try another node",
+                    true);
             return;
         }
         if (open.size() >= MAX_WATCHERS) {
-            Replies.sendError(exchange, 503, "overloaded", MAX_WATCHERS + " watchers are the most", true);
+            Replies.sendError(
+                    exchange, 503, "overloaded", MAX_WATCHERS + " watches are open, which is the limit", true);
             return;
         }
         replies.mark(exchange, groups);

@@ -274,7 +274,7 @@ final class Watcher {
 
     private void sendForgotten() {
         Map<String, Object> error = Replies.errorBody(
-                "compacted", "this watch was too slow: changes behind its last event are forgotten", true);
+                "compacted", "this watch fell behind: the changes after its last event have been compacted", true);
         stream.send(EventStream.event(null, "error", error), Share.NONE, stream::close);
     }
 

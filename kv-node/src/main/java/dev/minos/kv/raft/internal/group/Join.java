@@ -138,7 +138,7 @@ public final class Join {
                 return NodeProbe.ask(address, context.tls());
             } catch (IOException e) {
                 if (cancelled || System.nanoTime() - beganNanos > CONTACT_TIMEOUT.toNanos()) {
-                    throw failed("no node answers at " + Peer.hostAndPort(address) + ": " + e.getMessage());
+                    throw failed("no node responds at " + Peer.hostAndPort(address) + ": " + e.getMessage());
                 }
                 Thread.sleep(POLL_MILLIS);
             }

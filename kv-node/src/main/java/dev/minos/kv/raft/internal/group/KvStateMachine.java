@@ -237,7 +237,7 @@ public final class KvStateMachine extends BaseStateMachine {
             }
             overtaken.covered(Position.START);
         } catch (IOException e) {
-            log.warn("the log still holds what a snapshot has overtaken; tried again with the next entry", e);
+            log.warn("could not drop the log entries that a snapshot replaced; retrying with the next entry", e);
         }
     }
 
@@ -247,7 +247,7 @@ public final class KvStateMachine extends BaseStateMachine {
                 checkpoints.shorten(raftLog());
             }
         } catch (IOException e) {
-            log.warn("no snapshot was taken, so the log stays as long as it is", e);
+            log.warn("snapshot failed, so the log is not compacted", e);
         }
     }
 

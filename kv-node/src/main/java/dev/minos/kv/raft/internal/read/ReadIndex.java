@@ -104,7 +104,7 @@ public final class ReadIndex {
         DivisionInfo info = division.getInfo();
         long term = info.getCurrentTerm();
         if (!info.isAlive() || !info.isLeader() || !info.isLeaderReady()) {
-            return CompletableFuture.failedFuture(new NotLeadingException("this node does not lead"));
+            return CompletableFuture.failedFuture(new NotLeadingException("this node is not the leader"));
         }
         Round started = new Round(division, term, division.getRaftLog().getLastCommittedIndex());
         RaftConfiguration members = division.getRaftConf();

@@ -81,7 +81,7 @@ public final class Checkpoints {
             if (!isFull) {
                 return false;
             }
-            log.warn("the log has grown too long for -Xmx while a member was sent a snapshot, which begins anew");
+            log.warn("the log outgrew -Xmx during a snapshot transfer; restarting the transfer");
         }
         if (snapshots.position().index() < position.index()) {
             take(position);

@@ -127,7 +127,7 @@ public final class LiveStore {
             existing.close();
             log.info("the store in {} is older than the snapshot at {}: made anew", directory, snapshotPosition);
         } catch (IOException e) {
-            log.warn("the store in {} is unusable, made anew from the snapshot and the log", directory, e);
+            log.warn("the store in {} is unusable; rebuilding it from the snapshot and the log", directory, e);
         }
         return null;
     }

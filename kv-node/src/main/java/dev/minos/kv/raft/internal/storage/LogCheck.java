@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * which a node could outvote those that remember what it forgot. Here the first is mended and the second refused.
  */
 public final class LogCheck {
-    private static final String ADVICE = "; remove this member and let a new one join under another id";
+    private static final String ADVICE = "; remove this member and add a new one under another id";
 
     private final Path group;
     private long firstIndex = Long.MAX_VALUE;
@@ -40,8 +40,8 @@ public final class LogCheck {
         Path current = group.resolve("current");
         long applied = AppliedMark.read(group);
         if (applied >= 0 && !Files.exists(current.resolve("raft-meta"))) {
-            throw new IOException("the Raft log in " + group + " is gone, though the node had applied it up to index "
-                    + applied + ADVICE);
+            throw new IOException("the Raft log in " + group
+                    + " is missing, though the node had applied it up to index " + applied + ADVICE);
         }
         readConfiguration(current.resolve("raft-meta.conf"));
         List<LogFiles.Segment> files = LogFiles.in(current).segments();
@@ -51,7 +51,7 @@ public final class LogCheck {
         long snapshot = SnapshotDirectory.newestIndex(group.resolve("sm"));
         if (firstIndex != Long.MAX_VALUE && firstIndex > snapshot + 1) {
             throw new IOException("the Raft log in " + group + " begins at index " + firstIndex
-                    + " and no snapshot holds what was before" + ADVICE);
+                    + " and no snapshot covers the earlier entries" + ADVICE);
         }
         if (Math.max(lastIndex, snapshot) < applied) {
             throw new IOException("the Raft log in " + group + " ends at index " + lastIndex
@@ -96,7 +96,7 @@ public final class LogCheck {
         }
         try (InputStream in = Files.newInputStream(file)) {
             if (!LogEntryProto.parseFrom(in).hasConfigurationEntry()) {
-                throw new IOException("it names no members");
+                throw new IOException("it lists no members");
             }
         } catch (IOException e) {
             throw new IOException("the list of members in " + file + " cannot be read: " + e.getMessage(), e);

@@ -89,7 +89,7 @@ final class OpenSegment {
         int header = Arrays.mismatch(bytes, HEADER);
         if (header >= 0 && header < HEADER.length) {
             if (!isZero(Math.min(header, bytes.length))) {
-                throw damaged(0, "it does not begin like a log file");
+                throw damaged(0, "it has no valid header");
             }
             return;
         }
@@ -116,7 +116,7 @@ final class OpenSegment {
         }
         if (!torn && !isZero(end)) {
             if (!isUnwritten(end)) {
-                throw damaged(end, "something follows behind the end of the log");
+                throw damaged(end, "data follows the end of the log");
             }
             torn = true;
         }
@@ -153,7 +153,7 @@ final class OpenSegment {
                 return;
             }
         }
-        throw damaged(end, "the record there does not have the checksum that it was written with");
+        throw damaged(end, "the record's checksum does not match");
     }
 
     private IOException damaged(int at, String how) {

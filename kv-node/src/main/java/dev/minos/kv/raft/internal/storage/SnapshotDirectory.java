@@ -191,7 +191,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
     private static TermIndex termIndex(Path snapshot) {
         Matcher matcher = NAME.matcher(name(snapshot));
         if (!matcher.matches()) {
-            throw new IllegalArgumentException(snapshot + " is no snapshot");
+            throw new IllegalArgumentException(snapshot + " is not a snapshot");
         }
         return TermIndex.valueOf(Long.parseLong(matcher.group(1)), Long.parseLong(matcher.group(2)));
     }

@@ -171,7 +171,7 @@ public final class FastFailover extends Chore {
     private void connectAnew(RaftServer.Division division, RaftPeerId leader) {
         for (RaftPeer peer : division.getRaftConf().getCurrentPeers()) {
             if (!peer.getId().equals(division.getId()) && !peer.getId().equals(leader)) {
-                server.getServerRpc().handleException(peer.getId(), new IOException("not used for long"), true);
+                server.getServerRpc().handleException(peer.getId(), new IOException("idle connection"), true);
             }
         }
     }
@@ -197,7 +197,7 @@ public final class FastFailover extends Chore {
                     .setLeaderLastEntry(last.toProto())
                     .build());
         } catch (IOException e) {
-            log.warn("could not campaign; the election timeout will", e);
+            log.warn("could not start an election; waiting for the election timeout", e);
         } finally {
             turn.unlock();
         }

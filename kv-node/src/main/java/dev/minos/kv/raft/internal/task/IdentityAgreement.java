@@ -65,7 +65,8 @@ public final class IdentityAgreement extends Chore {
     private void adopt(UUID committed) {
         try {
             if (!identity.adopt(committed)) {
-                ending.broken("node.properties names cluster " + identity.id() + ", but the data is of " + committed);
+                ending.broken(
+                        "node.properties names cluster " + identity.id() + ", but the data belongs to " + committed);
             }
         } catch (UncheckedIOException e) {
             ending.broken(String.valueOf(e.getMessage()));

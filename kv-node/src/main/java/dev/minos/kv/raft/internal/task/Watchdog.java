@@ -64,7 +64,7 @@ public final class Watchdog extends Chore {
     protected void look() {
         long now = System.nanoTime();
         if (ExitUtils.isTerminated()) {
-            ending.broken("Ratis gave up: " + ExitUtils.getFirstExitException().getMessage());
+            ending.broken("Ratis failed: " + ExitUtils.getFirstExitException().getMessage());
         }
         if (groups.stream().anyMatch(group -> !group.division().getInfo().isAlive())) {
             endWhenAllAreClosed(now);

@@ -64,7 +64,7 @@ public record BeforeSnapshots(Function<RaftGroupId, Path> temporary) implements 
             SnapshotDirectory.forgetUnfinished(
                     temporary.apply(group), first.getSnapshotChunk().getRequestId());
         } catch (IOException e) {
-            log.warn("pieces of an older snapshot could not be deleted", e);
+            log.warn("could not delete the chunks of an older snapshot", e);
         }
     }
 

@@ -138,13 +138,13 @@ final class DamagedDataIT {
         isRefused("a bit of a closed segment", "corrupted", home -> flip(closedSegment(home), 2000));
         isRefused("a closed segment cut short", "log_", home -> shorten(closedSegment(home), 1000));
         isRefused("the vote", "term", home -> Files.write(home.resolve("current/raft-meta"), new byte[0]));
-        isRefused("the log", "is gone", home -> DataFiles.delete(home.resolve("current")));
-        isRefused("the group", "is gone", DataFiles::delete);
-        isRefused("all that the group had", "is gone or empty", home -> {
+        isRefused("the log", "is missing, though", home -> DataFiles.delete(home.resolve("current")));
+        isRefused("the group", "is missing", DataFiles::delete);
+        isRefused("all that the group had", "is missing or empty", home -> {
             DataFiles.delete(home);
             Files.createDirectory(home);
         });
-        isRefused("the snapshots", "no snapshot holds", home -> DataFiles.delete(home.resolve("sm")));
+        isRefused("the snapshots", "no snapshot covers", home -> DataFiles.delete(home.resolve("sm")));
     }
 
     @Test

@@ -182,7 +182,9 @@ final class LogCheckTest {
             byte[] bent = padded(log);
             bent[i] ^= (byte) (1 << i % 8);
             String why = refused(bent);
-            assertTrue(why.contains("is damaged at byte") || why.contains("is missing"), "byte " + i + ": " + why);
+            assertTrue(
+                    why.contains("is damaged at byte") || why.contains("its last part is missing"),
+                    "byte " + i + ": " + why);
         }
     }
 
@@ -248,7 +250,7 @@ final class LogCheckTest {
     void aLogThatIsGoneIsNoEmptyOne() throws IOException {
         Files.delete(group.resolve("current/raft-meta"));
         IOException refused = assertThrows(IOException.class, () -> LogCheck.run(group));
-        assertTrue(String.valueOf(refused.getMessage()).contains("is gone"), refused.getMessage());
+        assertTrue(String.valueOf(refused.getMessage()).contains("is missing, though"), refused.getMessage());
     }
 
     @Test
