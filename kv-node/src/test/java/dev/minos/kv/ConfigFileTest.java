@@ -117,7 +117,9 @@ final class ConfigFileTest {
         assertRefused(file("tokens:"), "node.yaml:3: the value is missing");
         assertRefused(file("peers: {n1: 1}"), "node.yaml:3: expected a single word");
         assertRefused(file("http: [a"), "invalid YAML");
-        assertRefused(Files.writeString(directory.resolve("list.yaml"), "- id"), "list.yaml:1: expected 'id: n1'");
+        assertRefused(
+                Files.writeString(directory.resolve("list.yaml"), "- id"),
+                "list.yaml:1: expected a map of settings, such as 'id: n1'");
         assertRefused(directory.resolve("none.yaml"), "none.yaml cannot be read");
     }
 

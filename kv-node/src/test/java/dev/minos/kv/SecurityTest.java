@@ -64,12 +64,12 @@ final class SecurityTest {
 
     @Test
     void toListenPubliclyTakesCertificatesAndTokens() {
-        String both = "give --tls-cert, --tls-key and --tls-ca, and --tokens, or --insecure";
+        String both = "set --tls-cert, --tls-key and --tls-ca, and --tokens, or --insecure";
         assertRefused("--http " + PUBLIC + " can be reached from outside this machine: " + both, "--http", PUBLIC);
         assertRefused("--raft " + PUBLIC + " can be reached", "--raft", PUBLIC);
         assertRefused("--http 0.0.0.0:8080 can be reached", "--http", "0.0.0.0:8080");
-        assertRefused("give --tokens, or --insecure", "--http", PUBLIC, tls);
-        assertRefused("give --tls-cert, --tls-key and --tls-ca, or --insecure", "--http", PUBLIC, tokens);
+        assertRefused("set --tokens, or --insecure", "--http", PUBLIC, tls);
+        assertRefused("set --tls-cert, --tls-key and --tls-ca, or --insecure", "--http", PUBLIC, tokens);
         assertDoesNotThrow(() -> config("--http", PUBLIC, "--raft", PUBLIC, tls, tokens));
         assertDoesNotThrow(() -> config("--http", PUBLIC, "--raft", PUBLIC, "--insecure"));
         assertRefused("unknown host", "--http", "no.such.host.invalid:1");

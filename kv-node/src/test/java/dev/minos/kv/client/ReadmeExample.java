@@ -11,10 +11,10 @@ final class ReadmeExample {
     static String run(String first, String second) throws InterruptedException {
         StringBuilder said = new StringBuilder();
         // README begins
-        try (KvClient kv = KvClient.connect(first, second)) { // one node is enough, two are better
+        try (KvClient kv = KvClient.connect(first, second)) {
             kv.put("greeting", "hello");
             Optional<Entry> greeting = kv.get("greeting"); // linearizable
-            Optional<Entry> older = kv.get("greeting", Level.STALE); // fast, and perhaps from the past
+            Optional<Entry> older = kv.get("greeting", Level.STALE); // possibly stale
 
             WriteResult result = kv.write(Write.put("config", "v2").ifValue("v1"));
             if (result instanceof WriteResult.Refused refused) {
@@ -23,17 +23,17 @@ final class ReadmeExample {
 
             kv.lock("jobs/nightly", "host-7", Duration.ofSeconds(10), Duration.ofMinutes(1))
                     .ifPresent(lock -> {
-                        try (lock) { // renewed until it is closed
-                            said.append("token ").append(lock.token()); // for whoever the lock protects
+                        try (lock) { // renewed until closed
+                            said.append("token ").append(lock.token()); // the fencing token
                         }
                     });
 
-            try (Watch watch = kv.watch("config")) { // goes on across broken connections and new leaders
+            try (Watch watch = kv.watch("config")) { // resumes after a failover
                 kv.async().put("config", "v3"); // a CompletableFuture
                 watch.next(Duration.ofSeconds(5)).ifPresent(said::append);
             }
         } catch (UnknownOutcomeException e) {
-            said.append("a write may or may not have happened"); // every other KvException: it has not
+            said.append("indeterminate"); // other KvExceptions are definite
         }
         // README ends
         return said.toString();

@@ -28,7 +28,7 @@ public record WatchCursor(List<Event.Cursor> places) {
         String[] parts = text.split(",", -1);
         if (parts.length != groups) {
             throw new BadRequestException("'" + text + "' is not an event id of this cluster: it has " + parts.length
-                    + " positions for " + groups + " groups");
+                    + " of " + groups + " positions, one per group");
         }
         List<Event.Cursor> places = new ArrayList<>();
         for (String part : parts) {
