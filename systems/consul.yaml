@@ -1,19 +1,19 @@
-# Consul's key-value store. It compares indexes and not values, so nothing of it is a compare-and-set of values.
+# Consul's key-value store. Its compare-and-set compares indexes, not values, so this file has no cas request.
 #   ./minos run --system consul isolated-leader
-# Tested with Consul 1.7.3; docs/findings/README.md has what was found in it.
+# Tested with Consul 1.7.3; docs/findings/README.md lists the findings.
 name: consul
 description: Consul's key-value store in its three consistency modes.
 network: namespace
 peers: {each: '-retry-join={host}', separator: ' '}
-# Its usual elections take 5 to 10 s, longer than the faults of most scenarios last.
-# A server that its gossip has declared dead may not be tried again for 30 s, longer than the final reads wait.
+# By default its elections take 5 to 10 s, longer than the faults of most scenarios.
+# A server that gossip has declared dead may not be retried for 30 s, longer than the final reads wait.
 command: [sh, -c, 'exec consul agent -server -node={id} -data-dir={data} -bind={host} -client={host} -http-port={http-port} -bootstrap-expect={count} {peers} -log-level=warn -hcl="performance = { raft_multiplier = 1 }" -hcl="gossip_lan = { suspicion_mult = 60 }"']
 program: consul
 
 status:
   get: /v1/status/leader
   id: '{host}:8300'
-  # The whole answer is a string of JSON.
+  # The whole response is a JSON string.
   leader: ''
 
 requests:

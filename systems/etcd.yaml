@@ -1,6 +1,6 @@
-# etcd 3.4 or newer, asked over its JSON gateway, where keys and values are base64.
+# etcd 3.4 or newer, through its JSON gateway, where keys and values are base64.
 #   ./minos run --system etcd isolated-leader
-# Its nodes name each other by the addresses that they are told, so links are cut inside network namespaces.
+# Its nodes advertise their addresses to each other, so links are cut in network namespaces.
 name: etcd
 description: etcd; consistent reads are its linearizable ranges, stale reads its serializable ones.
 network: namespace
@@ -58,7 +58,7 @@ requests:
       - {status: 200, where: {/succeeded: 'true'}, means: ok, version: /header/revision}
       - {status: 200, has: /header, means: mismatch, value: /responses/0/response_range/kvs/0/value, encoding: base64}
 
-# What else is answered: refused before it was proposed, or nobody knows.
+# These requests were rejected before they were proposed. Any other error leaves a write indeterminate.
 errors:
   - {contains: 'etcdserver: too many requests', means: fail}
   - {status: 400, means: fail}

@@ -1,4 +1,4 @@
-# PySyncObj, a Raft library for Python: a dictionary of keys that it replicates, served over HTTP by the program below.
+# PySyncObj, a Raft library for Python: a replicated dictionary, served over HTTP by the program below.
 # Its nodes keep their log and their snapshot on disk. Debian has it as python3-pysyncobj.
 #   ./minos run --system pysyncobj isolated-leader
 name: pysyncobj
@@ -94,5 +94,5 @@ requests:
   delete: {delete: '/key/{key|url}', answers: *done}
 
 errors:
-  # No leader was known, or the queue was full: nothing was handed to the log.
+  # No leader was known, or the queue was full: nothing was appended to the log.
   - {status: 503, means: fail}

@@ -1,17 +1,17 @@
 # raftdb, the course's store: the first node bootstraps, the others join it. A key that was never written reads as "".
-# Run by hand, not by Minos' own tests. A DELETE of it is done twice, which shows without any fault (docs/findings/README.md).
+# Not run by Minos' own tests. It applies each DELETE twice, which is visible without any fault (docs/findings/README.md).
 name: raftdb
 description: raftdb in its three read levels.
 network: namespace
 command: [raftdb, -id, '{id}', -haddr, '{http}', -raddr, '{raft}']
 first: ['{data}']
 others: [-join, '{first-http}', '{data}']
-# A node that asks to join again ends when the first one does not answer.
+# A restarted node must not rejoin: it would exit if the first node does not respond.
 again: ['{data}']
 
 status:
-  # It tells no leader over HTTP: faults that are aimed at one need another system.
-  # Followers answer other levels by a redirect, also those that are well.
+  # It does not report its leader over HTTP, so faults cannot target the leader.
+  # Even healthy followers redirect reads at the other levels.
   get: /key/minos?level=stale
 requests:
   read:

@@ -1,5 +1,5 @@
 name: cut-off
-description: One node is cut off for a moment while clients go on.
+description: One node is briefly isolated while clients read and write.
 nodes: 3
 workload:
   keys: 10
@@ -9,7 +9,7 @@ workload:
 warm-up: 1s
 time: 6s
 schedule:
-  # Long enough for another leader, should it be the leader that is cut off.
+  # Long enough to elect a new leader if the isolated node is the leader.
   - {wait: 500ms, fault: isolate one, for: 3500ms}
   - {wait: 2s}
 quiet: 1s

@@ -112,7 +112,7 @@ public final class HttpExchange implements AutoCloseable {
                 return new Answer(response.getCode(), body == null ? "" : body, headers(response));
             }
         } catch (HttpException e) {
-            throw new IOException("not an HTTP answer: " + e.getMessage(), e);
+            throw new IOException("not an HTTP response: " + e.getMessage(), e);
         } finally {
             usedNanos = System.nanoTime();
             if (!reusable) {

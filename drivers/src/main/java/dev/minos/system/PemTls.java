@@ -19,7 +19,7 @@ public record PemTls(
         @Nullable Path key) {
     public PemTls {
         if ((certificate == null) != (key == null)) {
-            throw new IllegalArgumentException("a certificate and its key belong together");
+            throw new IllegalArgumentException("a certificate and its key must be given together");
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 public record ClientGroup(int clients, int rate, Map<OperationKind, Integer> mix) {
     public ClientGroup {
         if (clients < 1 || rate < 0 || mix.isEmpty() || mix.values().stream().anyMatch(weight -> weight < 1)) {
-            throw new IllegalArgumentException("a group has clients, and its weights are positive");
+            throw new IllegalArgumentException("a group needs clients and positive weights");
         }
         Map<OperationKind, Integer> byName = new TreeMap<>(Comparator.comparing(OperationKind::toString));
         byName.putAll(mix);

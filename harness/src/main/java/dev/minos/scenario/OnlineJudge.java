@@ -92,7 +92,7 @@ public final class OnlineJudge implements AutoCloseable {
         if (thread.isAlive()) {
             givenUp = true;
             Map<String, OnlineVerdict> late = new TreeMap<>();
-            checkers.keySet().forEach(mode -> late.put(mode, unknown("it was not decided in time")));
+            checkers.keySet().forEach(mode -> late.put(mode, unknown("the check did not finish in time")));
             late.putAll(violated());
             return late;
         }

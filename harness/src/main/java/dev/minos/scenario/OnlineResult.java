@@ -37,8 +37,8 @@ public record OnlineResult(
     private static ModeResult unjudged(String mode, Scenario scenario) {
         ModeResult.Size size = new ModeResult.Size(0, scenario.workload().keys(), 0, 0, "none");
         String reason = scenario.expected(mode) == Expectation.ANY
-                ? "nothing is expected of it, and a run without end judges nothing else"
-                : "it was not decided in time";
+                ? "it has no expectation, and an endless run checks only modes that have one"
+                : "the check did not finish in time";
         return new ModeResult(
                 mode, ModeResult.Word.UNKNOWN, scenario.expected(mode), size, reason, List.of(), null, null);
     }

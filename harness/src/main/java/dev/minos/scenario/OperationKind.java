@@ -38,7 +38,7 @@ public record OperationKind(Verb verb, @Nullable String mode, String name) {
         if (verb != verbOf(name, mode)) {
             throw new IllegalArgumentException(
                     name.equals(word(verb))
-                            ? "a read, and only a read, has a mode"
+                            ? "a read must have a mode, and other operations must not"
                             : "'" + name + "' is not the name of " + verb);
         }
     }

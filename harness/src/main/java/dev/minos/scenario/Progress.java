@@ -29,6 +29,7 @@ public final class Progress implements AutoCloseable {
     private final Display display;
     private final Thread thread;
     private volatile boolean closed;
+    private boolean hasSeenLeader;
     private long lastOperations;
     private long lastNanos = System.nanoTime();
 
@@ -95,19 +96,35 @@ public final class Progress implements AutoCloseable {
         lastOperations = operations;
         lastNanos = now;
         long elapsed = state.elapsed().toSeconds();
-        long left = Math.max(0, expected.toSeconds() - elapsed);
         String fault = faults.get();
         return String.format(
                 Locale.ROOT,
-                "%-16s %3d s%s  %6d op/s  %s  %s",
+                "%-16s %3d s%s  %6d op/s  %s%s",
                 scenario,
                 elapsed,
-                expected.compareTo(Timing.ENDLESS) < 0 ? String.format(Locale.ROOT, ", %3d s left", left) : "",
+                timeLeft(expected, elapsed),
                 rate,
-                leader.get()
-                        .map(status -> "leader " + status.node() + (status.term() > 0 ? " term " + status.term() : ""))
-                        .orElse("no leader"),
+                leaderText(),
                 fault == null ? state.phase() : fault);
+    }
+
+    /** Blank once the planned time has passed: extended steps and the final reads have no known length. */
+    static String timeLeft(Duration expected, long elapsedSeconds) {
+        if (expected.compareTo(Timing.ENDLESS) >= 0) {
+            return "";
+        }
+        long left = expected.toSeconds() - elapsedSeconds;
+        String text = String.format(Locale.ROOT, ", %3d s left", Math.max(0, left));
+        return left > 0 ? text : " ".repeat(text.length());
+    }
+
+    /** Empty until a leader has been seen: the nodes may not have been polled yet, or may not report one. */
+    private String leaderText() {
+        Optional<NodeStatus> current = leader.get();
+        hasSeenLeader |= current.isPresent();
+        return current.map(status ->
+                        "leader " + status.node() + (status.term() > 0 ? " term " + status.term() : "") + "  ")
+                .orElse(hasSeenLeader ? "no leader  " : "");
     }
 
     @Override

@@ -19,10 +19,10 @@ public final class Reason {
 
     private static String what(FileSystemException trouble) {
         if (trouble instanceof AccessDeniedException) {
-            return " may not be read or written by this user.";
+            return " is not accessible: permission denied.";
         }
         return trouble instanceof NoSuchFileException
-                ? " is not there."
+                ? " does not exist."
                 : " cannot be used: " + trouble.getClass().getSimpleName() + ".";
     }
 }

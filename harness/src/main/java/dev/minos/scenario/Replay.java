@@ -100,7 +100,7 @@ public record Replay(
         for (int i = 1; i <= number; i++) {
             again.add(scenario.following(scenario.name() + "-" + i, scenario.plan()));
         }
-        return new Suite("replay", "The faults of a recorded run, again.", again);
+        return new Suite("replay", "Replay of the faults of a recorded run.", again);
     }
 
     /** How often each mode got the same verdict as in the run, a line for each; and the whole run, if it went wrong. */
@@ -124,6 +124,6 @@ public record Replay(
     }
 
     private static String again(String what, String verdict, long same, int runs) {
-        return String.format("%-12s was %s, is so again in %d of %d", what, verdict, same, runs);
+        return String.format("%-12s was %s; reproduced in %d of %d", what, verdict, same, runs);
     }
 }

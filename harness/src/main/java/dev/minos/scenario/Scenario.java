@@ -51,7 +51,7 @@ public record Scenario(
 
     public Scenario {
         if (nodes < 1) {
-            throw new IllegalArgumentException("a cluster has nodes");
+            throw new IllegalArgumentException("a cluster needs at least one node");
         }
         if (!schedule.isEmpty() && !plan.steps().isEmpty()) {
             throw new IllegalArgumentException("faults follow a schedule or a plan, not both");
@@ -130,7 +130,7 @@ public record Scenario(
                 .toList());
         if (breaks() && !breaks(fitting) && planned.steps().isEmpty()) {
             throw new IllegalArgumentException(
-                    name + " cannot be run in " + Durations.text(time) + ": not even its first fault fits in");
+                    name + " cannot run in " + Durations.text(time) + ": its first fault takes longer");
         }
         return ScenarioBuilder.of(this, draft -> {
             draft.timing = timing.withTime(time);
@@ -205,7 +205,7 @@ public record Scenario(
     String unsaid() {
         boolean open =
                 nodeOptions.getOrDefault(SystemFactory.UPGRADE_OPTION, "-").isBlank();
-        return open ? "it restarts nodes as another build, and none is named (--upgrade-to)" : null;
+        return open ? "it restarts nodes with another build, which --upgrade-to must name" : null;
     }
 
     public Expectation expected(String mode) {

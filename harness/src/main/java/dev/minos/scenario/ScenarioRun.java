@@ -195,7 +195,7 @@ public final class ScenarioRun {
         for (Fault fault : facts.scenario().faults()) {
             String obstacle = fault.obstacle(cluster);
             if (obstacle != null) {
-                throw new CannotInjectException("'" + fault.line() + "' cannot be done here: " + obstacle);
+                throw new CannotInjectException("'" + fault.line() + "' cannot be injected here: " + obstacle);
             }
         }
     }

@@ -89,7 +89,7 @@ public final class ShrinkRun {
                 failures += once(again, setup.seed() + i - 1) ? 1 : 0;
                 runs++;
             } catch (IOException | RuntimeException e) {
-                told.accept("it could not be run again: " + e.getMessage());
+                told.accept("the rerun could not be started: " + e.getMessage());
             }
         }
         return "it failed in " + failures + " of " + runs + " more runs";
@@ -120,7 +120,7 @@ public final class ShrinkRun {
             long seed = setup.seed() + i - 1;
             if (hasFailed(scenario(plan, "trial-" + trials + "-" + i), seed)) {
                 failingSeed = seed;
-                say(plan, "fails" + (i == 1 ? "" : ", the " + i + ". time"));
+                say(plan, "fails" + (i == 1 ? "" : " on attempt " + i));
                 return true;
             }
         }

@@ -78,7 +78,7 @@ public record SoughtFailure(Set<String> modes) {
     /** For people: {@code a violation by consistent reads}. */
     public String text() {
         return modes.isEmpty()
-                ? "a run that goes wrong"
-                : "a violation by " + String.join(" or ", new TreeSet<>(modes)) + " reads";
+                ? "any failure"
+                : "a violation in " + String.join(" or ", new TreeSet<>(modes)) + " reads";
     }
 }

@@ -20,7 +20,7 @@ public record Step(
         @Nullable Until until) {
     public Step {
         if (before.isNegative() || hold.isNegative()) {
-            throw new IllegalArgumentException("time runs forwards");
+            throw new IllegalArgumentException("a duration must not be negative");
         }
         if (drawn != null && until != null) {
             throw new IllegalArgumentException("a step with a pattern has a fixed length");

@@ -152,7 +152,7 @@ public final class SuiteRun {
     }
 
     private RunResult notRun(Scenario scenario) {
-        return result(scenario, directory.path(), Conclusion.UNKNOWN, "It was not run: somebody stopped the suite.");
+        return result(scenario, directory.path(), Conclusion.UNKNOWN, "Not run: the suite was interrupted.");
     }
 
     private static RunResult result(Scenario scenario, Path path, Conclusion conclusion, String sentence) {
@@ -176,7 +176,7 @@ public final class SuiteRun {
     }
 
     private RunResult skipped(Scenario scenario, RunDirectory own, String obstacle) {
-        String sentence = "Skipped, its faults cannot be injected: " + obstacle + ".";
+        String sentence = "Skipped: its faults cannot be injected: " + obstacle + ".";
         RunResult skipped = result(scenario, own.path(), Conclusion.UNKNOWN, sentence);
         write(own.verdict(), RunJson.verdict(skipped));
         return skipped;

@@ -21,10 +21,10 @@ public record Timing(Duration warmUp, Duration time, Duration quiet, Duration re
 
     public Timing {
         if (recoverWithin.isNegative() || recoverWithin.isZero()) {
-            throw new IllegalArgumentException("a cluster needs time to recover");
+            throw new IllegalArgumentException("the recovery time must be positive");
         }
         if (warmUp.isNegative() || time.isNegative() || time.isZero() || quiet.isNegative()) {
-            throw new IllegalArgumentException("a run takes time");
+            throw new IllegalArgumentException("the run time must be positive");
         }
     }
 

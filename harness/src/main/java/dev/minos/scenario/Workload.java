@@ -40,7 +40,7 @@ public record Workload(
 
     public Workload {
         if (keys < 1 || groups.isEmpty() || timeout.isNegative() || timeout.isZero()) {
-            throw new IllegalArgumentException("a workload has keys and clients");
+            throw new IllegalArgumentException("a workload needs keys and clients");
         }
         groups = List.copyOf(groups);
         levels = Collections.unmodifiableMap(new TreeMap<>(levels));

@@ -29,7 +29,7 @@ public final class Means implements AutoCloseable {
                 return obstacle;
             }
             if (wantsNamespaces(Set.of(need)) && !NamespaceTestbed.inside()) {
-                return "the testbed must run in its namespaces (--network namespace)";
+                return "the testbed must run in network namespaces (--network namespace)";
             }
         }
         return null;

@@ -44,9 +44,9 @@ public record NodeOutput(Path home) {
                     .filter(line -> !line.isBlank())
                     .reduce((first, second) -> second)
                     .map(String::strip)
-                    .orElse("it said nothing");
+                    .orElse("it printed nothing");
         } catch (IOException | UncheckedIOException e) {
-            return "it cannot be read, " + e.getMessage();
+            return "it cannot be read: " + e.getMessage();
         }
     }
 }

@@ -41,7 +41,7 @@ public final class Ports {
         }
         if (found.size() < number) {
             throw new IOException(
-                    "There are no " + number + " free ports between " + FROM + " and " + TO + " on this machine.");
+                    "Cannot find " + number + " free ports between " + FROM + " and " + TO + " on this machine.");
         }
         List<InetSocketAddress> addresses = new ArrayList<>();
         found.forEach(port -> addresses.add(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));

@@ -155,8 +155,8 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
         while (!condition.getAsBoolean()) {
             if (!crashes().isEmpty()) {
                 NodeProcess.Exit exit = crashes.get(0);
-                throw new IOException("Node " + exit.node() + " ended while it started (exit code " + exit.code()
-                        + "): " + new NodeOutput(home(exit.node())).lastWords());
+                throw new IOException("Node " + exit.node() + " exited during startup (exit code " + exit.code() + "): "
+                        + new NodeOutput(home(exit.node())).lastWords());
             }
             String loss = loss();
             if (loss != null) {
@@ -288,8 +288,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
         try {
             String obstacle = wiring.hosts().clockObstacle(node);
             return obstacle == null
-                    ? "node " + node
-                            + " has not been started with a clock that can be wrong (minos cluster up --clocks)"
+                    ? "node " + node + " was not started with clock faults enabled (minos cluster up --clocks)"
                     : obstacle;
         } catch (IOException e) {
             return String.valueOf(e.getMessage());

@@ -137,7 +137,7 @@ public interface Request {
     record Once(Request write, String name) implements Request {
         public Once {
             if (!write.changes() || write instanceof Once) {
-                throw new IllegalArgumentException("only a write needs to happen once");
+                throw new IllegalArgumentException("only a write can be made idempotent");
             }
         }
 

@@ -23,7 +23,7 @@ public record Rig(
     public Rig {
         needs = Set.copyOf(needs);
         if ((network == Wiring.Kind.HOSTS) != (hosts != null)) {
-            throw new IllegalArgumentException("hosts and their own network belong together");
+            throw new IllegalArgumentException("hosts and the 'hosts' network must be given together");
         }
     }
 

@@ -85,7 +85,7 @@ public interface SystemUnderTest extends AutoCloseable {
      * @param cursor behind which to go on; {@code 0} for everything that is remembered
      */
     default EventStream watch(String node, String prefix, String cursor, Duration patience) throws IOException {
-        throw new IOException(name() + " has no watch");
+        throw new IOException(name() + " does not support watches");
     }
 
     /** How many of the latest changes every node must be able to tell a watcher; 0 where nobody knows. */

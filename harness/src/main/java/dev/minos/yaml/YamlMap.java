@@ -86,7 +86,7 @@ public final class YamlMap {
                     .orElseThrow(() -> new FileMistakeException(file, 1, "The file is empty."));
         } catch (MarkedYamlEngineException e) {
             int line = e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
-            throw new FileMistakeException(file, line, "This is not YAML: " + e.getProblem() + "." + hint(text, line));
+            throw new FileMistakeException(file, line, "Invalid YAML: " + e.getProblem() + "." + hint(text, line));
         } catch (ReaderException e) {
             int line = 1
                     + (int) text.codePoints()
@@ -94,10 +94,10 @@ public final class YamlMap {
                             .filter(character -> character == '\n')
                             .count();
             String character = "U+%04X".formatted(e.getCodePoint());
-            throw new FileMistakeException(file, line, "The character " + character + " may not stand in YAML.");
+            throw new FileMistakeException(file, line, "The character " + character + " is not allowed in YAML.");
         }
         if (!(root instanceof MappingNode map)) {
-            throw new FileMistakeException(file, 1, "Expected 'name: …' and so on, a map.");
+            throw new FileMistakeException(file, 1, "Expected a map of keys and values, such as 'name: …'.");
         }
         return new YamlMap(file, map);
     }
@@ -131,7 +131,7 @@ public final class YamlMap {
         for (NodeTuple tuple : node.getValue()) {
             String key = scalar(tuple.getKeyNode());
             if (!known.contains(key)) {
-                throw mistake(tuple.getKeyNode(), "There is no '" + key + "' here." + Suggestion.of(key, known));
+                throw mistake(tuple.getKeyNode(), "Unknown key '" + key + "'." + Suggestion.of(key, known));
             }
         }
         return this;

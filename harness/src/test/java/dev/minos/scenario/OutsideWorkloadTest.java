@@ -268,7 +268,7 @@ public final class OutsideWorkloadTest {
     void aRunIsCheckedAgainFromItsFilesWithTheSameQuestion() throws Exception {
         RunResult result = run(SCENARIO);
 
-        assertEquals("As expected; repeatable-read operations: serializable.", result.sentence());
+        assertEquals("As expected; repeatable-read (serializable): holds.", result.sentence());
         Map<String, List<String>> asked = Map.of("asked", List.of("serializable snapshot-isolation 2", "{a=[1, 2]}"));
         assertEquals(asked, result.modes().get(0).details());
         History history = Histories.read(result.directory().resolve("history.jsonl"), ReadOptions.detect());
@@ -315,7 +315,7 @@ public final class OutsideWorkloadTest {
         assertEquals(
                 Map.of("repeatable-read", "serializable"), recorded.workload().levels());
         assertEquals(Expectation.VIOLATION, recorded.expected("repeatable-read"));
-        Files.writeString(run.verdict(), Files.readString(run.verdict()).replace("This scenario is to", "Reworded"));
+        Files.writeString(run.verdict(), Files.readString(run.verdict()).replace("Expected a violation in", "Reworded"));
         assertNull(SoughtFailure.of(run, recorded));
     }
 

@@ -14,7 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class RunStateTest {
-    private static final List<String> WRONG = List.of("node n1 ended by itself with exit code 137");
+    private static final List<String> WRONG = List.of("node n1 crashed with exit code 137");
 
     @Test
     void nodesThatEndWithTheTestbedAreNotAccused() throws InterruptedException {

@@ -108,8 +108,7 @@ final class VerdictsTest {
 
     @Test
     void nodesThatCrashOrDifferAreViolated() {
-        Verdicts.Found found =
-                new Verdicts.Found(List.of(), List.of(), List.of("node n2 ended by itself with exit code 70"));
+        Verdicts.Found found = new Verdicts.Found(List.of(), List.of(), List.of("node n2 crashed with exit code 70"));
         Verdicts.Said said = Verdicts.of(
                 scenario(Expectation.LINEARIZABLE),
                 List.of(mode(Expectation.LINEARIZABLE, ModeResult.Word.LINEARIZABLE)),
@@ -117,7 +116,7 @@ final class VerdictsTest {
                 found,
                 false);
         assertEquals(Conclusion.VIOLATED, said.conclusion());
-        assertEquals("Node n2 ended by itself with exit code 70.", said.sentence());
+        assertEquals("Node n2 crashed with exit code 70.", said.sentence());
     }
 
     @Test
@@ -250,7 +249,7 @@ final class VerdictsTest {
                 new Verdicts.Said(
                         Conclusion.VIOLATED,
                         Cause.ANOMALY,
-                        "It is bad. It was ended 4.3 s after its clients began, at a violation by consistent reads."),
+                        "It is bad. The run was stopped after 4.3 s, at a violation in consistent reads."),
                 said.after(online, List.of(), 1_000_000_000));
     }
 

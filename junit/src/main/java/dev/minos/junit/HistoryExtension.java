@@ -32,7 +32,7 @@ public final class HistoryExtension implements ParameterResolver, AfterTestExecu
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         if (context.getTestMethod().isEmpty()) {
             throw new ParameterResolutionException(
-                    "A HistoryRecorder belongs to one test: take it as a parameter of the test's method.");
+                    "A HistoryRecorder belongs to one test: declare it as a parameter of the test method.");
         }
         return context.getStore(NAMESPACE)
                 .getOrComputeIfAbsent(RECORDER, unused -> HistoryRecorder.ofMap(), HistoryRecorder.class);

@@ -96,7 +96,7 @@ public final class HistoryRecorder {
         @Nullable Boolean set = run(caller, operation);
         if (set == null) {
             unknown(caller);
-            throw new IllegalArgumentException("a compare-and-set says whether it set, and this one returned null");
+            throw new IllegalArgumentException("a compare-and-set must return true or false, but returned null");
         }
         synchronized (this) {
             if (set) {
@@ -197,17 +197,17 @@ public final class HistoryRecorder {
         Verdict verdict = Linearizability.check(
                 recorded, CheckOptions.defaults().withModel(model).withTimeout(PATIENCE));
         if (verdict.operations() == 0) {
-            throw new AssertionFailedError("Nothing was recorded, so nothing was shown to be linearizable.");
+            throw new AssertionFailedError("No operation was recorded, so linearizability was not checked.");
         }
         if (verdict instanceof Verdict.Violated violated) {
             throw new AssertionFailedError(text(violated.counterexample(), recorded));
         }
         if (Linearizability.isVacuous(recorded, CheckOptions.defaults().withModel(model))) {
-            throw new AssertionFailedError("Nobody saw what was there: of the operations that succeeded none reads or"
-                    + " compares, so nothing was shown to be linearizable.");
+            throw new AssertionFailedError(
+                    "No successful operation read or compared a value, so linearizability was not checked.");
         }
         if (verdict instanceof Verdict.Unknown unknown) {
-            throw new AssertionFailedError("It could not be decided whether this is linearizable: " + unknown.reason()
+            throw new AssertionFailedError("The linearizability check is inconclusive: " + unknown.reason()
                     + System.lineSeparator() + kept(recorded));
         }
     }
@@ -231,7 +231,7 @@ public final class HistoryRecorder {
             String initial = beginning == null ? "" : " --initial '" + value + "'";
             return "history: " + file.toAbsolutePath() + "  (minos check --model " + model.name() + initial + " FILE)";
         } catch (IOException e) {
-            return "the recorded history could not be kept: " + e;
+            return "the recorded history could not be saved: " + e;
         }
     }
 }

@@ -71,7 +71,7 @@ final class ScenarioExtension implements BeforeTestExecutionCallback, ParameterR
             adjusted = adjusted.withTime(time);
         }
         if (adjusted.timing().time().equals(Timing.ENDLESS)) {
-            throw new IllegalArgumentException(scenario.name() + " goes on until somebody stops it: give it a time.");
+            throw new IllegalArgumentException(scenario.name() + " runs until it is stopped: set a time.");
         }
         return adjusted;
     }
@@ -83,7 +83,7 @@ final class ScenarioExtension implements BeforeTestExecutionCallback, ParameterR
         }
         if (result.conclusion() != Conclusion.EXPECTED) {
             List<String> lines = new ArrayList<>();
-            String word = result.conclusion() == Conclusion.UNKNOWN ? "unknown, which is no success" : "violated";
+            String word = result.conclusion() == Conclusion.UNKNOWN ? "unknown, which is not a pass" : "violated";
             lines.add(result.scenario().name() + " is " + word + ": " + result.sentence());
             result.modes().stream()
                     .filter(mode -> !mode.met() && !mode.anomalies().isEmpty())
@@ -107,7 +107,7 @@ final class ScenarioExtension implements BeforeTestExecutionCallback, ParameterR
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         Object result = context.getStore(NAMESPACE).get(RESULT);
         if (result == null) {
-            throw new ParameterResolutionException("there is no result before the scenario has been run");
+            throw new ParameterResolutionException("the result is not available until the scenario has run");
         }
         return result;
     }

@@ -123,7 +123,7 @@ final class HistoryRecorderTest {
                         throw new IOException("no connection");
                     }));
         }
-        assertTrue(failure(history).startsWith("Nobody saw what was there"));
+        assertTrue(failure(history).startsWith("No successful operation read or compared a value"));
     }
 
     @Test
@@ -135,7 +135,7 @@ final class HistoryRecorderTest {
                 () -> history.read("k", () -> {
                     throw new IOException("no connection");
                 }));
-        assertTrue(failure(history).startsWith("Nobody saw what was there"));
+        assertTrue(failure(history).startsWith("No successful operation read or compared a value"));
         history.read("k", () -> "a");
         history.assertLinearizable();
     }

@@ -42,7 +42,7 @@ final class MinosTestIT {
         Throwable violated = Launched.thrown(results, "violated");
         assertInstanceOf(AssertionFailedError.class, violated);
         String said = String.valueOf(violated.getMessage());
-        assertTrue(said.contains("is violated: The stale reads were to be linearizable and are not: "), said);
+        assertTrue(said.contains("is violated: Linearizability violation in stale reads: "), said);
         Matcher report = Pattern.compile("report: (.*report\\.html)").matcher(said);
         assertTrue(report.find() && Files.exists(Path.of(report.group(1))), said);
         assertTrue(String.valueOf(Launched.thrown(results, "misspelt").getMessage())

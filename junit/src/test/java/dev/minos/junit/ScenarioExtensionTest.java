@@ -52,7 +52,7 @@ final class ScenarioExtensionTest {
     void unknownIsNeverGreen() throws IOException {
         RunResult unknown = ended(Conclusion.UNKNOWN);
         String said = failure(unknown);
-        assertTrue(said.contains("unknown, which is no success"), said);
+        assertTrue(said.contains("unknown, which is not a pass"), said);
     }
 
     @Test

@@ -19,45 +19,46 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "hunt",
         mixinStandardHelpOptions = true,
-        description = "Plants one bug after the other into the nodes and runs what must catch it."
-                + " Exit code 0 when every bug was caught (--healthy: when no run found anything), else 1.")
+        description = "Plant each bug in the nodes and run the scenario that must catch it. Exit code:"
+                + " 0 if every bug was caught (with --healthy: if no run found a violation), otherwise 1.")
 public final class HuntCommand implements Callable<Integer> {
     private static final int ALL_GOOD = 0;
     private static final int ESCAPED = 1;
     private static final int FAILED = 3;
     private static final int USAGE = 64;
 
-    @Parameters(paramLabel = "BUG", arity = "0..*", description = "Names such as StaleRead; all if none is named.")
+    @Parameters(paramLabel = "BUG", arity = "0..*", description = "Bug names, such as StaleRead. Default: all.")
     private List<String> names = new ArrayList<>();
 
     @Option(
             names = "--seed",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Of the first run of each hunt; each further run has the next (${DEFAULT-VALUE}).")
+            description = "Seed of the first run of each hunt; later runs increment it. Default: ${DEFAULT-VALUE}.")
     private long seed;
 
     @Option(
             names = "--healthy",
             paramLabel = "N",
-            description =
-                    "Instead: healthy nodes, N runs of each scenario that is a hunt's, none of which may find a bug.")
+            description = "Run each hunt's scenario N times without a planted bug; no run may find a violation.")
     private int healthy;
 
-    @Option(names = "--table", paramLabel = "FILE", description = "Puts the table of what was caught into this file.")
+    @Option(names = "--table", paramLabel = "FILE", description = "Write the table of results into this file.")
     private @Nullable Path table;
 
-    @Option(names = "--recorded", description = "Run nothing: tell what earlier hunts have left in --out.")
+    @Option(
+            names = "--recorded",
+            description = "Report the results of earlier hunts in --out without running anything.")
     private boolean recorded;
 
-    @Option(names = "--list", description = "Only say what is in the catalogue.")
+    @Option(names = "--list", description = "List the planted bugs.")
     private boolean list;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "runs/hunts",
-            description = "Where the runs are kept (${DEFAULT-VALUE}).")
+            description = "Directory for the runs. Default: ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs/hunts");
 
     private final PrintWriter people = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
@@ -147,7 +148,7 @@ public final class HuntCommand implements Callable<Integer> {
                         trial.sentence());
             }
         }
-        people.println(alarms + " of " + hunts.size() * healthy + " runs of healthy nodes were not as expected");
+        people.println(alarms + " of " + hunts.size() * healthy + " runs without a planted bug were not as expected");
         return alarms == 0 ? ALL_GOOD : ESCAPED;
     }
 }

@@ -49,9 +49,4 @@ record Hunted(PlantedBug bug, List<Hunter.Trial> trials) {
     Hunter.Trial last() {
         return trials.get(trials.size() - 1);
     }
-
-    /** What showed it: the counterexample where there is one. */
-    String shownBy() {
-        return last().violation().isEmpty() ? last().sentence() : last().violation();
-    }
 }

@@ -67,7 +67,8 @@ record Hunter(Path directory) {
                 .start();
         try {
             if (!process.waitFor(PATIENCE_MINUTES, TimeUnit.MINUTES)) {
-                throw new IOException("A hunt did not end within " + PATIENCE_MINUTES + " minutes; see " + told + ".");
+                throw new IOException(
+                        "A hunt did not finish within " + PATIENCE_MINUTES + " minutes; see " + told + ".");
             }
         } finally {
             process.destroy();
@@ -106,7 +107,7 @@ record Hunter(Path directory) {
         if (hunt.hasFile()) {
             try (InputStream in = Hunt.class.getResourceAsStream(hunt.scenario())) {
                 if (in == null) {
-                    throw new IOException("There is no scenario " + hunt.scenario() + " beside the hunts.");
+                    throw new IOException("There is no hunt scenario " + hunt.scenario() + ".");
                 }
                 Files.write(file, in.readAllBytes());
             }
@@ -132,6 +133,6 @@ record Hunter(Path directory) {
         return Files.readAllLines(file).stream()
                 .filter(line -> !line.isBlank())
                 .reduce((first, second) -> second)
-                .orElse("it said nothing");
+                .orElse("it printed nothing");
     }
 }

@@ -33,7 +33,7 @@ public final class LogFiles {
                 }
             }
         } catch (IOException e) {
-            throw new IllegalStateException("the bug could not cut the log in " + group, e);
+            throw new IllegalStateException("the bug could not truncate the log in " + group, e);
         }
     }
 

@@ -37,7 +37,7 @@ public record Place(String type, String method, int parameters) {
                 named(method).and(candidate -> candidate.getParameters().size() == parameters);
         int found = described.getDeclaredMethods().filter(wanted).size();
         if (found != 1) {
-            throw new IllegalStateException(this + " is there " + found + " times, expected once");
+            throw new IllegalStateException(this + " was found " + found + " times, expected once");
         }
         return new ByteBuddy()
                 .redefine(described, locator)

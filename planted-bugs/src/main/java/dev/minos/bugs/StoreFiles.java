@@ -53,7 +53,7 @@ public final class StoreFiles {
                 kept.add(new byte[][] {keys.key(), keys.value()});
             }
         } catch (RocksDBException e) {
-            throw new IllegalStateException("the bug could not look into " + older, e);
+            throw new IllegalStateException("the bug could not read " + older, e);
         }
         change(store, db -> {
             for (byte[][] entry : kept) {
@@ -73,13 +73,13 @@ public final class StoreFiles {
                 RocksDB db = RocksDB.open(options, store.toString())) {
             spoiling.spoil(db);
         } catch (RocksDBException e) {
-            throw new IllegalStateException("the bug could not spoil " + store, e);
+            throw new IllegalStateException("the bug could not corrupt " + store, e);
         }
         try {
             // Not one of the files of a store that a node would copy.
             Files.deleteIfExists(store.resolve("LOCK"));
         } catch (IOException e) {
-            throw new IllegalStateException("the bug could not leave " + store + " as it was", e);
+            throw new IllegalStateException("the bug could not restore " + store, e);
         }
     }
 }

@@ -34,7 +34,7 @@ public final class StoreInside {
                 put(db, withoutLog, change, store.applied().index() + 1);
             }
         } catch (IOException | RocksDBException | ReflectiveOperationException e) {
-            throw new IllegalStateException("the bug could not get at the store", e);
+            throw new IllegalStateException("the bug could not access the store", e);
         }
     }
 

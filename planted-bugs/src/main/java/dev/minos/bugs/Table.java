@@ -24,7 +24,7 @@ final class Table {
         int begin = text.indexOf(BEGIN);
         int end = text.indexOf(END, Math.max(0, begin));
         if (begin < 0 || end < 0) {
-            throw new IOException(file + " has no place for the table: '" + BEGIN + "' and '" + END + "'.");
+            throw new IOException(file + " lacks the table markers '" + BEGIN + "' and '" + END + "'.");
         }
         SortedMap<String, String> rows = new TreeMap<>();
         text.substring(begin, end).lines().filter(line -> line.startsWith(ROW)).forEach(row -> rows.put(bug(row), row));
@@ -38,8 +38,8 @@ final class Table {
 
     private static String of(Collection<String> rows) {
         return """
-                | bug | what the node does wrong | caught by | clients | run | with the words |
-                |---|---|---|---|---|---|
+                | bug | defect | scenario | clients | caught in run |
+                |---|---|---|---|---|
                 """ + String.join("\n", rows) + "\n";
     }
 
@@ -55,8 +55,7 @@ final class Table {
                         cell(hunted.bug().sentence()),
                         scenario(hunt),
                         hunt.manner().getClass().getSimpleName().toLowerCase(Locale.ROOT),
-                        run(hunted),
-                        hunted.caught() ? cell(hunted.shownBy()) : "")
+                        run(hunted))
                 + " |";
     }
 
@@ -72,10 +71,7 @@ final class Table {
     }
 
     private static String scenario(Hunt hunt) {
-        return hunt.hasFile()
-                ? "[" + hunt.scenario().replace(".yaml", "") + "](../planted-bugs/src/main/resources/dev/minos/bugs/"
-                        + hunt.scenario() + ")"
-                : "`" + hunt.scenario() + "`";
+        return "`" + hunt.scenario() + "`";
     }
 
     private static String cell(String text) {

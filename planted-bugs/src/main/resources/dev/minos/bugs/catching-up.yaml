@@ -1,9 +1,9 @@
 name: catching-up
-description: A node is down while the others take snapshots and drop their logs, so that it must be sent a snapshot.
+description: A node is down while the others take snapshots and compact their logs, so it must install a snapshot.
 nodes: 3
 node-options: {snapshot-every: 100, segment-bytes: 16384}
 workload:
-  # So many keys, and so few writes, that what a snapshot got wrong is not written over at once.
+  # Many keys and few writes, so that an error in a snapshot is not overwritten at once.
   keys: 300
   clients:
     - {count: 3, rate: 60, mix: {write: 6, delete: 3}}
@@ -13,7 +13,7 @@ time: 7s
 schedule:
   - wait: 1s
     until: {writes: 200, within: 15s}
-  # A store is on the disk only as far as its last snapshot. Without one n3 would come back empty, with nothing to resurrect.
+  # The store is durable only up to its last snapshot. Without one, n3 would restart empty, with nothing to resurrect.
   - fault: snapshot n3
     for: 500ms
   # Enough writes for several snapshots and more than one log file.

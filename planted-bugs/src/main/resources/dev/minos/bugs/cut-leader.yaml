@@ -1,7 +1,7 @@
 name: cut-leader
-description: The leader is cut from its followers again and again while clients still reach it.
+description: The leader is repeatedly partitioned from its followers while clients still reach it.
 nodes: 3
-# The deposed leader resigns after the upper bound; a follower stands for election near the lower one.
+# The old leader steps down after the upper bound; a follower starts an election near the lower one.
 node-options: {election-timeout: 500ms..3s}
 workload:
   keys: 5

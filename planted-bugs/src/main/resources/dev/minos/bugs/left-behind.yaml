@@ -1,5 +1,5 @@
 name: left-behind
-description: A node that has missed a lot is the only one that stands for election.
+description: A node that is far behind is the only candidate.
 nodes: 3
 node-options: {failpoints: 'true'}
 workload:
@@ -15,7 +15,7 @@ warm-up: 1s
 time: 18s
 plan:
   - '1s +6s kill n3'
-  # The leader of the other two has resigned when n3 comes back, and neither takes its place.
+  # The leader of the other two has stepped down when n3 restarts, and neither can be elected.
   - '4s +11s block elections n1,n2'
   - '5s +3s cut n1<>n2'
 quiet: 1s

@@ -1,7 +1,7 @@
 name: many-faults
-description: Five faults one after the other; which of them does a bug need?
+description: Five faults in sequence, of which a bug needs only some.
 nodes: 3
-# The deposed leader resigns after the upper bound; a follower stands for election near the lower one.
+# The old leader steps down after the upper bound; a follower starts an election near the lower one.
 node-options: {election-timeout: 500ms..3s}
 workload:
   keys: 5

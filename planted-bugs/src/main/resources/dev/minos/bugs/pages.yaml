@@ -1,5 +1,5 @@
 name: pages
-description: Keys are written, deleted and looked for.
+description: Keys are written, deleted and scanned.
 nodes: 3
 workload:
   keys: 20

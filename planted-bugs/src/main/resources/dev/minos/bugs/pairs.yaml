@@ -1,5 +1,5 @@
 name: pairs
-description: Registers are written and read, nothing else.
+description: Registers are written and read, without faults.
 nodes: 3
 workload:
   keys: 5

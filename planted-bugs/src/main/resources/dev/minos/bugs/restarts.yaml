@@ -1,5 +1,5 @@
 name: restarts
-description: All nodes are killed at once and started again; what was acknowledged must be there.
+description: All nodes are killed at once and restarted; no acknowledged write may be lost.
 nodes: 3
 workload:
   keys: 20

@@ -1,5 +1,5 @@
 name: resumed-watches
-description: Watchers lose their node and resume at another one, while writes go on.
+description: Watchers lose their node and resume at another one while writes continue.
 nodes: 3
 workload:
   kind: watch

@@ -1,5 +1,5 @@
 name: rivals
-description: Two followers that do not hear each other lose their leader at the same moment, and campaign in the same term.
+description: Two followers that cannot reach each other lose their leader at the same time, and campaign in the same term.
 nodes: 5
 node-options: {failpoints: 'true', election-timeout: 500ms..505ms}
 workload:
@@ -26,7 +26,7 @@ schedule:
       # The voters' logs fall behind those of both candidates, so that they may vote for either.
       - cut n5<>n3 n5<>n4
       - cut n1<>n2
-      # Both candidates ask before either has an answer, and before the voters hear of a new leader.
+      # Both candidates request votes before either has a response, and before the voters learn of a new leader.
       - delay votes n3,n4 200ms
       - delay appends n3,n4 from n1,n2 200ms
       - isolate n5

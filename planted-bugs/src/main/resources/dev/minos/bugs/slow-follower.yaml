@@ -1,11 +1,11 @@
 name: slow-follower
-description: One follower hears the leader late, while the other two nodes commit at full speed.
+description: One follower receives the leader's messages late, while the other two nodes commit at full speed.
 nodes: 3
 workload:
   keys: 2
   clients:
     - {count: 3, rate: 40, mix: {write: 1}}
-    # Two rhythms at every node, so that reads arrive while another read waits for the leader's answer.
+    # Two rates at every node, so that reads arrive while another read waits for the leader's response.
     - {count: 3, rate: 50, mix: {consistent-read: 1}}
     - {count: 3, rate: 3, mix: {consistent-read: 1}}
 warm-up: 1s

@@ -70,7 +70,7 @@ final class CatalogueTest {
         String said = assertThrows(IllegalStateException.class, () -> gone.changed(file, Nothing.class))
                 .getMessage();
         assertEquals(
-                "dev.minos.kv.raft.internal.read.ReadIndex.noSuchMethod with 1 parameter is there 0 times, expected once",
+                "dev.minos.kv.raft.internal.read.ReadIndex.noSuchMethod with 1 parameter was found 0 times, expected once",
                 said);
     }
 

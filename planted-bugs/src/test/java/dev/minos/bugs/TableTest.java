@@ -44,9 +44,9 @@ final class TableTest {
     }
 
     @Test
-    void aLineSaysInWhichRunWithWhichSeedAndWords() {
+    void aLineSaysInWhichRunWithWhichSeed() {
         String table = Table.row(new Hunted(new StaleRead(), List.of(MISSED, SEEN)));
-        assertTrue(table.contains("| 2 of 3 (seed 5) | The read of k1 \\| was old |"), table);
+        assertTrue(table.endsWith("| 2 of 3 (seed 5) |"), table);
     }
 
     @Test
@@ -58,7 +58,7 @@ final class TableTest {
     @Test
     void aBugThatNobodyHasHuntedIsNotSaidToBeCaught() {
         String table = Table.row(new Hunted(new LogTailDropped(), List.of()));
-        assertTrue(table.contains("| not hunted yet |  |"), table);
+        assertTrue(table.endsWith("| not hunted yet |"), table);
     }
 
     @Test
@@ -70,7 +70,7 @@ final class TableTest {
         Hunted hunted = Hunted.recorded(new StaleRead(), new Hunter(directory));
         assertTrue(hunted.caught());
         assertEquals(2, hunted.trials().size());
-        assertEquals("The read was old", hunted.shownBy());
+        assertEquals("The read was old", hunted.last().violation());
         assertTrue(!Hunted.recorded(new LogTailDropped(), new Hunter(directory)).caught());
     }
 

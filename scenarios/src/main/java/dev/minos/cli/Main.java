@@ -19,7 +19,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = "minos",
         mixinStandardHelpOptions = true,
         version = "minos 0.1.0",
-        description = "Breaks a replicated key-value store on purpose and judges what its clients saw.",
+        description = "Inject faults into a replicated key-value store and check what its clients observed.",
         synopsisSubcommandLabel = "COMMAND")
 public final class Main implements Runnable {
     @Spec
@@ -27,7 +27,7 @@ public final class Main implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Say what to do: run, list, check, …");
+        throw new ParameterException(spec.commandLine(), "Name a command: run, list, check, …");
     }
 
     public static void main(String[] arguments) {

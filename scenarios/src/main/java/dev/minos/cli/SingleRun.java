@@ -36,7 +36,7 @@ public record SingleRun(Scenario scenario, String system, long seed, Path out, P
     public static Scenario scenario(String nameOrFile, String system) throws IOException {
         List<Scenario> named = RunCommand.named(nameOrFile, SystemChoice.of(system));
         if (named.size() != 1) {
-            throw new UsageException("'" + nameOrFile + "' is a suite; name one scenario.");
+            throw new UsageException("'" + nameOrFile + "' is a suite; name a single scenario.");
         }
         return named.get(0);
     }
@@ -49,8 +49,9 @@ public record SingleRun(Scenario scenario, String system, long seed, Path out, P
     public RunResult run(String command) throws IOException, InterruptedException {
         SystemChoice choice = SystemChoice.of(system);
         if (choice.needsNamespaces() && !NamespaceTestbed.inside()) {
-            throw new UsageException(system + " has 'network: namespace', and a test in Java has no network namespaces:"
-                    + " run it by 'minos run --system " + system + "'.");
+            throw new UsageException(
+                    system + " has 'network: namespace', which a JUnit test cannot provide: use 'minos run --system "
+                            + system + "'.");
         }
         Scenario fitted;
         try {
@@ -71,7 +72,7 @@ public record SingleRun(Scenario scenario, String system, long seed, Path out, P
         try {
             ReportPage.write(directory.path());
         } catch (IOException e) {
-            told.println("There is no report: " + Reason.of(e));
+            told.println("The report could not be written: " + Reason.of(e));
         }
         return result;
     }

@@ -125,9 +125,9 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
                 && builtIn != null
                 && !builtIn.evidence().isEmpty()
                 && builtIn.evidence().equals(scenario.evidence())) {
-            throw new UnfitException(scenario.name() + " counts when the nodes' logs tell of '"
-                    + String.join("', '", builtIn.evidence())
-                    + "', which are the words of Minos' own; a copy of it may name others (evidence:)");
+            throw new UnfitException(scenario.name() + " requires '" + String.join("', '", builtIn.evidence())
+                    + "' in the nodes' logs, which only Minos' own nodes write; copy the scenario and"
+                    + " change 'evidence'");
         }
         boolean isBuiltIn = Swarm.hasDrawn(scenario)
                 || (builtIn != null && builtIn.expectations().equals(ModeMapping.standardExpectations(scenario)));
@@ -138,7 +138,7 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
         Map<String, Expectation> expectations = expectations(mapping, workload, leftOut);
         Plan plan = plan(scenario, leftOut);
         if (ReadMode.withRole(readModes, Role.NODE_LOCAL).isEmpty()) {
-            leftOut.add("comparing the replicas in the end");
+            leftOut.add("the final comparison of replicas");
         }
         String until = scenario.until();
         Scenario fitted = ScenarioBuilder.of(scenario, draft -> {
@@ -225,7 +225,7 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
         mapping.unnamed().forEach(mode -> all.add(mapping.readers(mode)));
         Workload workload = renamed.withGroups(all);
         if (workload.readModes().isEmpty() && !written.readModes().isEmpty()) {
-            throw new UnfitException("no read of " + scenario.name() + " is left for this system");
+            throw new UnfitException("this system supports none of the reads of " + scenario.name());
         }
         return workload.on(readModes);
     }
@@ -235,7 +235,7 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
         nodeOptions.keySet().removeIf(option -> {
             boolean without = !hasMinosNodes() && !options.contains(option);
             if (without && isBuiltIn && POINTS.contains(option)) {
-                throw new UnfitException(scenario.name() + " is there for the node option '" + option
+                throw new UnfitException(scenario.name() + " depends on the node option '" + option
                         + "', which this system does not have");
             }
             if (without) {
@@ -255,8 +255,8 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
             boolean isDeclaredWeak = readModes.stream()
                     .anyMatch(mode -> !ReadMode.STANDARD.contains(mode) && expectations.containsKey(mode.name()));
             if (!isDeclaredWeak) {
-                throw new UnfitException("nothing would be expected of " + scenario.name()
-                        + ": none of its reads is in a mode that claims linearizability");
+                throw new UnfitException(scenario.name()
+                        + " would have no expectation: none of its reads is in a mode that claims linearizability");
             }
             leftOut.add("a mode that must be linearizable (violations are reported and do not fail the run)");
         }
@@ -274,7 +274,7 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
             return without;
         });
         if (steps.isEmpty() && !scenario.plan().steps().isEmpty()) {
-            throw new UnfitException("no fault of " + scenario.name() + " is left for this system");
+            throw new UnfitException("this system supports none of the faults of " + scenario.name());
         }
         return new Plan(steps);
     }

@@ -61,7 +61,7 @@ public final class RecordedLoad {
                 Thread.sleep(times.measured().toMillis());
                 rate = (state.operations() - before) * 1e9 / (System.nanoTime() - from);
                 if (!clients.stop(STOP_PATIENCE) || !clients.failures().isEmpty()) {
-                    throw new IOException("The clients did not work as they should: " + clients.failures());
+                    throw new IOException("The clients failed: " + clients.failures());
                 }
             }
             recording = Duration.ofNanos(System.nanoTime() - origin);

@@ -29,7 +29,7 @@ public final class Swarm {
     /** What one takes with the start of its cluster and its verdict, on a machine with two cores. */
     private static final Duration ROUND = Duration.ofSeconds(50);
 
-    private static final String DESCRIPTION = "Faults, clients and settings drawn by chance.";
+    private static final String DESCRIPTION = "Random faults, clients and settings.";
     private static final Duration FAULTS = Duration.ofSeconds(25);
     private static final Schedules.Rhythm RHYTHM = new Schedules.Rhythm(Duration.ofSeconds(4), Duration.ofSeconds(3));
 
@@ -98,7 +98,7 @@ public final class Swarm {
         for (int round = 1; round <= rounds; round++) {
             scenarios.add(draw("swarm-" + round, random.split()));
         }
-        return new Suite(SUITE, "Drawn from seed " + seed + ".", scenarios);
+        return new Suite(SUITE, "Generated from seed " + seed + ".", scenarios);
     }
 
     /** Whether a scenario is one of these, whose read modes stand for roles as those of built-in scenarios do. */

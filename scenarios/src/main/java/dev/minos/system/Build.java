@@ -68,7 +68,7 @@ public record Build(String classPath, Path archive, List<String> flags) {
             List<String> entries = List.of(place.split(File.pathSeparator, -1));
             for (String entry : entries) {
                 if (!Files.exists(Path.of(entry))) {
-                    throw new IllegalArgumentException("There is no " + entry + " to start nodes from.");
+                    throw new IllegalArgumentException("Cannot start nodes from " + entry + ": it does not exist.");
                 }
             }
             return of(entries.stream().map(Path::of).toList());
@@ -105,7 +105,7 @@ public record Build(String classPath, Path archive, List<String> flags) {
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw new IllegalArgumentException("Nobody may look into " + directory + ".", e);
+            throw new IllegalArgumentException("Cannot read " + directory + ": permission denied.", e);
         }
     }
 }

@@ -72,7 +72,7 @@ public final class MinosSystem extends ProcessSystem {
         boolean testable = Boolean.parseBoolean(options.remove(MinosOptions.FAILPOINTS));
         Map<String, InetSocketAddress> http = new LinkedHashMap<>();
         if (later != null && rig.hosts() != null) {
-            throw new IOException("What is installed on other hosts is not exchanged: --upgrade-to works here only.");
+            throw new IOException("--upgrade-to works only on this machine: builds on other hosts cannot be replaced.");
         }
         List<InetSocketAddress> free = testable ? failpointAddresses() : List.of();
         for (String node : nodes) {

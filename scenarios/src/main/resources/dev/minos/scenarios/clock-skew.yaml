@@ -1,10 +1,10 @@
 name: clock-skew
-description: Clocks jump, go back and forth, and drift. Needs libfaketime.
+description: Clocks jump, oscillate and drift. Needs libfaketime.
 nodes: 5
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

@@ -1,8 +1,7 @@
 name: contended
-description: Nothing is broken, but everybody writes, deletes and reads the same two keys as fast as they can.
+description: No faults; all clients write, delete and read the same two keys as fast as they can.
 nodes: 3
-# Who hears nothing of a leader for a moment, on a busy machine, must not elect another one: the old one would answer
-# default reads a little longer.
+# Long enough that a busy machine causes no election, after which the old leader could serve a stale default read.
 node-options: {election-timeout: 2s..4s}
 workload:
   keys: 2

@@ -1,10 +1,10 @@
 name: counter
-description: Counters that must count every add exactly once, although answers are lost and clients ask again, at any node.
+description: Counters must count every add exactly once, although responses are lost and clients retry at any node.
 nodes: 5
 workload:
   kind: counter
   keys: 3
-  # Lost answers are asked for again soon; that is what is tried.
+  # Short, so that clients retry soon: retries are what this scenario tests.
   timeout: 700ms
   clients:
     - {count: 5, rate: 40, mix: {add: 1}}

@@ -1,10 +1,10 @@
 name: deaf-leader
-description: The leader hears nobody, but everybody still hears it.
+description: The leader can send messages to the other nodes but receives none.
 nodes: 5
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}
@@ -22,7 +22,7 @@ schedule:
     for: 4s
   - wait: 2s
     fault: cut all>leader
-    # On a busy machine an election takes some seconds.
+    # On a busy machine an election takes several seconds.
     for: 4s
     until: {writes: 50, within: 7s}
   - wait: 2s

@@ -1,5 +1,5 @@
 name: failed-fsync
-description: The leader's fsync fails, it starts again and reads what no disk has; later the power fails. Needs FUSE and namespaces.
+description: The leader's fsync fails, it restarts and reads data that never reached the disk, then the power fails. Needs FUSE and namespaces.
 nodes: 3
 workload:
   keys: 10
@@ -10,9 +10,9 @@ workload:
 warm-up: 2s
 time: 12s
 schedule:
-  # Its followers have the entry, and commit it under another leader; the kernel keeps it in its cache, as if it were written.
+  # The followers commit the entry under a new leader. The old leader's page cache holds it as if it were written.
   - {fault: disk-error leader fsync, for: 3s}
-  # From when it is up again: it has to append behind that entry.
+  # Wait until it has restarted and appended after that entry.
   - {wait: 6s, fault: unsync-drop all, for: 1s}
 quiet: 2s
 expect: {strongest: linearizable}

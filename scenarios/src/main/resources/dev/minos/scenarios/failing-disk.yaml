@@ -1,12 +1,12 @@
 name: failing-disk
-description: The leader's disk is full, then any node's fails now and then - who cannot write ends, and comes back. Needs FUSE and namespaces.
+description: The leader's disk fills up, then a random node's disk fails intermittently; a node that cannot write exits and is restarted. Needs FUSE and namespaces.
 nodes: 5
-# New files are needed often: within those that are there is room, however full the disk is.
+# Forces frequent new files: existing files have preallocated space, even on a full disk.
 node-options: {snapshot-every: 20, segment-bytes: 16384}
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

@@ -1,11 +1,11 @@
 name: groups
-description: Three Raft groups share the keys, each with a leader of its own, while nodes are cut off, killed and cut again.
+description: Three Raft groups, each with its own leader, share the keys while nodes are isolated, killed and partitioned.
 nodes: 5
 node-options: {groups: 3}
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}
@@ -19,7 +19,7 @@ workload:
 warm-up: 2s
 time: 14s
 schedule:
-  # 'leader' is that of the first group; the others lead elsewhere, or not.
+  # 'leader' is the leader of the first group; the other groups may have other leaders.
   - fault: isolate leader
     for: 3s
   - wait: 1s

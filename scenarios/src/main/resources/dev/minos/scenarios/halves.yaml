@@ -1,5 +1,5 @@
 name: halves
-description: The network splits into a majority and a minority that cannot talk to each other.
+description: The network is partitioned into a majority and a minority.
 nodes: 3
 # The same in all scenarios of the suite 'quick', so that they can share a cluster.
 node-options: {election-timeout: 1s..3s}
@@ -8,7 +8,7 @@ workload:
   # Shorter than any fault here, so that no client waits through a whole fault.
   timeout: 1s
   clients:
-    # Each group has clients at every node, and they stay with their node whatever happens to it.
+    # Each group has clients at every node, which stay with their node during faults.
     - count: 6
       rate: 70
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

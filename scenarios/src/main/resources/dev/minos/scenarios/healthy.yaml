@@ -1,5 +1,5 @@
 name: healthy
-description: Nothing is broken; both default and consistent reads must be linearizable.
+description: No faults; both default and consistent reads must be linearizable.
 nodes: 3
 # Long enough that a busy machine causes no election, after which the old leader could serve a stale default read.
 node-options: {election-timeout: 1s..3s}
@@ -8,7 +8,7 @@ workload:
   # A follower lags by milliseconds only: it takes few keys and many stale reads to see that in every run.
   keys: 8
   clients:
-    # Each group has clients at every node, and they stay with their node whatever happens to it.
+    # Each group has clients at every node, which stay with their node during faults.
     - count: 6
       rate: 40
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

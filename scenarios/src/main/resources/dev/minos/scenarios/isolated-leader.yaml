@@ -1,5 +1,5 @@
 name: isolated-leader
-description: The leader is cut from its followers while clients still reach it, until one of its default reads is stale.
+description: The leader is partitioned from its followers while clients still reach it, until one of its default reads is stale.
 nodes: 3
 # A follower starts an election between the two bounds; the old leader steps down after the upper one. In between, its
 # default reads can be stale.
@@ -9,7 +9,7 @@ workload:
   # A client that was redirected to the old leader soon looks for the new one.
   timeout: 1s
   clients:
-    # Each group has clients at every node, and they stay with their node whatever happens to it.
+    # Each group has clients at every node, which stay with their node during faults.
     - count: 6
       rate: 70
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

@@ -1,10 +1,10 @@
 name: kill-all
-description: All nodes are killed at once (a power cut) and started again; what was acknowledged must be there.
+description: All nodes are killed at once and restarted; no acknowledged write may be lost.
 nodes: 5
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

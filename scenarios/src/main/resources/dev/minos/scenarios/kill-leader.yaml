@@ -1,12 +1,12 @@
 name: kill-leader
-description: The leader is killed (SIGKILL) and started again from its disk.
+description: The leader is killed (SIGKILL) and restarted from its disk.
 nodes: 3
 # The same in all scenarios of the suite 'quick', so that they can share a cluster.
 node-options: {election-timeout: 1s..3s}
 workload:
   keys: 30
   clients:
-    # Each group has clients at every node, and they stay with their node whatever happens to it.
+    # Each group has clients at every node, which stay with their node during faults.
     - count: 6
       rate: 60
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

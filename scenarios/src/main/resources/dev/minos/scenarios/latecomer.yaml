@@ -1,5 +1,5 @@
 name: latecomer
-description: All nodes are killed and two come back, write and lose their leader; then the third returns with an older log.
+description: All nodes are killed; two restart, accept writes and lose their leader; then the third returns with an older log.
 nodes: 3
 workload:
   keys: 5
@@ -11,12 +11,12 @@ workload:
 warm-up: 2s
 time: 28s
 plan:
-  # Each makes an election: the log of all holds entries of higher terms than the first one.
+  # Each pause causes an election, so every log holds entries of later terms than the first.
   - 1s +2s pause leader
   - 4s +2s pause leader
   - 8s +1s kill n2,n3
   - 8s +10s kill n1
-  # Who has forgotten its term begins with a low one, and its newer entries look older than those of n1.
+  # A node that lost its term restarts with a low one, so its newer entries look older than those of n1.
   - 17s +6s kill leader
 quiet: 1s
 expect: {strongest: linearizable}

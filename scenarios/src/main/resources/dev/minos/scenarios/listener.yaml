@@ -1,11 +1,11 @@
 name: listener
-description: One node only listens - it holds the data and serves reads, but does not count - while the others are cut and killed.
+description: One node is a learner (listener), which holds the data and serves reads but does not vote, while nodes are partitioned and killed.
 nodes: 5
 node-options: {listeners: n5}
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

@@ -1,5 +1,5 @@
 name: lock
-description: Locks that end with time, some held for too long - a smaller fencing token must never write after a greater one.
+description: Expiring locks, some held for too long; a write with a stale fencing token must be rejected.
 nodes: 5
 workload:
   kind: lock

@@ -1,10 +1,10 @@
 name: lossy-links
-description: Packets between all nodes are lost, repeated, late or damaged, one in twenty. Needs network namespaces.
+description: One packet in twenty between nodes is lost, duplicated, reordered or corrupted. Needs network namespaces.
 nodes: 5
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

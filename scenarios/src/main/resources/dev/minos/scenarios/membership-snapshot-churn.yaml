@@ -1,13 +1,13 @@
 name: membership-snapshot-churn
-description: Nodes come and go while snapshots are taken all the time, so that whoever joins is sent one.
+description: Nodes leave and join while snapshots are taken frequently, so each joining node must install one.
 nodes: 5
 node-options: {snapshot-every: 100, segment-bytes: 16384}
-# Without it nobody was sent a snapshot.
+# The run is inconclusive unless a node installed a snapshot.
 evidence: snapshot installed
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

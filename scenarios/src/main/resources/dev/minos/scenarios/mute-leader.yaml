@@ -1,10 +1,10 @@
 name: mute-leader
-description: Nobody hears the leader, but it still hears everybody.
+description: The leader receives messages from the other nodes but cannot send any.
 nodes: 5
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}
@@ -22,7 +22,7 @@ schedule:
     for: 4s
   - wait: 2s
     fault: cut leader>all
-    # On a busy machine an election takes some seconds.
+    # On a busy machine an election takes several seconds.
     for: 4s
     until: {writes: 50, within: 7s}
   - wait: 2s

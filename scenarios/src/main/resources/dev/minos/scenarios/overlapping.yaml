@@ -1,10 +1,10 @@
 name: overlapping
-description: A node is paused while the leader is cut off, and another one killed while the network splits - faults that overlap.
+description: Overlapping faults. A node is paused while the leader is isolated, and another is killed during a partition.
 nodes: 5
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

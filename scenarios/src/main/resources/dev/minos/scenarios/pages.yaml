@@ -1,5 +1,5 @@
 name: pages
-description: Pages of keys by prefix, in every read mode, must show what was there, nothing that was not, and nothing twice.
+description: Range scans by prefix, in every read mode, must return every existing key once and no other key.
 nodes: 5
 workload:
   kind: pages

@@ -1,12 +1,12 @@
 name: pause-majority
-description: More nodes are stopped (SIGSTOP) than the cluster can do without; nothing goes until they are continued.
+description: A majority of the nodes is paused (SIGSTOP); the cluster is unavailable until they resume.
 nodes: 5
 workload:
   keys: 30
-  # Shorter than any fault here, or every client might wait all through it, and nothing would be asked meanwhile.
+  # Shorter than any fault here, so that no client waits through a whole fault.
   timeout: 1s
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

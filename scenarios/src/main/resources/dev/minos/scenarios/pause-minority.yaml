@@ -1,12 +1,12 @@
 name: pause-minority
-description: As many nodes are stopped (SIGSTOP) as the cluster can do without, then continued.
+description: The largest minority of the nodes is paused (SIGSTOP), then resumed.
 nodes: 5
 workload:
   keys: 30
-  # Shorter than any fault here, or every client might wait all through it, and nothing would be asked meanwhile.
+  # Shorter than any fault here, so that no client waits through a whole fault.
   timeout: 1s
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

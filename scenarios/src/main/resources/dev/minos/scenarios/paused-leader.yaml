@@ -1,5 +1,5 @@
 name: paused-leader
-description: The leader's process is stopped (SIGSTOP) long enough to lose its office, then continued.
+description: The leader is paused (SIGSTOP) until another node is elected, then resumed.
 nodes: 3
 # The same in all scenarios of the suite 'quick', so that they can share a cluster.
 node-options: {election-timeout: 1s..3s}
@@ -8,7 +8,7 @@ workload:
   # Shorter than any fault here, so that no client waits through a whole fault.
   timeout: 1s
   clients:
-    # Each group has clients at every node, and they stay with their node whatever happens to it.
+    # Each group has clients at every node, which stay with their node during faults.
     - count: 6
       rate: 70
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

@@ -1,16 +1,17 @@
 name: ratis-linearizable-read
-description: Nodes that use Ratis' own LINEARIZABLE reads; an isolated leader goes on serving them, so they become stale.
+description: The nodes use Ratis' own LINEARIZABLE reads, which an isolated leader keeps serving, so they become stale.
 nodes: 5
 node-options:
   consistent-reads: ratis
-  # The deposed leader resigns after the upper bound; some follower stands for election near the lower one.
+  # The old leader steps down after the upper bound; a follower starts an election near the lower one.
   election-timeout: 500ms..4s
 workload:
   keys: 5
-  # A client that was sent to the deposed leader shall soon look for the new one.
+  # A client that was redirected to the old leader soon looks for the new one.
   timeout: 1s
   clients:
-    # Few writes, all at the same moment: once one read has been confirmed at a commit index, Ratis answers all others at that index unasked.
+    # Few writes, all at the same time: after one read is confirmed at a commit index, Ratis serves all others at that
+    # index without contacting a quorum.
     - count: 5
       rate: 1
       mix: {write: 1}
@@ -21,7 +22,7 @@ workload:
       rate: 100
       mix: {leader-local-read: 1}
 warm-up: 2s
-# Isolated again and again until a stale consistent read is seen, at most this long.
+# The leader is isolated repeatedly until a stale consistent read is seen, at most this long.
 time: 50s
 until: strongest
 schedule:

@@ -1,12 +1,12 @@
 name: rolling-upgrade
-description: One node after the other is restarted as another build of the program; needs --upgrade-to.
+description: The nodes are restarted one at a time with another build; needs --upgrade-to.
 nodes: 5
-# What a node is started from when it is started again: another build of Minos, or another program of a described system.
+# The build that nodes restart with: another build of Minos, or another program for a system file.
 node-options: {upgrade-to: ''}
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

@@ -1,7 +1,7 @@
 name: set
-description: Sets from which nothing that was added may be lost and in which nothing that was removed may come back.
+description: Sets must not lose an added element or regain a removed one.
 nodes: 5
-# Snapshots, so that nodes come back from one, too.
+# Frequent snapshots, so that nodes also recover from one.
 node-options: {snapshot-every: 300}
 workload:
   kind: set

@@ -1,11 +1,11 @@
 name: slow-disk
-description: The disk under the log is slow, on the leader first and then on every node.
+description: Syncing the log to disk is slow, first on the leader and then on every node.
 nodes: 5
 node-options: {failpoints: true}
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

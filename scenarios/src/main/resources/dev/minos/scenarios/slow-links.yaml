@@ -1,10 +1,10 @@
 name: slow-links
-description: Every message between nodes takes about a tenth of a second longer.
+description: Every message between nodes is delayed by about 100 ms.
 nodes: 5
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

@@ -1,11 +1,11 @@
 name: snapshot-install-crash
-description: A follower falls behind until it is sent a snapshot, and dies in the middle of it.
+description: A follower falls behind until it needs a snapshot, and crashes while installing it.
 nodes: 5
 node-options: {failpoints: true, snapshot-every: 40, segment-bytes: 16384}
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}
@@ -19,7 +19,7 @@ workload:
 warm-up: 2s
 time: 38s
 plan:
-  # So that neither n2 nor n4 leads when it is cut off from the log; long enough for a slow machine to drop that log.
+  # Neither n2 nor n4 may lead while its appends are blocked. The blocks last until even a slow machine compacts the log.
   - '0s +1s transfer n1'
   - '1s +15s block appends n2'
   - '1s +15s block elections n2'

@@ -1,14 +1,14 @@
 name: snapshots
-description: Two of five nodes are down while the others take snapshots and drop their log, so that they must be sent one.
+description: Two of five nodes are down while the others take snapshots and compact their logs, so the two must install a snapshot.
 nodes: 5
-# Snapshots so often, and log files so small, that the log which a killed node lacks is dropped.
+# Frequent snapshots and small log segments, so that the entries a killed node lacks are compacted.
 node-options: {snapshot-every: 20, segment-bytes: 16384}
-# Without it nobody was sent a snapshot.
+# The run is inconclusive unless a node installed a snapshot.
 evidence: snapshot installed
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}
@@ -23,7 +23,7 @@ warm-up: 2s
 time: 18s
 plan:
   - 1s +9s kill n4,n5
-  # A new leader begins a new file, and only whole files are dropped: however slow the machine is, one is.
+  # A new leader starts a new segment, and only whole segments are dropped. This ensures one is, even on a slow machine.
   - 3s +1s transfer n1
   - 6s +1s transfer n2
 quiet: 1s

@@ -1,5 +1,5 @@
 name: soak
-description: Faults of many kinds, one after the other, until it is stopped (Ctrl-C, or --time 8h); judged while it goes on.
+description: Many kinds of faults in sequence, until stopped (Ctrl-C, or --time 8h); checked during the run.
 nodes: 5
 node-options: {snapshot-every: 5000}
 workload:

@@ -1,11 +1,11 @@
 name: spare
-description: A spare node is added while the cluster is broken; another leaves and comes back.
+description: A spare node is added while the leader is isolated, then leaves and rejoins.
 nodes: 4
 node-options: {spares: 1, snapshot-every: 300}
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients of the spare one are refused until it is there.
+    # Each group has a client at every node. The spare node rejects its clients until it has joined.
     - count: 4
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}
@@ -19,7 +19,7 @@ workload:
 warm-up: 2s
 time: 20s
 schedule:
-  # Longer than what is left after one round: a member cannot be added once more.
+  # Longer than the time left after one round, because a member cannot be added twice.
   - faults: [add n4, isolate leader]
     for: 6s
   - wait: 1s

@@ -1,11 +1,11 @@
-# Which scenarios belong together. Every name is a file in this directory. Consecutive scenarios with the same
+# The suites. Every scenario name is a file in this directory. Consecutive scenarios with the same
 # nodes and node options can share a cluster, so the order decides how long a suite takes.
 suites:
   - name: quick
-    description: A first look in about a minute - five ways to break a cluster, three read modes judged side by side.
+    description: A first look in about a minute. Five scenarios, with three read modes checked side by side.
     scenarios: [healthy, isolated-leader, paused-leader, kill-leader, halves]
   - name: standard
-    description: For CI, 15 to 20 minutes - partitions, kills, pauses, restarts, members, snapshots, disks, links, overlaps, and five more workloads.
+    description: For CI, 15 to 20 minutes. Partitions, kills, pauses, restarts, membership, snapshots, disk, link and overlapping faults, and five more workloads.
     scenarios:
       # On one cluster of three nodes.
       - healthy
@@ -44,10 +44,10 @@ suites:
       - watch
       - pages
   - name: workloads
-    description: What else than registers a store is used as - counters, sets, locks, watches, pages - under faults.
+    description: Counters, sets, locks, watches and range scans under faults.
     scenarios: [counter, set, lock, watch, pages]
   - name: raft
-    description: Faults that know of Raft - leadership, membership, snapshots, single kinds of messages - on Minos' own nodes.
+    description: Raft-specific faults (leadership, membership, snapshots, individual message types) on Minos' own nodes.
     scenarios:
       - transfer
       - membership
@@ -60,20 +60,20 @@ suites:
       - late-answers
       - slow-disk
   - name: findings
-    description: Faults of other people's software that Minos shows; each is expected to show.
+    description: Bugs that Minos found in other software; each scenario expects its violation.
     scenarios: [ratis-linearizable-read]
   - name: machine
-    description: What needs more of the machine than processes - disks that lose power, wrong clocks, bad packets; see 'minos list faults'.
+    description: Power loss, clock skew and packet faults, which need support from the machine; see 'minos list faults'.
     scenarios: [unsync-drop, unsync-drop-all, torn-write, failing-disk, failed-fsync, clock-skew, lossy-links]
   - name: drawn
-    description: Faults in an order that the seed draws - another one with every seed.
+    description: Faults in a random order, different for every seed.
     scenarios: [swizzle, swarm]
   - name: upgrade
-    description: Two builds in one cluster - give the other one with --upgrade-to.
+    description: Two builds in one cluster; name the second with --upgrade-to.
     scenarios: [rolling-upgrade]
   - name: soak
-    description: Until it is stopped, judged while it goes on, in bounded memory.
+    description: Runs until stopped, and is checked during the run in bounded memory.
     scenarios: [soak]
   - name: nightly
-    description: Hours (3h, or --time) of scenarios that are drawn from the seed - clusters, clients, settings, faults that overlap.
+    description: Hours (3h, or --time) of scenarios generated from the seed, with random clusters, clients, settings and overlapping faults.
     scenarios: []

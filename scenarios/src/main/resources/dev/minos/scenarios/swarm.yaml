@@ -1,11 +1,11 @@
 name: swarm
-description: The seed draws a part of many faults, each in a rhythm of its own - another mix with every seed.
+description: A random subset of many faults, each with its own timing; every seed gives a different mix.
 nodes: 5
 workload:
   keys: 30
   timeout: 1s
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

@@ -1,10 +1,10 @@
 name: swizzle
-description: Links are cut one by one, in one order, and heal one by one in another.
+description: Links are cut one by one, then healed one by one in a different order.
 nodes: 5
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

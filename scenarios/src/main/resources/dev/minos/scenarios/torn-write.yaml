@@ -1,10 +1,10 @@
 name: torn-write
-description: The power of the leader fails amid an fsync of its log, then of any node - half a page is on the disk. Needs FUSE and namespaces.
+description: The leader, then a random node, loses power during an fsync of its log, which leaves half a page on disk. Needs FUSE and namespaces.
 nodes: 5
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

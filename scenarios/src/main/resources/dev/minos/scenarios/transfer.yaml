@@ -1,10 +1,10 @@
 name: transfer
-description: The leadership is handed from one node to the next, in the middle of everything.
+description: Leadership is transferred from node to node under load.
 nodes: 5
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}
@@ -18,7 +18,7 @@ workload:
 warm-up: 2s
 time: 16s
 schedule:
-  # So long that something must be served by the new leader.
+  # Long enough that the new leader must serve requests.
   - fault: transfer followers
     for: 3s
   - wait: 500ms

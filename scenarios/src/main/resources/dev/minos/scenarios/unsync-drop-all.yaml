@@ -1,10 +1,10 @@
 name: unsync-drop-all
-description: The power of all nodes fails at once; what was acknowledged must be on their disks. Needs FUSE and namespaces.
+description: All nodes lose power at once; every acknowledged write must be on their disks. Needs FUSE and namespaces.
 nodes: 5
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}
@@ -18,7 +18,7 @@ workload:
 warm-up: 2s
 time: 12s
 plan:
-  # Slow fsyncs first: the more of them are under way, the more there is to lose.
+  # Slow fsyncs first, so that more data is unsynced when the power fails.
   - '2s +4s slow-fsync all 50ms'
   - '5s +1s unsync-drop all'
 quiet: 1s

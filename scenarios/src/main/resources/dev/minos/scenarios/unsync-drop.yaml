@@ -1,10 +1,10 @@
 name: unsync-drop
-description: The power of the leader fails, then of any node - each loses what it had not fsynced. Needs FUSE and namespaces.
+description: The leader, then a random node, loses power and with it all data that was not fsynced. Needs FUSE and namespaces.
 nodes: 5
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

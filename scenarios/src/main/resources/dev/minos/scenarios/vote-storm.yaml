@@ -1,11 +1,11 @@
 name: vote-storm
-description: Nobody hears the leader, so everybody stands for election at once, while votes come late or are lost.
+description: The followers stop receiving appends and all become candidates at once, while votes are delayed or lost.
 nodes: 5
 node-options: {failpoints: true}
 workload:
   keys: 30
   clients:
-    # One of each at every node: clients go on talking to their node whatever happens to it.
+    # Each group has a client at every node, which stays with its node during faults.
     - count: 5
       rate: 100
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}

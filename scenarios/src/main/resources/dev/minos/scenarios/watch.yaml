@@ -1,7 +1,7 @@
 name: watch
-description: Watches that go on at other nodes, across leaders and snapshots, must tell every change once and in order.
+description: Watches that resume at other nodes, across leader changes and snapshots, must deliver every change once and in order.
 nodes: 5
-# A killed node comes back to a log that is gone, and gets a snapshot; its watchers go on all the same.
+# A killed node finds the log compacted and installs a snapshot; its watchers must still resume.
 node-options: {snapshot-every: 200}
 workload:
   kind: watch

@@ -80,7 +80,7 @@ final class BenchIT {
         String said = bench(List.of("testbed", "--clients", "2", "--time", "1s", "--warm-up", "500ms"));
         Matcher figures = Pattern.compile(
                         "(?s) *2 clients: (\\d+) op/s recorded, (\\d+) op/s by the bare generator \\(\\d+ %\\)\\n"
-                                + " *judging (\\d+) operations took .* \\(.*consistent linearizable.*\\)\\n")
+                                + " *checking (\\d+) operations took .* \\(.*consistent linearizable.*\\)\\n")
                 .matcher(said);
         assertTrue(figures.matches(), said);
         for (int i = 1; i <= figures.groupCount(); i++) {
@@ -92,7 +92,7 @@ final class BenchIT {
     void aRestartUnderLoadIsComparedWithTheStartOfALoneNode() throws IOException {
         String said = bench(List.of("testbed", "--parts", "restart"));
         String row =
-                "\\| kill-leader: slowest restart \\| [\\d.]+ s \\| start of a lone node: [\\d.]+ s \\| [\\d.]+ \\|.*";
+                "\\| kill-leader: slowest restart \\| [\\d.]+ s \\| start of a single node: [\\d.]+ s \\| [\\d.]+ \\|.*";
         assertTrue(said.lines().anyMatch(line -> line.matches(row)), said);
     }
 

@@ -281,7 +281,7 @@ class CheckCommandTest {
     void emptyFileProvesNothing() throws IOException {
         Files.createFile(history);
         assertEquals(2, check(history.toString()));
-        assertTrue(out.toString().contains("nothing to judge"), out.toString());
+        assertTrue(out.toString().contains("nothing to check"), out.toString());
     }
 
     @Test

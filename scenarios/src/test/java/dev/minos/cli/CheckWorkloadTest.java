@@ -37,14 +37,14 @@ final class CheckWorkloadTest {
         assertTrue(out.toString().contains("watch  VIOLATED"), out.toString());
         assertTrue(
                 out.toString()
-                        .contains("was never told of the put of w.5 = v5 (version 6), but of version 7 behind it"),
+                        .contains("never received the put of w.5 = v5 (version 6), but received the later version 7"),
                 out.toString());
     }
 
     @Test
     void aWatchThatToldNextToNothingIsUnknown() throws IOException {
         assertEquals(2, check("watch", "{\"watch\":\"kept\"}", watched(3, -1)));
-        assertTrue(out.toString().contains("watchers were told of 3 changes"), out.toString());
+        assertTrue(out.toString().contains("watchers received 3 changes"), out.toString());
     }
 
     @Test

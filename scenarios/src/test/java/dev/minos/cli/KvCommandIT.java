@@ -79,7 +79,7 @@ final class KvCommandIT {
     @Test
     void keysAreWrittenComparedAndListed() {
         client.write(Write.put(Bytes.of("s/bytes"), Bytes.of(new byte[] {-1, 0})));
-        String mismatch = "1 minos: Not done: the key holds 'other', version N.\n";
+        String mismatch = "1 minos: Not applied: the key holds 'other', version N.\n";
 
         assertMatches(
                 "0 \\{\"done\":true,\"version\":\\d+,\"existed\":false}\n",
@@ -108,10 +108,10 @@ final class KvCommandIT {
     @Test
     void aWrongLevelAndAnUnreachableNodeHaveTheirExitCodes() {
         assertEquals(
-                "64 minos: --level: there is no level 'strong': consistent, default or stale.\n",
+                "64 minos: --level: unknown level 'strong': expected consistent, default or stale.\n",
                 kv("get", "a", "--level", "strong"));
         assertMatches(
-                "3 minos: Reading a was not answered in time; .*\n",
+                "3 minos: Reading a timed out; .*\n",
                 withoutNode("get", "a", "--endpoint", "127.0.0.1:1", "--timeout", "300ms"));
     }
 
@@ -182,8 +182,7 @@ final class KvCommandIT {
         String exported = kv("export", "x/").substring(2);
         client.write(Write.put("x/leased", "v").withLease(client.grantLease(Duration.ofHours(1), null)));
         assertEquals(
-                "0 " + exported + "minos: Keys left out because they are attached to a lease: 1.\n",
-                kv("export", "x/"));
+                "0 " + exported + "minos: Keys skipped because they are attached to a lease: 1.\n", kv("export", "x/"));
         client.deletePrefix("x/");
         String more =
                 "{'key':'x/old','value':'','expires':'2001-01-01T00:00:00Z'}\r\n\r\n{'key':'x/2','value':'a'}\n{'key':'x/2','value':'b'}";

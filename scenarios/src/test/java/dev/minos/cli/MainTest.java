@@ -27,7 +27,7 @@ final class MainTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "                     | Say what to do",
+                "                     | Name a command",
                 "rnu                  | rnu",
                 "run --sed 4          | There is no option '--sed'; did you mean '--seed'?",
                 "run --seed soon      | 'soon' is not a long",
@@ -50,7 +50,7 @@ final class MainTest {
                 "list fauls           | did you mean 'faults'?",
                 "init                 | system or scenario",
                 "init system /no/such | There is no directory /no.",
-                "replay /             | / is not the directory of one run.",
+                "replay /             | / is not the directory of a single run.",
             })
     void wrongUsageIsOneSentence(String arguments, String part) {
         assertEquals(ExitCode.USAGE, run(arguments == null ? "" : arguments));
@@ -68,7 +68,7 @@ final class MainTest {
         Files.writeString(file, "name: mine\nnoods: 3\n");
         assertEquals(ExitCode.UNREADABLE_INPUT, run("run " + file));
         assertEquals(
-                "minos: " + file + ":2: There is no 'noods' here. Did you mean 'nodes'?",
+                "minos: " + file + ":2: Unknown key 'noods'. Did you mean 'nodes'?",
                 err.toString().strip());
     }
 

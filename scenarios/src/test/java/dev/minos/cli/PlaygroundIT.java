@@ -180,15 +180,15 @@ final class PlaygroundIT {
                 "code 3",
                 "minos: There is no fault 'frobnicate'. Known: partition, isolate, …",
                 "code 64",
-                "minos: There is no fault 9 in force.",
+                "minos: There is no active fault 9.",
                 "code 64",
                 "healed: kill n2",
-                "Nothing is broken.",
+                "No fault is active.",
                 "node …",
                 "n1 …",
                 "n2 …",
                 "n3 …",
-                "minos: A cluster runs already; …",
+                "minos: A cluster is already running; …",
                 "code 3",
                 "The cluster is down.",
                 "");
@@ -212,9 +212,10 @@ final class PlaygroundIT {
                 "the nodes and their guard to end",
                 Duration.ofSeconds(30),
                 () -> processesOf(directory).isEmpty());
-        assertEquals("No cluster runs.\n", shell.run("./minos cluster down").text());
+        assertEquals(
+                "No cluster is running.\n", shell.run("./minos cluster down").text());
         Shell.Said said = shell.run("./minos kv get a --endpoint n1; ./minos fault heal");
-        assertTrue(said.text().contains("There is no node n1: no cluster runs."), said.text());
+        assertTrue(said.text().contains("There is no node n1: no cluster is running."), said.text());
         assertEquals(3, said.code(), said.text());
         // The next one clears away what the killed one could not.
         assertEquals("", failure(shell.run("./minos cluster up --background --nodes 1")));

@@ -146,7 +146,7 @@ final class RunIT {
         assertEquals(
                 verdict.at("/saturation/saturated").asBoolean()
                         || second.at("/saturation/saturated").asBoolean(),
-                output().contains("the latencies are not the store's"),
+                output().contains("latencies reflect the machine, not the store"),
                 this::output);
         assertGone();
     }
@@ -194,7 +194,7 @@ final class RunIT {
         assertEquals("violated", verdict.at("/modes/default/verdict").asText());
         assertEquals(
                 "linearizable", verdict.at("/online/modes/consistent/verdict").asText());
-        assertTrue(verdict.path("sentence").asText().contains("It was ended"), verdict::toString);
+        assertTrue(verdict.path("sentence").asText().contains("The run was stopped after"), verdict::toString);
         JsonNode measures = verdict.at("/modes/default/measures");
         assertTrue(measures.at("/delta/atLeastMillis").asDouble() > 0, verdict::toString);
         assertTrue(measures.at("/versions/atLeast").asInt() > 1, verdict::toString);

@@ -67,7 +67,7 @@ class ServeCommandTest {
                 minos("serve", "--out", directory.resolve("none").toString()));
         assertTrue(err.toString().contains("There is no directory"), err::toString);
         assertEquals(ExitCode.USAGE, minos("serve", "--port", "70000", "--out", directory.toString()));
-        assertTrue(err.toString().contains("There is no port 70000."), err::toString);
+        assertTrue(err.toString().contains("70000 is not a valid port."), err::toString);
     }
 
     @Test

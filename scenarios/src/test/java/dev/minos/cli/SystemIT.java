@@ -146,7 +146,7 @@ final class SystemIT {
             String description = file("driven.yaml", endpoints + REQUESTS);
             try (CommandProcess broken = run(description)) {
                 assertEquals(ExitCode.USAGE, broken.exitCode(), broken::output);
-                assertTrue(broken.output().contains("only driven"), broken::output);
+                assertTrue(broken.output().contains("is an external cluster"), broken::output);
             }
             // What the first run has written is not what the second one reads.
             for (int i = 0; i < 2; i++) {

@@ -79,7 +79,7 @@ final class WorkloadIT {
         }
         assertTrue(junit.contains("name=\"fencing\""), junit);
         String page = Files.readString(latest.resolve("report.html"));
-        assertTrue(page.contains("kept its promise in all"), "the page tells of promises");
+        assertTrue(page.contains("the guarantee holds for all"), "the page reports guarantees");
     }
 
     private static void judgedAgain(Path run) throws IOException {

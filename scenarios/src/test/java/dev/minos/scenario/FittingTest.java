@@ -50,7 +50,7 @@ final class FittingTest {
     @Test
     void whatMinosNodesGetWrongIsNotExpectedOfOthers() {
         Fitting.Fitted fitted = withAll("election-timeout").of(SCENARIO);
-        assertEquals(List.of("the expectation that default reads are wrong"), fitted.leftOut());
+        assertEquals(List.of("the expected violation in default reads"), fitted.leftOut());
         assertEquals(Expectation.ANY, fitted.scenario().expected("default"));
         assertEquals(SCENARIO.workload(), fitted.scenario().workload());
     }
@@ -143,7 +143,7 @@ final class FittingTest {
         Fitting.Fitted fitted = with(Set.of("default"), "election-timeout").of(SCENARIO);
         assertEquals(
                 Map.of("default", Expectation.LINEARIZABLE), fitted.scenario().expectations());
-        assertTrue(fitted.leftOut().contains("comparing the replicas in the end"), fitted::toString);
+        assertTrue(fitted.leftOut().contains("the final comparison of replicas"), fitted::toString);
         Fitting stale = with(Set.of("stale"));
         assertThrows(Fitting.UnfitException.class, () -> stale.of(SCENARIO));
     }

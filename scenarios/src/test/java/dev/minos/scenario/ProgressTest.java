@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 class ProgressTest {
@@ -39,19 +40,46 @@ class ProgressTest {
     void onATerminalOneLineIsWrittenOverAndIsGoneAtTheEnd() throws InterruptedException {
         try (Progress progress = start(true)) {
             await("leader n2 term 7  starting");
-            state.enter("warming up");
-            await("warming up");
+            state.enter("warm-up");
+            await("warm-up");
         }
         assertFalse(out.toString().contains("\n"), out::toString);
         assertTrue(out.toString().endsWith("\r\u001b[K"), out::toString);
     }
 
     @Test
+    void noLeaderIsReportedOnlyAfterOneWasSeen() throws InterruptedException {
+        AtomicReference<Optional<NodeStatus>> leader = new AtomicReference<>(Optional.empty());
+        try (Progress progress = Progress.start(
+                Catalogue.scenario("healthy").orElseThrow(),
+                state,
+                new ProgressSources(leader::get, () -> null, () -> null),
+                new Progress.Display(new PrintWriter(out, true), false))) {
+            await("op/s  starting");
+            leader.set(Optional.of(LEADER));
+            state.enter("warm-up");
+            await("leader n2 term 7  warm-up");
+            leader.set(Optional.empty());
+            state.enter("running");
+            await("no leader  running");
+        }
+    }
+
+    @Test
+    void theTimeLeftIsBlankOnceThePlannedTimeHasPassed() {
+        Duration planned = Duration.ofSeconds(8);
+        assertEquals(",   1 s left", Progress.timeLeft(planned, 7));
+        assertEquals(" ".repeat(12), Progress.timeLeft(planned, 8));
+        assertEquals(" ".repeat(12), Progress.timeLeft(planned, 20));
+        assertEquals("", Progress.timeLeft(Timing.ENDLESS, 20));
+    }
+
+    @Test
     void elsewhereThereIsALineForEachThingThatChanges() throws InterruptedException {
         try (Progress progress = start(false)) {
             await("starting");
-            state.enter("warming up");
-            await("warming up");
+            state.enter("warm-up");
+            await("warm-up");
         }
         assertEquals(2, out.toString().lines().count(), out::toString);
         assertFalse(out.toString().contains("\u001b"), out::toString);

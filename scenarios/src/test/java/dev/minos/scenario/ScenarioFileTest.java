@@ -86,7 +86,7 @@ final class ScenarioFileTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "true    | f.yaml:16: There is no violation to stop at: nothing is expected of any mode.",
+                "true    | f.yaml:16: There is no violation to stop at: every mode has the expectation 'any'.",
                 "defualt | f.yaml:16: No client reads in mode 'defualt'. Did you mean 'default'?"
             })
     void modesThatCannotEndTheRunAreMistakes(String stop, String sentence) {
@@ -100,28 +100,26 @@ final class ScenarioFileTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "nodes: 3           | noods: 3           | f.yaml:3: There is no 'noods' here. Did you mean 'nodes'?",
+                "nodes: 3           | noods: 3           | f.yaml:3: Unknown key 'noods'. Did you mean 'nodes'?",
                 "nodes: 3           | nodes: many        | f.yaml:3: 'nodes' is 'many', expected a whole number.",
                 "nodes: 3           | endless: often     | f.yaml:3: 'endless' is 'often', expected true or false.",
-                "nodes: 3           | recover-within: 0s | f.yaml:3: 'recover-within' must be more than nothing.",
+                "nodes: 3           | recover-within: 0s | f.yaml:3: 'recover-within' must be greater than zero.",
                 "nodes: 3           | nodes: 0           | f.yaml:3: 'nodes' is 0, expected at least 1.",
-                "name: mine         | name: My Scenario  | f.yaml:1: 'My Scenario' is no name: use small letters, digits"
+                "name: mine         | name: My Scenario  | f.yaml:1: 'My Scenario' is not a valid name: use lower-case letters, digits"
                         + " and dashes.",
                 "write: 3           | wirte: 3           | f.yaml:9: There is no operation 'wirte'. Did you mean 'write'?",
                 "default-read: 1    | defualt-read: 1    | f.yaml:9: There is no operation 'defualt-read'. Did you mean"
                         + " 'default-read'?",
-                "'{write: 3, default-read: 1}' | '{}'     | f.yaml:9: These clients do nothing: name operations, such as"
+                "'{write: 3, default-read: 1}' | '{}'     | f.yaml:9: These clients have no operations: add some, such as"
                         + " 'write: 1'.",
                 "time: 10s          | time: 10           | f.yaml:10: 'time' is '10', expected a time such as 500ms, 30s"
                         + " or 5m.",
-                "time: 10s          | time: 2s           | f.yaml:10: 'time' is 2s, and the schedule takes 2500ms: its end"
-                        + " would never come.",
-                "time: 10s          | time: 0s           | f.yaml:10: 'time' must be more than nothing.",
+                "time: 10s          | time: 2s           | f.yaml:10: 'time' is 2s, but the schedule takes 2500ms and would not finish.",
+                "time: 10s          | time: 0s           | f.yaml:10: 'time' must be greater than zero.",
                 "default: any       | default: anny      | f.yaml:15: There is no expectation 'anny'. Did you mean 'any'?",
                 "default: any       | defautl: any       | f.yaml:15: No client reads in mode 'defautl'. Did you mean"
                         + " 'default'?",
-                "'{default: any}'   | '{}'               | f.yaml:15: Say what is expected of 'default' (any, if"
-                        + " nothing).",
+                "'{default: any}'   | '{}'               | f.yaml:15: Give an expectation for 'default' ('any' for none).",
             })
     void mistakesAreToldWithLineAndSuggestion(String right, String wrong, String sentence) {
         assertTrue(GOOD.contains(right), right);
@@ -146,7 +144,7 @@ final class ScenarioFileTest {
         FileMistakeException e = assertThrows(
                 FileMistakeException.class,
                 () -> ScenarioFile.parse("f.yaml", GOOD.replace("isolate leader", "cut n1>n9")));
-        assertEquals("f.yaml:13: 'cut n1>n9' means n9, and the nodes are n1 to n3.", e.getMessage());
+        assertEquals("f.yaml:13: 'cut n1>n9' refers to n9, but the nodes are n1 to n3.", e.getMessage());
         ScenarioFile.parse("f.yaml", GOOD.replace("isolate leader", "flip-bit n3 raft/n9/**"));
     }
 
@@ -155,10 +153,10 @@ final class ScenarioFileTest {
             delimiter = '|',
             value = {
                 "isolat leader        | There is no fault 'isolat'. Did you mean 'isolate'?",
-                "isolate leadr        | 'isolate leadr' means leadr, and the nodes are n1 to n3. Did you mean 'leader'?",
-                "partition halvs      | 'partition halvs' means halvs, and the nodes are n1 to n3. Did you mean 'halves'?",
-                "slow n3              | This is no fault: 'slow n3': a duration is written 250ms, 1.5s or 2m, not 'n3'.",
-                "pause minority-third | 'pause minority-third' can never be done to 3 nodes: 3 nodes are too few.",
+                "isolate leadr        | 'isolate leadr' refers to leadr, but the nodes are n1 to n3. Did you mean 'leader'?",
+                "partition halvs      | 'partition halvs' refers to halvs, but the nodes are n1 to n3. Did you mean 'halves'?",
+                "slow n3              | Invalid fault: 'slow n3': expected a duration such as 250ms, 1.5s or 2m, not 'n3'.",
+                "pause minority-third | 'pause minority-third' cannot be applied to 3 nodes: 3 nodes are too few.",
             })
     void aFaultThatCannotBeIsTold(String wrong, String sentence) {
         assertMistake("f.yaml:13: " + sentence, GOOD.replace("isolate leader", wrong));
@@ -186,7 +184,7 @@ final class ScenarioFileTest {
                 "snapshot-every: often    | Invalid value for option '--snapshot-every': 'often' is not a long.",
                 "spares: 3                | The node option 'spares' is 3, expected less than the 3 nodes.",
                 "failpoints: yes          | 'failpoints' is 'yes', expected true or false.",
-                "listeners: n4            | --listeners: there is no 'n4' among the peers [n1, n2, n3].",
+                "listeners: n4            | --listeners: 'n4' is not among the peers [n1, n2, n3].",
                 "data: elsewhere          | option '--data' (DIR) should be specified only once.",
             })
     void aNodeOptionThatNoNodeStartsWithIsTold(String option, String sentence, @TempDir Path directory)
@@ -224,7 +222,7 @@ final class ScenarioFileTest {
         FileMistakeException e = assertThrows(
                 FileMistakeException.class, () -> ScenarioFile.parse("f.yaml", GOOD.replace("name: mine", "name: [")));
         assertTrue(String.valueOf(e.getMessage()).startsWith("f.yaml:"), e.getMessage());
-        assertTrue(String.valueOf(e.getMessage()).contains("This is not YAML: "), e.getMessage());
+        assertTrue(String.valueOf(e.getMessage()).contains("Invalid YAML: "), e.getMessage());
     }
 
     @Test
@@ -252,12 +250,12 @@ final class ScenarioFileTest {
         FileMistakeException e = assertThrows(
                 FileMistakeException.class,
                 () -> ScenarioFile.parse("f.yaml", planned.replace("+2s isolate", "2s isolate")));
-        assertTrue(String.valueOf(e.getMessage()).startsWith("f.yaml:11: This is no plan: "), e.getMessage());
+        assertTrue(String.valueOf(e.getMessage()).startsWith("f.yaml:11: Invalid plan: "), e.getMessage());
         assertMistake(
-                "f.yaml:10: 'time' is 4s, and the plan takes 5s: its end would never come.",
+                "f.yaml:10: 'time' is 4s, but the plan takes 5s and would not finish.",
                 planned.replace("time: 10s", "time: 4s"));
         assertMistake(
-                "f.yaml:13: 'until' ends a 'schedule' early; a 'plan' is followed to its end.",
+                "f.yaml:13: 'until' applies only to a 'schedule'; a 'plan' always runs to its end.",
                 planned + "until: default\n");
     }
 
@@ -283,9 +281,9 @@ final class ScenarioFileTest {
             value = {
                 "pattern: swarn, rest: 1s, hold: 1s   | There is no pattern 'swarn'. Did you mean 'swarm'?",
                 "pattern: swarm, hold: 1s             | 'rest' is missing.",
-                "pattern: swarm, rest: 1s, hold: 0s   | 'hold' must be more than nothing.",
-                "hold: 1s                             | 'hold' belongs to a 'pattern', and there is none.",
-                "pattern: swizzle, rest: 2s, hold: 2s | 'for' is too short: not one round of this pattern fits into it."
+                "pattern: swarm, rest: 1s, hold: 0s   | 'hold' must be greater than zero.",
+                "hold: 1s                             | 'hold' requires a 'pattern'.",
+                "pattern: swizzle, rest: 2s, hold: 2s | 'for' is too short for one round of this pattern."
             })
     void aPatternThatCannotBeDrawnIsTold(String keys, String sentence) {
         FileMistakeException e =
@@ -360,17 +358,16 @@ final class ScenarioFileTest {
                         + " leader-local-read, node-local-read.",
                 "kind: set           | ad: 1    | default: any | f.yaml:10: There is no operation 'ad' in the workload"
                         + " 'set'. Did you mean 'add'?",
-                "'kind: set\n  ttl: 1s' | add: 1 | default: any | f.yaml:6: There is no 'ttl' here. Known: kind, keys, timeout,"
+                "'kind: set\n  ttl: 1s' | add: 1 | default: any | f.yaml:6: Unknown key 'ttl'. Known: kind, keys, timeout,"
                         + " clients.",
-                "'kind: pages\n  limit: 2000' | write: 1 | default: any | f.yaml:6: 'limit' is 2000, a page has at most"
+                "'kind: pages\n  limit: 2000' | write: 1 | default: any | f.yaml:6: 'limit' is 2000, but a range scan returns at most"
                         + " 1000 keys.",
-                "'kind: lock\n  ttl: 0s' | hold: 1 | default: any | f.yaml:6: 'ttl' must be a millisecond at least.",
-                "kind: set           | add: 1   | default: linearizable | f.yaml:16: 'default' is no promise of that kind:"
-                        + " say kept, violation, any.",
-                "kind: counter       | add: 1   | default: kept | f.yaml:16: 'default' is no promise of that kind: say"
+                "'kind: lock\n  ttl: 0s' | hold: 1 | default: any | f.yaml:6: 'ttl' must be at least 1ms.",
+                "kind: set           | add: 1   | default: linearizable | f.yaml:16: This expectation does not apply to 'default':"
+                        + " use kept, violation, any.",
+                "kind: counter       | add: 1   | default: kept | f.yaml:16: This expectation does not apply to 'default': use"
                         + " linearizable, violation, any.",
-                "kind: lock          | hold: 1  | default: any | f.yaml:16: Say what is expected of 'fencing' (any, if"
-                        + " nothing).",
+                "kind: lock          | hold: 1  | default: any | f.yaml:16: Give an expectation for 'fencing' ('any' for none).",
             })
     void mistakesInAWorkloadAreTold(String kind, String operation, String expect, String sentence) {
         String text = GOOD.replace("workload:", "workload:\n  " + kind.replace("\\n", "\n"))
@@ -388,7 +385,7 @@ final class ScenarioFileTest {
             FileMistakeException e = assertThrows(FileMistakeException.class, () -> ScenarioFile.parse("f.yaml", text));
             assertEquals(
                     "f.yaml:17: '" + line.split(":")[0]
-                            + "' is for the workload 'registers'; 'counter' is judged when the" + " run is over.",
+                            + "' applies only to the workload 'registers'; 'counter' is checked after the run.",
                     e.getMessage());
         }
     }
@@ -399,12 +396,12 @@ final class ScenarioFileTest {
                 .replace("write: 3, default-read: 1", "write: 3, watch: 1")
                 .replace("default: any", "watch: kept");
         FileMistakeException e = assertThrows(FileMistakeException.class, () -> ScenarioFile.parse("f.yaml", text));
-        assertEquals("f.yaml:10: A client that watches does nothing else.", e.getMessage());
+        assertEquals("f.yaml:10: A client that watches cannot have other operations.", e.getMessage());
         String groups = text.replace(", watch: 1", "") + "node-options: {groups: 3}";
         FileMistakeException several =
                 assertThrows(FileMistakeException.class, () -> ScenarioFile.parse("f.yaml", groups));
         assertEquals(
-                "f.yaml:17: The workload 'watch' is judged by one log of all changes; with 'groups' there are several.",
+                "f.yaml:17: The workload 'watch' is checked against a single log of changes, but 'groups' creates several.",
                 several.getMessage());
     }
 

@@ -34,7 +34,7 @@ final class BuildTest {
         assertTrue(empty.startsWith("There is no build of Minos in "), empty);
         String gone = assertThrows(IllegalArgumentException.class, () -> Build.at("gone.jar"))
                 .getMessage();
-        assertEquals("There is no gone.jar to start nodes from.", gone);
+        assertEquals("Cannot start nodes from gone.jar: it does not exist.", gone);
     }
 
     private static String classPath(Path place) {

@@ -193,7 +193,7 @@ class MinosSystemIT {
                 idle.close();
                 FaultLog.Entry last = entries.get(entries.size() - 1);
                 assertEquals(FaultLog.Phase.FAILED, last.phase());
-                assertEquals("the rule was in force and nothing met it", last.reason());
+                assertEquals("the rule was active but never hit", last.reason());
 
                 Injection crash = injector.inject(Fault.parse("crash log-sync followers"));
                 assertTrue(crash.isInstalled(), entries.toString());

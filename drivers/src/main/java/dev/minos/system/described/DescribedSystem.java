@@ -84,8 +84,7 @@ public final class DescribedSystem extends ProcessSystem implements Probeable {
             throws IOException {
         super(nodes, description.ports(), directory, seed, rig);
         this.description = description;
-        this.launch =
-                Objects.requireNonNull(description.launch(), "a system that is only driven has no nodes to start");
+        this.launch = Objects.requireNonNull(description.launch(), "an external cluster has no nodes to start");
         this.statuses = new DescribedStatus(description.api());
         String upgrade = nodeOptions.get(SystemFactory.UPGRADE_OPTION);
         Placeholders placeholders = new Placeholders(launch, wiring(), nodes);
@@ -189,11 +188,11 @@ public final class DescribedSystem extends ProcessSystem implements Probeable {
                     return;
                 }
                 next = redirect == null ? home : redirect;
-                last = "answered "
+                last = "responded "
                         + Excerpt.ofResponse(answer.status(), answer.body().strip());
             } catch (IOException e) {
                 next = home;
-                last = "did not answer: " + HttpExchange.reason(e);
+                last = "did not respond: " + HttpExchange.reason(e);
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         } while (System.nanoTime() < deadline

@@ -75,7 +75,7 @@ public final class DrivenSystem implements SystemUnderTest, Cluster, Network, Pr
         long deadline = System.nanoTime() + patience.toNanos();
         while (!isReady()) {
             if (System.nanoTime() > deadline) {
-                throw new IOException("The cluster does not serve: " + states() + "." + statuses.explain(nodes()));
+                throw new IOException("The cluster is not ready: " + states() + "." + statuses.explain(nodes()));
             }
             statuses.requireFit(nodes());
             if (Thread.interrupted()) {
@@ -250,7 +250,7 @@ public final class DrivenSystem implements SystemUnderTest, Cluster, Network, Pr
     }
 
     private static UnsupportedOperationException notOurs() {
-        return new UnsupportedOperationException("this cluster is only driven; its nodes are not ours to break");
+        return new UnsupportedOperationException("faults cannot be injected into an external cluster");
     }
 
     /** It goes on, without what the run has written, if that can be had. */

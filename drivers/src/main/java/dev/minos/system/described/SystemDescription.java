@@ -102,7 +102,7 @@ public final class SystemDescription {
         }
         String program = launch.program();
         if (Tools.find(program).isEmpty() && !Files.isExecutable(Path.of(program))) {
-            return "There is no program '" + program + "' on this machine, which " + name + " needs."
+            return "The program '" + program + "', which " + name + " needs, is not installed on this machine."
                     + (program.contains(" ") ? " Write 'command' as a list, one entry for each argument." : "");
         }
         if (!launch.requires().isEmpty()) {

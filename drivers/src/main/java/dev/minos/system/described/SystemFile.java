@@ -55,7 +55,8 @@ public final class SystemFile {
         YamlMap yaml = YamlMap.parse(file, text).allowing(KEYS);
         String name = yaml.text("name");
         if (!name.matches("[a-z0-9][a-z0-9-]*")) {
-            throw yaml.mistake("name", "'" + name + "' is no name: use small letters, digits and dashes.");
+            throw yaml.mistake(
+                    "name", "'" + name + "' is not a valid name: use lower-case letters, digits and dashes.");
         }
         Map<String, InetSocketAddress> endpoints = endpoints(yaml);
         String description = yaml.text("description");
@@ -82,7 +83,7 @@ public final class SystemFile {
         if (yaml.has("command") == yaml.has("endpoints")) {
             throw yaml.mistake(
                     yaml.has("command") ? "endpoints" : "name",
-                    "Give either 'command', to start nodes, or 'endpoints', to drive a cluster that is there.");
+                    "Give either 'command', to start nodes, or 'endpoints', to test an external cluster.");
         }
         if (yaml.has("command")) {
             return Map.of();
@@ -91,7 +92,8 @@ public final class SystemFile {
         for (String key : LaunchReader.KEYS) {
             if (yaml.has(key)) {
                 throw yaml.mistake(
-                        key, "'" + key + "' is for nodes that are started; those at 'endpoints' run already.");
+                        key,
+                        "'" + key + "' applies to nodes that Minos starts, not to an external cluster ('endpoints').");
             }
         }
         return endpoints;

@@ -97,7 +97,7 @@ final class DeclarationsTest {
             [api, admin] | [api, data] | 4 | {data} would have two meanings
             [quorum, election] | [quorum, api] | 5 | 'api' is declared twice
             [quorum, election] | [quorum, api-port] | 5 | {api-port} would have two meanings
-            '{api}' | '{http}' | 6 | '{http}' has no meaning here
+            '{api}' | '{http}' | 6 | The placeholder '{http}' is not available here
             port: admin | port: admn | 8 | There is no port 'admn'. Did you mean 'admin'?
             [delete] | [cas] | 9 | needs a request 'cas'
             [delete] | [delet] | 9 | Did you mean 'delete'?

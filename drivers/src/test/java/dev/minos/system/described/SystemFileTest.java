@@ -67,21 +67,21 @@ final class SystemFileTest {
     @CsvSource(
             delimiter = '^',
             value = {
-                "description: A store.  ^ descripton: A store.  ^ 2 ^ There is no 'descripton' here. Did you mean 'description'?",
-                "'{id}={raft}'          ^ '{id}={raff}'         ^ 4 ^ '{raff}' has no meaning here. Did you mean 'raft'?",
+                "description: A store.  ^ descripton: A store.  ^ 2 ^ Unknown key 'descripton'. Did you mean 'description'?",
+                "'{id}={raft}'          ^ '{id}={raff}'         ^ 4 ^ The placeholder '{raff}' is not available here. Did you mean 'raft'?",
                 "stale:                 ^ linearizable:         ^ 8 ^ The read mode 'linearizable' needs a 'guarantee'",
-                "{key|url}              ^ {key|ulr}             ^ 9 ^ There is no form 'ulr'. Did you mean 'url'?",
-                "value: /value          ^ value: value          ^ 11 ^ 'value' is no place in an answer",
-                "means: ok, value       ^ means: okay, value    ^ 11 ^ 'okay' is not known here. Did you mean 'ok'?",
-                "status: 2xx            ^ status: 2             ^ 15 ^ '2' is no status",
+                "{key|url}              ^ {key|ulr}             ^ 9 ^ There is no placeholder format 'ulr'. Did you mean 'url'?",
+                "value: /value          ^ value: value          ^ 11 ^ 'value' is not a JSON pointer",
+                "means: ok, value       ^ means: okay, value    ^ 11 ^ 'okay' is not a valid value here. Did you mean 'ok'?",
+                "status: 2xx            ^ status: 2             ^ 15 ^ '2' is not a valid status",
                 "command: [             ^ endpoints: [          ^ 3 ^ 'endpoints' must be a map.",
-                "put: '/kv              ^ put: 'kv             ^ 13 ^ A path begins with '/'.",
+                "put: '/kv              ^ put: 'kv             ^ 13 ^ A path must begin with '/'.",
                 "put: '/kv/{key|url}'   ^ headers: {}           ^ 15 ^ Give one of get, put, post or delete, with the path.",
-                "put: '/kv/{key|url}'   ^ put: '/kv/{Key}'      ^ 13 ^ This request does not say its key: write {key} in it.",
-                "body: '{value}'        ^ body: '{ value }'     ^ 13 ^ This request does not say its value",
-                "'{id}={raft}'          ^ '{id}={first-raft}'   ^ 4 ^ '{first-raft}' has no meaning here.",
-                "command: [mine         ^ command: [./mine      ^ 3 ^ there is no './mine'; '{here}' is the directory",
-                "name: mine             ^ name: My Store        ^ 1 ^ 'My Store' is no name",
+                "put: '/kv/{key|url}'   ^ put: '/kv/{Key}'      ^ 13 ^ This request does not include its key: add {key} to it.",
+                "body: '{value}'        ^ body: '{ value }'     ^ 13 ^ This request does not include its value",
+                "'{id}={raft}'          ^ '{id}={first-raft}'   ^ 4 ^ The placeholder '{first-raft}' is not available here.",
+                "command: [mine         ^ command: [./mine      ^ 3 ^ which has no './mine'; use '{here}' for the directory",
+                "name: mine             ^ name: My Store        ^ 1 ^ 'My Store' is not a valid name",
             })
     void mistakesAreToldWithTheirLine(String right, String wrong, int line, String sentence) {
         String text = GOOD.replace(right, wrong);
@@ -107,7 +107,9 @@ final class SystemFileTest {
         assertFalse(log.isCrash("removed dead code", Set.of(), Set.of()));
         FileMistakeException mistake = assertThrows(
                 FileMistakeException.class, () -> SystemFile.parse("mine.yaml", GOOD + "log: {crash: '('}\n"));
-        assertTrue(String.valueOf(mistake.getMessage()).contains("'(' is no regular expression"), mistake::getMessage);
+        assertTrue(
+                String.valueOf(mistake.getMessage()).contains("'(' is not a valid regular expression"),
+                mistake::getMessage);
     }
 
     /** The published schema and the reader know the same words. */
@@ -143,7 +145,7 @@ final class SystemFileTest {
         assertTrue(SystemFile.parse("mine.yaml", driven).isOnlyDriven());
         FileMistakeException mistake = assertThrows(
                 FileMistakeException.class, () -> SystemFile.parse("mine.yaml", driven + "again: [--rejoin]\n"));
-        assertTrue(String.valueOf(mistake.getMessage()).contains("'again' is for nodes that are started"));
+        assertTrue(String.valueOf(mistake.getMessage()).contains("'again' applies to nodes that Minos starts"));
         String noPort = driven.replace("127.0.0.1:80", "127.0.0.1");
         assertThrows(FileMistakeException.class, () -> SystemFile.parse("mine.yaml", noPort));
     }

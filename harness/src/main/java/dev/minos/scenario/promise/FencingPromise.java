@@ -61,7 +61,7 @@ public final class FencingPromise {
     public static CheckResult check(History history) {
         Map<String, Lock> locks = locks(history);
         if (locks.values().stream().allMatch(lock -> lock.owners.size() < LEAST_OWNERS)) {
-            return CheckResult.of(Findings.nothing("no lock went from one owner to another"));
+            return CheckResult.of(Findings.nothing("no lock changed owner"));
         }
         Findings findings = new Findings(FENCING);
         locks.forEach((number, lock) -> lock.judge(LOCK + number, findings));
@@ -78,11 +78,10 @@ public final class FencingPromise {
         boolean timed = owners.isEmpty() || owners.stream().anyMatch(owner -> ttlNanos(owner) > 0);
         return String.format(
                 Locale.ROOT,
-                "%d times a client went on with a lock that another had got meanwhile; %d writes were turned away by their"
-                        + " tokens.%s",
+                "%d times a client continued after another had acquired its lock; fencing" + " rejected %d writes.%s",
                 overlaps,
                 fenced,
-                timed ? "" : " Whether locks lasted as long as they should was not judged: clocks differ here.");
+                timed ? "" : " Lock durations were not checked, because the clocks may differ.");
     }
 
     private static Map<String, Lock> locks(History history) {
@@ -147,9 +146,9 @@ public final class FencingPromise {
                         name,
                         size,
                         "token-regression",
-                        "Process " + tokens.later().process() + " got the lock " + name + " with token "
+                        "Process " + tokens.later().process() + " acquired the lock " + name + " with token "
                                 + token(tokens.later()) + " although process "
-                                + tokens.earlier().process() + " had got it with token " + token(tokens.earlier())
+                                + tokens.earlier().process() + " had acquired it with token " + token(tokens.earlier())
                                 + (tokens.apart() ? " before" : " at the same time"),
                         tokens.roles("got token ", FencingPromise::token));
                 return;
@@ -205,8 +204,8 @@ public final class FencingPromise {
                             "overlapping-leases",
                             String.format(
                                     Locale.ROOT,
-                                    "Process %d had the lock %s for %d ms (token %d) and did not release it; %d ms after"
-                                            + " its request was sent process %d had it, too (token %d)",
+                                    "Process %d acquired the lock %s for %d ms (token %d) and did not release it; %d"
+                                            + " ms after its request was sent, process %d also held it (token %d)",
                                     owner.process(),
                                     name,
                                     TimeUnit.NANOSECONDS.toMillis(ttl),
@@ -214,7 +213,7 @@ public final class FencingPromise {
                                     TimeUnit.NANOSECONDS.toMillis(passed),
                                     next.process(),
                                     token(next)),
-                            Findings.roles(owner, "had the lock", next, "got it too early"));
+                            Findings.roles(owner, "held the lock", next, "acquired it too early"));
                     return true;
                 }
             }

@@ -67,7 +67,7 @@ public final class PagePromise {
             }
         }
         if (presence.sightings() == 0) {
-            return Findings.nothing("no page of this mode was answered");
+            return Findings.nothing("no range scan in this mode succeeded");
         }
         Findings findings = new Findings("zones");
         presence.judge(findings);
@@ -93,7 +93,7 @@ public final class PagePromise {
             }
         }
         if (all.isEmpty()) {
-            return CheckResult.of(Findings.nothing("no page was answered"));
+            return CheckResult.of(Findings.nothing("no range scan succeeded"));
         }
         Changes changes = pages.changes();
         Map<String, Integer> counts = new LinkedHashMap<>();
@@ -123,7 +123,7 @@ public final class PagePromise {
         }
         Torn torn = torn(page, changes);
         if (torn != null) {
-            String what = "says that it is of version " + page.operation().version() + ", and does not show the "
+            String what = "reports version " + page.operation().version() + ", but does not reflect the "
                     + torn.change().f() + " of " + torn.key() + " at version " + torn.version();
             findings.bad(
                     page.prefix(),
@@ -131,43 +131,45 @@ public final class PagePromise {
                     "torn-page",
                     sentence(page, what),
                     Findings.roles(
-                            torn.change(), "became version " + torn.version(), page.operation(), "does not show it"));
+                            torn.change(),
+                            "became version " + torn.version(),
+                            page.operation(),
+                            "does not reflect it"));
             return true;
         }
         return false;
     }
 
     private static String sentence(Shown page, String what) {
-        return "The page of " + page.prefix() + (page.after().isEmpty() ? "" : " behind " + page.after())
-                + " that process "
-                + page.operation().process() + " got from "
+        return "The range scan of " + page.prefix() + (page.after().isEmpty() ? "" : " after " + page.after())
+                + " by process " + page.operation().process() + " at "
                 + page.operation().node() + " " + what;
     }
 
     /** What is wrong with a page whatever the keys hold; null when nothing is. */
     private static @Nullable String misshapen(Shown page) {
         if (page.items().size() > page.limit()) {
-            return "has " + page.items().size() + " keys, more than the " + page.limit() + " that were asked for";
+            return "returned " + page.items().size() + " keys, more than the limit of " + page.limit();
         }
         if (page.more() && page.items().size() < page.limit()) {
-            return "ends after " + page.items().size() + " of " + page.limit() + " keys and says that more follow";
+            return "returned only " + page.items().size() + " of " + page.limit()
+                    + " keys but reports that more follow";
         }
         long moment = page.operation().version();
         String last = page.after();
         for (Item item : page.items()) {
             if (!item.key().startsWith(page.prefix())) {
-                return "shows " + item.key() + ", which does not begin so";
+                return "returned " + item.key() + ", which does not have that prefix";
             }
             if (moment >= 0 && item.version() > moment) {
-                return "says that it is of version " + moment + ", and shows " + item.key() + " of version "
-                        + item.version();
+                return "reports version " + moment + ", but returned " + item.key() + " at version " + item.version();
             }
             int order = item.key().compareTo(last);
             if (order == 0 && !last.equals(page.after())) {
-                return "shows " + item.key() + " twice";
+                return "returned " + item.key() + " twice";
             }
             if (order <= 0) {
-                return "shows " + item.key() + " behind " + last;
+                return "returned " + item.key() + " after " + last;
             }
             last = item.key();
         }

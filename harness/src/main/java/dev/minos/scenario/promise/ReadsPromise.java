@@ -21,6 +21,6 @@ public final class ReadsPromise {
                         && history.outcome(i) == Outcome.OK);
         return answered
                 ? Linearizability.check(history.withReadsOf(mode), options)
-                : Findings.nothing("no " + mode + " read was answered");
+                : Findings.nothing("no " + mode + " read succeeded");
     }
 }

@@ -54,7 +54,7 @@ public final class SetPromise {
             }
         }
         if (presence.sightings() == 0) {
-            return Findings.nothing("no read of this mode was answered");
+            return Findings.nothing("no read in this mode succeeded");
         }
         presence.judge(findings);
         Verdict elements = findings.verdict();

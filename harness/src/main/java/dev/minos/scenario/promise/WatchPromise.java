@@ -117,7 +117,7 @@ public final class WatchPromise {
                 .mapToInt(watcher -> watcher.told.size())
                 .sum();
         if (told < LEAST_TOLD) {
-            return CheckResult.of(Findings.nothing("watchers were told of " + told + " changes"));
+            return CheckResult.of(Findings.nothing("watchers received " + told + " changes"));
         }
         promise.operations += told;
         if (!promise.isConvicted()) {
@@ -194,10 +194,10 @@ public final class WatchPromise {
                 Operation before = last == null ? told.by() : last.by();
                 convict(
                         twice ? "duplicate-event" : "out-of-order-event",
-                        who(told) + " was told of the " + told.text() + " (version " + told.version() + ")"
-                                + (twice ? " twice" : " after it had been told of everything up to version " + floor),
+                        who(told) + " received the " + told.text() + " (version " + told.version() + ")"
+                                + (twice ? " twice" : " after it had received everything up to version " + floor),
                         Findings.roles(
-                                before, "was told of version " + floor, told.by(), "was told of " + told.version()));
+                                before, "received version " + floor, told.by(), "received version " + told.version()));
                 return true;
             }
             last = told;
@@ -212,9 +212,9 @@ public final class WatchPromise {
             if (before != null && before.kind().equals(DELETED) && told.kind().equals(DELETED)) {
                 convict(
                         "duplicate-event",
-                        who(told) + " was told of the " + told.text() + " at version " + told.version()
-                                + ", which had been gone since version " + before.version(),
-                        Findings.roles(before.by(), "was told that it is gone", told.by(), "was told so again"));
+                        who(told) + " received the " + told.text() + " at version " + told.version()
+                                + ", but the key had been absent since version " + before.version(),
+                        Findings.roles(before.by(), "received the delete", told.by(), "received another delete"));
                 return true;
             }
             if (told.kind().equals(PUT)) {
@@ -222,23 +222,23 @@ public final class WatchPromise {
                 if (writer == null || !told.key().equals(writer.key())) {
                     convict(
                             "phantom-event",
-                            who(told) + " was told of the " + told.text() + ", which nobody wrote",
-                            Map.of(told.by(), "told"));
+                            who(told) + " received the " + told.text() + ", which no client wrote",
+                            Map.of(told.by(), "received it"));
                     return true;
                 }
                 if (writer.outcome() == Outcome.FAIL || told.by().completed() < writer.invoked()) {
-                    String why = writer.outcome() == Outcome.FAIL ? "definitely failed" : "had not begun then";
+                    String why = writer.outcome() == Outcome.FAIL ? "definitely failed" : "had not been invoked yet";
                     convict(
                             "phantom-event",
-                            who(told) + " was told of the " + told.text() + ", whose write " + why,
-                            Findings.roles(writer, why, told.by(), "was told of it"));
+                            who(told) + " received the " + told.text() + ", whose write " + why,
+                            Findings.roles(writer, why, told.by(), "received it"));
                     return true;
                 }
             } else if (!told.kind().equals(DELETED) || deleter(told) == null) {
                 convict(
                         "phantom-event",
-                        who(told) + " was told of the " + told.text() + ", which nobody asked for",
-                        Map.of(told.by(), "told"));
+                        who(told) + " received the " + told.text() + ", which no client requested",
+                        Map.of(told.by(), "received it"));
                 return true;
             }
         }
@@ -265,9 +265,11 @@ public final class WatchPromise {
             if (other != null && !other.change().isSame(told)) {
                 convict(
                         "conflicting-events",
-                        who(told) + " was told that version " + told.version() + " is the " + told.text()
-                                + ", another that it is the " + other.change().text(),
-                        Findings.roles(other.source(), "was told otherwise", told.by(), "was told this"));
+                        who(told) + " received version " + told.version() + " as the " + told.text()
+                                + ", but another watcher received it as the "
+                                + other.change().text(),
+                        Findings.roles(
+                                other.source(), "received a different change", told.by(), "received this change"));
                 return true;
             }
             Long version = told.value() == null ? null : versions.putIfAbsent(told.value(), told.version());
@@ -275,13 +277,13 @@ public final class WatchPromise {
                 Operation writer = Objects.requireNonNull(writersByValue.get(told.value()));
                 Known first = Objects.requireNonNull(known.get(new Place(version, told.key())));
                 Map<Operation, String> roles = new LinkedHashMap<>();
-                roles.put(writer, "asked for it once");
-                roles.put(first.source(), "was told of it at version " + version);
-                roles.put(told.by(), "was told of it at version " + told.version());
+                roles.put(writer, "requested it once");
+                roles.put(first.source(), "received it at version " + version);
+                roles.put(told.by(), "received it at version " + told.version());
                 convict(
                         "duplicate-event",
-                        who(told) + " was told of the " + told.text() + " at version " + told.version()
-                                + ", and it was told" + " at version " + version + ", too: one write happened twice",
+                        who(told) + " received the " + told.text() + " at version " + told.version()
+                                + ", and it was also delivered at version " + version + ": one write was applied twice",
                         roles);
                 return true;
             }
@@ -303,10 +305,9 @@ public final class WatchPromise {
                 convict(
                         "conflicting-events",
                         "The write of " + value + " to " + write.key() + " was acknowledged as version "
-                                + write.version()
-                                + ", which a watcher was told to be the "
+                                + write.version() + ", but a watcher received that version as the "
                                 + there.change().text(),
-                        Findings.roles(write, "was acknowledged", there.source(), "was told otherwise"));
+                        Findings.roles(write, "was acknowledged", there.source(), "received a different change"));
                 return true;
             }
             if (elsewhere != null && elsewhere != write.version()) {
@@ -314,8 +315,8 @@ public final class WatchPromise {
                 convict(
                         "conflicting-events",
                         "The write of " + value + " to " + write.key() + " was acknowledged as version "
-                                + write.version() + ", but a watcher was told of it at version " + elsewhere,
-                        Findings.roles(write, "was acknowledged", told.source(), "was told otherwise"));
+                                + write.version() + ", but a watcher received it at version " + elsewhere,
+                        Findings.roles(write, "was acknowledged", told.source(), "received it at another version"));
                 return true;
             }
         }
@@ -371,9 +372,9 @@ public final class WatchPromise {
                 .orElseThrow();
         convict(
                 "lost-event",
-                who(later) + " was never told of the " + what + " (version " + version + "), but of version "
-                        + later.version() + " behind it",
-                Findings.roles(source, "shows that it happened", later.by(), "was told of what came later"));
+                who(later) + " never received the " + what + " (version " + version
+                        + "), but received the later version " + later.version(),
+                Findings.roles(source, "shows that it happened", later.by(), "received a later change"));
     }
 
     private static String who(Told told) {

@@ -84,17 +84,17 @@ public record HostsFile(String text, List<Host> hosts, int httpPort, int raftPor
                 throw own.mistake(
                         "address",
                         "Two hosts have the address " + host.login().address().getHostAddress()
-                                + "; what the nodes send each other is told apart by it.");
+                                + "; each needs its own, because traffic between nodes is identified by address.");
             }
             hosts.add(host);
         }
         if (hosts.isEmpty()) {
-            throw common.mistake("hosts", "There is no host.");
+            throw common.mistake("hosts", "List at least one host.");
         }
         int http = port(common, "http-port", HTTP_PORT);
         int raft = port(common, "raft-port", RAFT_PORT);
         if (http == raft) {
-            throw common.mistake("raft-port", "Clients and peers need a port each.");
+            throw common.mistake("raft-port", "The client port and the peer port must differ.");
         }
         return new HostsFile(text, hosts, http, raft);
     }
@@ -108,7 +108,7 @@ public record HostsFile(String text, List<Host> hosts, int httpPort, int raftPor
         YamlMap starts = own.has("command") ? own : common;
         List<String> command = starts.has("command") ? starts.texts("command") : List.of("minos", "node");
         if (command.isEmpty()) {
-            throw starts.mistake("command", "The command has no words.");
+            throw starts.mistake("command", "The command is empty.");
         }
         return new Host(
                 new Login(
@@ -124,7 +124,7 @@ public record HostsFile(String text, List<Host> hosts, int httpPort, int raftPor
     private static String need(YamlMap own, YamlMap common, String key) {
         String text = own.has(key) ? own.text(key) : common.textOrNull(key);
         if (text == null) {
-            throw own.mistake(key, "'" + key + "' is missing, here and at the top of the file.");
+            throw own.mistake(key, "'" + key + "' is missing: set it here or at the top of the file.");
         }
         return text;
     }
@@ -134,7 +134,7 @@ public record HostsFile(String text, List<Host> hosts, int httpPort, int raftPor
         String text = need(own, common, key);
         Path path = text.startsWith("~/") ? Path.of(System.getProperty("user.home"), text.substring(2)) : Path.of(text);
         if (!Files.isReadable(path)) {
-            throw (own.has(key) ? own : common).mistake(key, "There is no file " + path + " that can be read.");
+            throw (own.has(key) ? own : common).mistake(key, "The file " + path + " does not exist or cannot be read.");
         }
         return path.toAbsolutePath();
     }
@@ -144,7 +144,7 @@ public record HostsFile(String text, List<Host> hosts, int httpPort, int raftPor
         try {
             return InetAddress.getByName(name);
         } catch (UnknownHostException e) {
-            throw own.mistake("address", "'" + name + "' is no address, and no name of one.");
+            throw own.mistake("address", "'" + name + "' is not an IP address or a resolvable host name.");
         }
     }
 
@@ -162,14 +162,14 @@ public record HostsFile(String text, List<Host> hosts, int httpPort, int raftPor
             int port = hasPort ? Integer.parseInt(text.substring(colon + 1)) : SSH_PORT;
             return new RemoteHost.Endpoint(name, port);
         } catch (IllegalArgumentException e) {
-            throw own.mistake("ssh", "'" + text + "' is no place of an sshd, expected a name or name:port.");
+            throw own.mistake("ssh", "'" + text + "' is not an SSH address: write host or host:port.");
         }
     }
 
     private static int port(YamlMap common, String key, int otherwise) {
         int port = common.number(key, 1, otherwise);
         if (port > MOST_PORT) {
-            throw common.mistake(key, "There is no port " + port + ".");
+            throw common.mistake(key, port + " is not a valid port.");
         }
         return port;
     }

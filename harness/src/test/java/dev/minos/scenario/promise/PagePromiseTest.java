@@ -30,25 +30,24 @@ final class PagePromiseTest {
     void aKeyThatWasThereThenAndIsMissingConvicts() {
         assertConvicted(
                 page(changed(), 5, "p0.01:5"),
-                "says that it is of version 5, and does not show the write of p0.03 at version 3");
+                "reports version 5, but does not reflect the write of p0.03 at version 3");
     }
 
     @Test
     void anOldValueOfThatMomentConvicts() {
         assertConvicted(
                 page(changed(), 5, "p0.01:1", "p0.03:3"),
-                "says that it is of version 5, and does not show the write of p0.01 at version 5");
+                "reports version 5, but does not reflect the write of p0.01 at version 5");
     }
 
     @Test
     void aKeyThatWasGoneThenConvicts() {
-        assertConvicted(page(changed(), 7, "p0.01:5", "p0.03:3"), "does not show the delete of p0.03 at version 6");
+        assertConvicted(page(changed(), 7, "p0.01:5", "p0.03:3"), "does not reflect the delete of p0.03 at version 6");
     }
 
     @Test
     void aValueOfLaterConvicts() {
-        assertConvicted(
-                page(changed(), 4, "p0.01:5", "p0.03:3"), "says that it is of version 4, and shows p0.01 of version 5");
+        assertConvicted(page(changed(), 4, "p0.01:5", "p0.03:3"), "reports version 4, but returned p0.01 at version 5");
     }
 
     @Test
@@ -75,13 +74,13 @@ final class PagePromiseTest {
 
     @Test
     void theFormOfAPageIsJudged() {
-        assertConvicted(page(changed(), 5, "p0.03:3", "p0.01:5"), "shows p0.01 behind p0.03");
-        assertConvicted(page(changed(), 5, "p0.01:5", "p0.01:5", "p0.03:3"), "shows p0.01 twice");
-        assertConvicted(page(changed(), 5, "p0.01:5", "q:3"), "shows q, which does not begin so");
+        assertConvicted(page(changed(), 5, "p0.03:3", "p0.01:5"), "returned p0.01 after p0.03");
+        assertConvicted(page(changed(), 5, "p0.01:5", "p0.01:5", "p0.03:3"), "returned p0.01 twice");
+        assertConvicted(page(changed(), 5, "p0.01:5", "q:3"), "returned q, which does not have that prefix");
         Page two = page(changed(), 5, "p0.01:5", "p0.03:3");
-        assertTrue(sentence(two.judged(1, false)).contains("has 2 keys, more than the 1"));
+        assertTrue(sentence(two.judged(1, false)).contains("returned 2 keys, more than the limit of 1"));
         Page cut = page(changed(), 5, "p0.01:5", "p0.03:3");
-        assertTrue(sentence(cut.judged(3, true)).contains("ends after 2 of 3 keys and says that more follow"));
+        assertTrue(sentence(cut.judged(3, true)).contains("returned only 2 of 3 keys but reports that more follow"));
     }
 
     /** p0.01 written at 1 and 5; p0.03 at 3, deleted at 6. */

@@ -62,17 +62,20 @@ class HostsFileTest {
     @Test
     void everyMistakeIsToldWithItsLine() {
         assertMistake("hosts.yaml:4", "'hosts' must be a list", "hosts: none\n");
-        assertMistake("hosts.yaml:4", "There is no host.", "hosts: []\n");
-        assertMistake("hosts.yaml:5", "There is no 'adress' here", "hosts:\n  - {adress: 10.0.0.1}\n");
+        assertMistake("hosts.yaml:4", "List at least one host.", "hosts: []\n");
+        assertMistake("hosts.yaml:5", "Unknown key 'adress'", "hosts:\n  - {adress: 10.0.0.1}\n");
         assertMistake("hosts.yaml:5", "'address' is missing", "hosts:\n  - {user: me}\n");
-        assertMistake("hosts.yaml:5", "no address", "hosts:\n  - {address: 'no such name.invalid'}\n");
+        assertMistake("hosts.yaml:5", "not an IP address", "hosts:\n  - {address: 'no such name.invalid'}\n");
         assertMistake("hosts.yaml:6", "Two hosts", "hosts:\n  - {address: 10.0.0.1}\n  - {address: 10.0.0.1}\n");
-        assertMistake("hosts.yaml:5", "no place of an sshd", "hosts:\n  - {address: 10.0.0.1, ssh: 'x:99999'}\n");
-        assertMistake("hosts.yaml:5", "There is no file", "hosts:\n  - {address: 10.0.0.1, key: /nowhere}\n");
+        assertMistake("hosts.yaml:5", "not an SSH address", "hosts:\n  - {address: 10.0.0.1, ssh: 'x:99999'}\n");
+        assertMistake(
+                "hosts.yaml:5",
+                "/nowhere does not exist or cannot be read",
+                "hosts:\n  - {address: 10.0.0.1, key: /nowhere}\n");
         assertMistake("hosts.yaml:4", "not an absolute path", "directory: here\nhosts: [{address: 10.0.0.1}]\n");
-        assertMistake("hosts.yaml:4", "a port each", "raft-port: 8081\nhosts: [{address: 10.0.0.1}]\n");
-        assertMistake("hosts.yaml:4", "There is no port 70000", "http-port: 70000\nhosts: [{address: 10.0.0.1}]\n");
-        assertMistake("hosts.yaml:4", "There is no 'hots' here", "hots: 1\n");
+        assertMistake("hosts.yaml:4", "port must differ", "raft-port: 8081\nhosts: [{address: 10.0.0.1}]\n");
+        assertMistake("hosts.yaml:4", "70000 is not a valid port", "http-port: 70000\nhosts: [{address: 10.0.0.1}]\n");
+        assertMistake("hosts.yaml:4", "Unknown key 'hots'", "hots: 1\n");
         top = "user: root\n";
         assertMistake("hosts.yaml:2", "'key' is missing", "hosts: [{address: 10.0.0.1}]\n");
     }

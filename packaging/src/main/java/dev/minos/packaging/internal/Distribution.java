@@ -63,12 +63,21 @@ public final class Distribution {
     }
 
     private void addDocuments() throws IOException {
-        for (String name : List.of("LICENSE", "NOTICE", "README.md", "CHANGELOG.md")) {
+        for (String name : List.of(
+                "LICENSE",
+                "NOTICE",
+                "README.md",
+                "README.zh.md",
+                "CHANGELOG.md",
+                "ARCHITECTURE.md",
+                "CONTRIBUTING.md")) {
             copy(name, name);
         }
         List<Path> documents = new ArrayList<>(files(source.resolve("systems"), "[^/]*\\.(md|yaml|json)"));
-        // The examples are Maven projects, which need the libraries in a repository.
-        documents.addAll(files(source.resolve("docs"), "(?!examples/).*\\.(md|png|svg|yaml|java|py)"));
+        documents.addAll(moduleReadmes());
+        documents.addAll(files(
+                source.resolve("docs"),
+                "(?!.*/target/)(.*\\.(md|png|svg|yaml|java|py)|.*/pom\\.xml|.*/META-INF/services/.*)"));
         for (Path document : documents) {
             archive.add(source.relativize(document).toString(), Files.readAllBytes(document));
         }
@@ -77,6 +86,15 @@ public final class Distribution {
                 "scenarios/src/main/resources/dev/minos/scenarios/scenario.schema.json",
                 "share/schemas/scenario.schema.json");
         copy("kv-node/src/main/resources/dev/minos/kv/node.schema.json", "share/schemas/node.schema.json");
+    }
+
+    private List<Path> moduleReadmes() throws IOException {
+        try (Stream<Path> entries = Files.list(source)) {
+            return entries.filter(module -> Files.isRegularFile(module.resolve("pom.xml")))
+                    .map(module -> module.resolve("README.md"))
+                    .filter(Files::isRegularFile)
+                    .toList();
+        }
     }
 
     private void addShellSupport() {

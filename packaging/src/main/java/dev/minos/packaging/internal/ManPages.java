@@ -28,7 +28,7 @@ final class ManPages {
             A violation, or an expected violation that was not found.
             .TP
             .B 2
-            Unknown: Minos could not decide.
+            Unknown: the check was inconclusive.
             .TP
             .B 3
             The testbed failed.
@@ -44,10 +44,10 @@ final class ManPages {
             The Java runtime to use, 17 or newer. Default: the java on the PATH.
             .TP
             .B MINOS_JAVA_OPTS
-            More options for the JVM of the command.
+            Additional options for the command's JVM.
             .TP
             .B MINOS_CLASSPATH
-            More classes: your own system or workload.
+            Additional class path, for your own system or workload.
             .TP
             .B XDG_CACHE_HOME
             Holds class archives and native libraries. Default: $HOME/.cache.

@@ -12,7 +12,7 @@ import net.bytebuddy.asm.Advice;
 public final class AcknowledgedBeforeCommit extends PlantedBug {
     public AcknowledgedBeforeCommit() {
         super(
-                "A write without condition is acknowledged when it is proposed, not when it is committed",
+                "An unconditional write is acknowledged when it is proposed, before it is committed",
                 Place.of("dev.minos.kv.raft.KvGroup", "write", 1),
                 Flaw.class,
                 Hunt.by("cut-leader.yaml"));

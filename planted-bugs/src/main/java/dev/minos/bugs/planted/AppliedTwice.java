@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class AppliedTwice extends PlantedBug {
     public AppliedTwice() {
         super(
-                "A write that is repeated with its Idempotency-Key happens again",
+                "A write that is retried with the same Idempotency-Key is applied again",
                 Place.of("dev.minos.kv.store.internal.Sessions", "recall", 3),
                 Flaw.class,
                 Hunt.by("healthy").asking(new Twice()));

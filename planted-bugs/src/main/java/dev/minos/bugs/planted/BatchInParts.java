@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class BatchInParts extends PlantedBug {
     public BatchInParts() {
         super(
-                "The keys of a batch are written one after the other",
+                "The keys of a batch are written one by one instead of atomically",
                 Place.of("dev.minos.kv.raft.KvGroup", "write", 1),
                 Flaw.class,
                 Hunt.by("pairs.yaml").asking(new Pairs()));

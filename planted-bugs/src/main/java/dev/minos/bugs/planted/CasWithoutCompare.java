@@ -9,7 +9,7 @@ import net.bytebuddy.asm.Advice;
 public final class CasWithoutCompare extends PlantedBug {
     public CasWithoutCompare() {
         super(
-                "A compare-and-set sets and does not compare",
+                "A compare-and-set writes without comparing",
                 Place.of("dev.minos.kv.store.Condition$ValueIs", "holds", 1),
                 Flaw.class,
                 Hunt.by("healthy"));

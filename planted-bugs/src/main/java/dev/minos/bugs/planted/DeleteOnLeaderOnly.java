@@ -18,7 +18,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 public final class DeleteOnLeaderOnly extends PlantedBug {
     public DeleteOnLeaderOnly() {
         super(
-                "A delete is acknowledged and applied on the leader, and on no follower",
+                "A delete is acknowledged and applied on the leader but not on the followers",
                 Place.of("dev.minos.kv.raft.internal.group.KvStateMachine", "applyTransaction", 1),
                 Flaw.class,
                 Hunt.by("healthy"));

@@ -15,7 +15,7 @@ import org.apache.ratis.statemachine.TransactionContext;
 public final class DirtyRead extends PlantedBug {
     public DirtyRead() {
         super(
-                "The leader puts a write into its store before it is committed",
+                "The leader applies a write before it is committed",
                 Place.of("dev.minos.kv.raft.internal.group.KvStateMachine", "preAppendTransaction", 1),
                 Flaw.class,
                 Hunt.by("uncommitted.yaml"));

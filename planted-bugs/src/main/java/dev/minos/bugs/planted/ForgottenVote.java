@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class ForgottenVote extends PlantedBug {
     public ForgottenVote() {
         super(
-                "A node does not remember whom it has voted for, so that one term can have two leaders",
+                "A node forgets its vote, so one term can have two leaders",
                 Place.of("org.apache.ratis.server.impl.ServerState", "getVotedFor", 0),
                 Flaw.class,
                 Hunt.by("rivals.yaml").onNodes(5).within(5).orAnyFailure());

@@ -11,7 +11,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 public final class FsyncLeftOut extends PlantedBug {
     public FsyncLeftOut() {
         super(
-                "A node answers for log entries that it has not fsynced",
+                "A node acknowledges log entries that it has not fsynced",
                 Place.of("dev.minos.kv.raft.internal.group.RatisKeys", "log", 2),
                 Flaw.class,
                 Hunt.by("unsync-drop-all").within(6));

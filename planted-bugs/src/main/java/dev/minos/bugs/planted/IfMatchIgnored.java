@@ -10,7 +10,7 @@ import net.bytebuddy.asm.Advice;
 public final class IfMatchIgnored extends PlantedBug {
     public IfMatchIgnored() {
         super(
-                "If-Match with a version is taken for true whatever the version is",
+                "If-Match with a version always succeeds",
                 Place.of("dev.minos.kv.store.Condition$VersionIn", "holds", 1),
                 Flaw.class,
                 Hunt.by("contended").asking(new ByVersion()));

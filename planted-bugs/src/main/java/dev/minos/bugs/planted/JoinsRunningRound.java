@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class JoinsRunningRound extends PlantedBug {
     public JoinsRunningRound() {
         super(
-                "A read shares a confirmation that had begun before the read arrived",
+                "A read joins a leadership confirmation that began before the read arrived",
                 Place.of("dev.minos.kv.raft.SharedRounds", "join", 0),
                 Flaw.class,
                 Hunt.by("slow-follower.yaml"));

@@ -11,7 +11,7 @@ import net.bytebuddy.asm.Advice;
 public final class LogTailDropped extends PlantedBug {
     public LogTailDropped() {
         super(
-                "A node that starts again has lost the last records of its log and tells nobody",
+                "A restarted node silently drops the last records of its log",
                 Place.of("dev.minos.kv.raft.internal.storage.LogCheck", "run", 1),
                 Flaw.class,
                 Hunt.by("restarts.yaml"));

@@ -10,7 +10,7 @@ import net.bytebuddy.asm.Advice;
 public final class LostUpdate extends PlantedBug {
     public LostUpdate() {
         super(
-                "Every 97th entry of the log is acknowledged and changes nothing",
+                "Every 97th log entry is acknowledged but not applied",
                 Place.of("dev.minos.kv.store.internal.Keys", "change", 5),
                 Flaw.class,
                 Hunt.by("healthy"));

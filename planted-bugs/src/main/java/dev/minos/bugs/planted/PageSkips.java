@@ -13,7 +13,7 @@ import net.bytebuddy.asm.Advice;
 public final class PageSkips extends PlantedBug {
     public PageSkips() {
         super(
-                "A page leaves out one of its keys when more pages follow",
+                "A range scan omits one key when more results follow",
                 Place.of("dev.minos.kv.store.Store", "page", 4),
                 Flaw.class,
                 Hunt.by("pages.yaml").asking(new Paging()));

@@ -10,7 +10,7 @@ import net.bytebuddy.asm.Advice;
 public final class RefusalTakenForSuccess extends PlantedBug {
     public RefusalTakenForSuccess() {
         super(
-                "A compare-and-set that was refused is answered with 200",
+                "A compare-and-set mismatch returns 200",
                 Place.of("dev.minos.kv.http.internal.handler.KeyHandler", "written", 4),
                 Flaw.class,
                 Hunt.by("healthy"));

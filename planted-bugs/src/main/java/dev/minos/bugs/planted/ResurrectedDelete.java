@@ -11,7 +11,7 @@ import net.bytebuddy.asm.Advice;
 public final class ResurrectedDelete extends PlantedBug {
     public ResurrectedDelete() {
         super(
-                "A snapshot is put into the store beside what was there, so that deleted keys come back",
+                "A snapshot is merged into the store instead of replacing it, so deleted keys reappear",
                 Place.of("dev.minos.kv.raft.internal.storage.LiveStore", "copy", 2),
                 Flaw.class,
                 Hunt.by("catching-up.yaml").within(5));

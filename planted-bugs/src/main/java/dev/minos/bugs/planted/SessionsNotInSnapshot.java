@@ -12,8 +12,7 @@ import net.bytebuddy.asm.Advice;
 public final class SessionsNotInSnapshot extends PlantedBug {
     public SessionsNotInSnapshot() {
         super(
-                "A snapshot has the keys and not which writes were made already, so that a late repetition happens"
-                        + " again",
+                "A snapshot omits the record of applied writes, so a late retry is applied again",
                 Place.of("dev.minos.kv.raft.internal.storage.LiveStore", "copy", 2),
                 Flaw.class,
                 Hunt.by("catching-up.yaml").within(5).asking(new Twice()).orAnyFailure());

@@ -10,7 +10,7 @@ import net.bytebuddy.asm.Advice;
 public final class SharedPlace extends PlantedBug {
     public SharedPlace() {
         super(
-                "Keys are told apart by their first two bytes",
+                "Keys with the same first two bytes overwrite each other",
                 Place.of("dev.minos.kv.store.internal.Spaces", "data", 1),
                 Flaw.class,
                 Hunt.by("halves"));

@@ -11,7 +11,7 @@ import net.bytebuddy.asm.Advice;
 public final class SnapshotLosesKeys extends PlantedBug {
     public SnapshotLosesKeys() {
         super(
-                "A snapshot that is put in place has lost every tenth key",
+                "An installed snapshot loses every tenth key",
                 Place.of("dev.minos.kv.raft.internal.storage.LiveStore", "copy", 2),
                 Flaw.class,
                 Hunt.by("catching-up.yaml"));

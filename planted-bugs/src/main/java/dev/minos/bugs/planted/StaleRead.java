@@ -10,7 +10,7 @@ import net.bytebuddy.asm.Advice;
 public final class StaleRead extends PlantedBug {
     public StaleRead() {
         super(
-                "A consistent read is answered from what the node has, and nobody is asked",
+                "A consistent read is served from local state without contacting a quorum",
                 Place.of("dev.minos.kv.http.internal.access.Reads", "confirmed", 1),
                 Flaw.class,
                 Hunt.by("isolated-leader"));

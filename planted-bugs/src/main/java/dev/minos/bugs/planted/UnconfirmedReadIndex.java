@@ -9,7 +9,7 @@ import net.bytebuddy.asm.Advice;
 public final class UnconfirmedReadIndex extends PlantedBug {
     public UnconfirmedReadIndex() {
         super(
-                "The leader answers consistent reads without having heard of a majority that it still leads",
+                "The leader serves consistent reads without confirming its leadership with a quorum",
                 Place.of("dev.minos.kv.raft.internal.read.ReadIndex", "hasMajorities", 1),
                 Flaw.class,
                 Hunt.by("cut-leader.yaml"));

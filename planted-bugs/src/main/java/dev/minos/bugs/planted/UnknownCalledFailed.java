@@ -10,7 +10,7 @@ import net.bytebuddy.asm.Advice;
 public final class UnknownCalledFailed extends PlantedBug {
     public UnknownCalledFailed() {
         super(
-                "A write of which nobody knows what became is said to have failed for certain",
+                "An indeterminate write is reported as definitely failed",
                 Place.of("dev.minos.kv.raft.Failure", "ofWrite", 2),
                 Flaw.class,
                 Hunt.by("deaf-leader"));

@@ -10,7 +10,7 @@ import net.bytebuddy.asm.Advice;
 public final class WatchLosesEvents extends PlantedBug {
     public WatchLosesEvents() {
         super(
-                "A watch that goes on begins some log entries behind the one that its client saw last",
+                "A resumed watch skips some log entries after the last one that its client received",
                 Place.of("dev.minos.kv.http.internal.watch.WatchCursor", "place", 2),
                 Flaw.class,
                 Hunt.by("resumed-watches.yaml").orAnyFailure());

@@ -10,7 +10,7 @@ import net.bytebuddy.asm.Advice;
 public final class WatchRepeatsEvents extends PlantedBug {
     public WatchRepeatsEvents() {
         super(
-                "A watch that goes on tells some events again that its client has seen",
+                "A resumed watch delivers some events again",
                 Place.of("dev.minos.kv.http.internal.watch.WatchCursor", "place", 2),
                 Flaw.class,
                 Hunt.by("resumed-watches.yaml").orAnyFailure());

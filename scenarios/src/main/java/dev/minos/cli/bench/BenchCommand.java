@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
         name = "bench",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        description = "Measures speed (docs/evidence/benchmarks.md).",
+        description = "Run benchmarks (docs/evidence/benchmarks.md).",
         subcommands = {KvBenchCommand.class, NetworkBenchCommand.class, TestbedBenchCommand.class})
 public final class BenchCommand implements Runnable {
     @Spec
@@ -21,6 +21,6 @@ public final class BenchCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Say what to measure: kv, network or testbed.");
+        throw new ParameterException(spec.commandLine(), "Name a benchmark: kv, network or testbed.");
     }
 }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
         name = "cluster",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        description = "A cluster on this machine, to work or to play with (docs/guides/playground.md).",
+        description = "Manage a local cluster for development and experiments (docs/guides/playground.md).",
         subcommands = {UpCommand.class, StatusCommand.class, DownCommand.class, FaultCommand.class})
 public final class ClusterCommand implements Runnable {
     @Spec
@@ -21,6 +21,6 @@ public final class ClusterCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Say what to do: up, status, fault or down.");
+        throw new ParameterException(spec.commandLine(), "Name a command: up, status, fault or down.");
     }
 }

@@ -24,16 +24,16 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         customSynopsis = {
-            "minos fault [--json] FAULT...     break something, until it is healed",
-            "       minos fault [--json] list         what is broken",
-            "       minos fault [--json] heal [N]     heal all, or fault N"
+            "minos fault [--json] FAULT...     inject a fault, active until healed",
+            "       minos fault [--json] list         list the active faults",
+            "       minos fault [--json] heal [N]     heal all faults, or fault N"
         },
-        description = "Breaks the cluster of 'minos cluster up' by hand, and shows that it is broken.",
+        description = "Inject a fault into the cluster of 'minos cluster up' and verify its effect.",
         footer = {
             "",
-            "Faults (put what the shell would take for itself in quotes):",
+            "Faults (quote shell metacharacters such as > and |):",
             "  partition n1,n2    cut from all others; also 'n1 | n2,n3', halves, bridge",
-            "  isolate leader     a node, or each of several, cut from all others",
+            "  isolate leader     cut each named node from all others",
             "  cut 'n1>n2'        one direction; also 'n1<>n2', 'all>leader'",
             "  slow n3 200ms      also: throttle n3 64000B/s, stall n3, reset n3,",
             "                     slow-close n3 1s, flaky n3 300ms 200ms, ramp n3 4s over 6s",
@@ -43,13 +43,13 @@ import picocli.CommandLine.Spec;
             "  block appends n3   also: delay votes n1 300ms, fail log-sync n1 ...",
             "  cpu n3 20%%         also: nice n3 19, memory n3 64MB",
             "  clock n3 +5s       after 'minos cluster up --clocks'",
-            "on nodes by name, or: leader, follower, followers, one, minority, majority, all."
+            "Targets: node names, or leader, follower, followers, one, minority, majority, all."
         })
 public final class FaultCommand implements Callable<Integer> {
-    @Parameters(arity = "1..*", paramLabel = "FAULT", description = "A fault in words; or list, heal [N].")
+    @Parameters(arity = "1..*", paramLabel = "FAULT", description = "A fault, 'list' or 'heal [N]'.")
     private List<String> words = new ArrayList<>();
 
-    @Option(names = "--json", description = "Answer in JSON.")
+    @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
 
     @Spec
@@ -60,7 +60,7 @@ public final class FaultCommand implements Callable<Integer> {
         String first = words.get(0);
         boolean heals = first.equals("heal");
         if (heals && words.size() > 2 || first.equals("list") && words.size() > 1) {
-            throw new UsageException("'" + String.join(" ", words) + "' has a word too many.");
+            throw new UsageException("'" + String.join(" ", words) + "' has too many arguments.");
         }
         String line = String.join(" ", words);
         if (!heals && !first.equals("list")) {
@@ -115,7 +115,7 @@ public final class FaultCommand implements Callable<Integer> {
         if (json) {
             out.println(answer);
         } else if (answer.path("healed").isEmpty()) {
-            out.println("Nothing is broken.");
+            out.println("No fault is active.");
         } else {
             answer.path("healed")
                     .forEach(fault ->
@@ -129,7 +129,7 @@ public final class FaultCommand implements Callable<Integer> {
         if (json) {
             out.println(faults);
         } else if (faults.isEmpty()) {
-            out.println("Nothing is broken.");
+            out.println("No fault is active.");
         } else {
             ActiveFaults.print(faults, out);
         }

@@ -25,12 +25,12 @@ import picocli.CommandLine.Spec;
         name = "kv",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        description = "Reads and writes keys of a cluster.",
+        description = "Read and write the keys of a cluster.",
         footer = {
             "",
-            "Exit codes: 0 done; 1 no: the key is absent, a condition did not hold, somebody",
-            "else has the lock; 2 unknown: a write may or may not have happened; 3 certainly",
-            "not done: no node could do it; 64 wrong usage, or a request that no node takes."
+            "Exit codes: 0 ok; 1 the key is absent, a condition did not hold, or the lock is",
+            "taken; 2 indeterminate: a write may or may not have happened; 3 definitely",
+            "failed: no node could serve it; 64 wrong usage or an invalid request."
         },
         subcommands = {
             GetCommand.class,

@@ -35,8 +35,8 @@ public final class Control {
 
     /** @throws IOException in one sentence, when no cluster runs */
     public static Control open(StateFile file) throws IOException {
-        return new Control(
-                file.read().orElseThrow(() -> new IOException("No cluster runs; 'minos cluster up' starts one.")));
+        return new Control(file.read()
+                .orElseThrow(() -> new IOException("No cluster is running; 'minos cluster up' starts one.")));
     }
 
     public JsonNode status() throws IOException, InterruptedException, RefusedException {
@@ -59,7 +59,7 @@ public final class Control {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (file.read().isPresent()) {
             if (System.nanoTime() > deadline) {
-                throw new IOException("The cluster, process " + state.pid() + ", does not end.");
+                throw new IOException("The cluster (process " + state.pid() + ") did not stop.");
             }
             Thread.sleep(20);
         }
@@ -76,12 +76,12 @@ public final class Control {
         try {
             response = http.send(request, HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
-            throw new IOException("The cluster, process " + state.pid() + ", does not answer.", e);
+            throw new IOException("The cluster (process " + state.pid() + ") does not respond.", e);
         }
         JsonNode json = JSON.readTree(response.body());
         if (response.statusCode() != 200) {
             throw new RefusedException(
-                    json.path("message").asText("The cluster answered HTTP " + response.statusCode()));
+                    json.path("message").asText("The cluster responded with HTTP " + response.statusCode()));
         }
         return json;
     }

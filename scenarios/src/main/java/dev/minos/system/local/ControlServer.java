@@ -48,7 +48,7 @@ final class ControlServer implements AutoCloseable {
         try {
             control.server.start();
         } catch (RuntimeException e) {
-            throw new IOException("nothing can be listened on at 127.0.0.1: " + e.getMessage(), e);
+            throw new IOException("cannot listen on 127.0.0.1: " + e.getMessage(), e);
         }
         return control;
     }
@@ -62,7 +62,7 @@ final class ControlServer implements AutoCloseable {
     private void handle(HttpServerExchange exchange) throws IOException {
         String given = exchange.getRequestHeaders().getFirst(Headers.AUTHORIZATION);
         if (given == null || !MessageDigest.isEqual(expected, given.getBytes(StandardCharsets.UTF_8))) {
-            send(exchange, 403, error("The secret is not that of this cluster."));
+            send(exchange, 403, error("Wrong secret for this cluster."));
             return;
         }
         String body = new String(exchange.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
@@ -74,7 +74,7 @@ final class ControlServer implements AutoCloseable {
                 send(exchange, 200, JSON.createObjectNode());
                 cluster.askForEnd();
             }
-            default -> send(exchange, 404, error("There is nothing here."));
+            default -> send(exchange, 404, error("Not found."));
         }
     }
 
@@ -94,14 +94,14 @@ final class ControlServer implements AutoCloseable {
         try {
             wanted = id.isEmpty() ? null : Integer.valueOf(id);
         } catch (NumberFormatException e) {
-            send(exchange, 400, error("'" + id + "' is no number of a fault; 'minos fault list' shows them."));
+            send(exchange, 400, error("'" + id + "' is not a fault number; 'minos fault list' shows them."));
             return;
         }
         ObjectNode answer = JSON.createObjectNode();
         ArrayNode healed = answer.putArray("healed");
         cluster.heal(wanted).forEach(injection -> healed.add(object(injection)));
         if (wanted != null && healed.isEmpty()) {
-            send(exchange, 400, error("There is no fault " + id + " in force."));
+            send(exchange, 400, error("There is no active fault " + id + "."));
             return;
         }
         send(exchange, 200, answer);

@@ -36,7 +36,7 @@ final class LeaderWatch implements AutoCloseable {
         String now;
         try {
             NodeStatus status = leader == null ? null : system.status(leader);
-            now = status == null ? "nobody leads" : leader + " leads, term " + status.term();
+            now = status == null ? "no leader" : leader + " leads, term " + status.term();
         } catch (IOException leftMeanwhile) {
             return;
         }

@@ -240,7 +240,7 @@ public final class LocalCluster implements AutoCloseable {
         }
         closed = true;
         down.countDown();
-        IOException failed = new IOException("the cluster did not end cleanly");
+        IOException failed = new IOException("the cluster did not stop cleanly");
         // The nodes first: what is broken need not be healed for them.
         parts.removeIf(part -> part == injector);
         List<AutoCloseable> newestFirst = new ArrayList<>(parts);

@@ -141,7 +141,7 @@ public final class StateFile {
                     Path.of(json.path("directory").asText()),
                     json.path("kept").asBoolean() ? Lifetime.KEPT : Lifetime.TEMPORARY);
         } catch (JsonProcessingException e) {
-            throw new IOException(file() + " is damaged; remove it when no cluster runs.", e);
+            throw new IOException(file() + " is damaged; remove it when no cluster is running.", e);
         } catch (IOException e) {
             if (Files.exists(file())) {
                 throw new IOException(file() + " cannot be read: " + e.getMessage(), e);
@@ -163,8 +163,8 @@ public final class StateFile {
     FileChannel claim() throws IOException {
         FileChannel claim = tryClaim();
         if (claim == null) {
-            throw new IOException(
-                    "A cluster runs already; 'minos cluster status' shows it, 'minos cluster down' ends it.");
+            throw new IOException("A cluster is already running; 'minos cluster status' shows it, 'minos cluster"
+                    + " down' stops it.");
         }
         return claim;
     }

@@ -54,7 +54,7 @@ final class PreflightTest {
             get: '/data/{key}? | post: '/data/{key}? | 8 | HTTP 405
             {key|url}?mode=local | {key|url}mode=local | 13 | The stale read never returned
             mode=quorum | mode=qourum | 8 | misspelling of 'quorum'
-            value: /item/data | value: /item/date | 11 | there is nothing at /item/date
+            value: /item/data | value: /item/date | 11 | no value at /item/date
             value: /item/data | value: /item/key | 11 | Check 'value' and 'encoding'
             /item/data, encoding: base64 | /item/data | 11 | ok, "OTAw
             /item/data, encoding: base64 | /item/data, encoding: json | 11 | is not JSON
@@ -71,7 +71,7 @@ final class PreflightTest {
             [200, 201], means: ok | 200, means: fail | 17 | No node acknowledged
             [200, 201], means: ok | 201, means: ok | 15 | HTTP 200
             [200, 201], means: ok | 2xx, means: fail | 17 | No node acknowledged
-            delete: /data/{key} | delete: /dat/{key} | 19 | the key is still there
+            delete: /data/{key} | delete: /dat/{key} | 19 | the key still exists
             delete: /data/{key} | get: /data/{key} | 19 | The delete was not acknowledged
             status: 204 | status: 200 | 19 | HTTP 204 (empty body)
             ?if={expected | ?iff={expected | 22 | but the store applied it
@@ -111,7 +111,7 @@ final class PreflightTest {
     @Test
     void theRulesMustFitFollowersToo() throws IOException {
         String message = mismatch(Quirk.B_ANSWERS_READS_WITH_302, text -> text);
-        assertTrue(message.contains("do not fit the response of b") && message.contains("HTTP 302 see a"), message);
+        assertTrue(message.contains("do not match the response of b") && message.contains("HTTP 302 see a"), message);
     }
 
     @Test

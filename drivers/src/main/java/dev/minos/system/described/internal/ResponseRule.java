@@ -38,7 +38,7 @@ public record ResponseRule(
         @Nullable String version,
         String location) {
     /** Starts the error of a response in which the rule that matched finds no value. */
-    static final String UNREADABLE = "unreadable answer: ";
+    static final String UNREADABLE = "unreadable response: ";
 
     private static final String HEADER = "header:";
 
@@ -152,7 +152,7 @@ public record ResponseRule(
     private @Nullable String value(HttpExchange.Answer answer, Body body) {
         String written = value == null
                 ? answer.body()
-                : body.at(value).orElseThrow(() -> new IllegalArgumentException("there is nothing at " + value));
+                : body.at(value).orElseThrow(() -> new IllegalArgumentException("no value at " + value));
         return encoding.decode(written);
     }
 

@@ -51,7 +51,7 @@ public record Template(String text) {
             String form = matcher.group(2);
             UnaryOperator<String> inForm = form == null ? UnaryOperator.identity() : FORMS.get(form);
             if (inForm == null) {
-                throw new IllegalArgumentException("there is no form '" + form + "'");
+                throw new IllegalArgumentException("unknown format '" + form + "'");
             }
             matcher.appendReplacement(filled, Matcher.quoteReplacement(inForm.apply(value)));
         }

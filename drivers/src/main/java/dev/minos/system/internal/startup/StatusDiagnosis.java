@@ -72,8 +72,7 @@ record StatusDiagnosis(StatusRules rules, List<StatusResponse> responses) {
                 (response.status() < 400 || NOT_THE_REQUEST.contains(response.status())) && !isStarting(one);
         return diagnosis(
                 StatusRules.REQUEST,
-                "The status request must be answered with HTTP 200."
-                        + (cannotFit ? " Check its method, path and headers." : ""),
+                "The status request must return HTTP 200." + (cannotFit ? " Check its method, path and headers." : ""),
                 one,
                 cannotFit ? Diagnosis.LIKELY : null);
     }
@@ -98,8 +97,8 @@ record StatusDiagnosis(StatusRules rules, List<StatusResponse> responses) {
                 || (one.json().at(pointer).isBoolean() && !wanted.matches("true|false"));
         return diagnosis(
                 "where",
-                "'where' wants '" + wanted + "' at " + pointer + ", but the status response has '" + Excerpt.of(actual)
-                        + "'.",
+                "'where' expects '" + wanted + "' at " + pointer + ", but the status response has '"
+                        + Excerpt.of(actual) + "'.",
                 one,
                 isTypo ? Diagnosis.CERTAIN : null);
     }

@@ -79,7 +79,7 @@ final class FinalReads {
                 Reply reply = entry.getValue();
                 if (reply.outcome() != Outcome.OK
                         && (!byDesign.contains(String.valueOf(reply.error())) || ++rejecting == nodes.size())) {
-                    return "with everything healed, the " + mode + " read of " + entry.getKey() + " at " + node
+                    return "after all faults were healed, the " + mode + " read of " + entry.getKey() + " at " + node
                             + " still fails: " + reply.error();
                 }
             }
@@ -95,7 +95,7 @@ final class FinalReads {
                 String key = entry.getKey();
                 Reply own = entry.getValue();
                 if (own.outcome() != Outcome.OK) {
-                    return CatchUp.difference(shift, key + " is not to be read on " + node + " (" + own.error() + ")");
+                    return CatchUp.difference(shift, key + " cannot be read on " + node + " (" + own.error() + ")");
                 }
                 Reply other = expected.putIfAbsent(key, own);
                 if (other != null && !Objects.equals(other.value(), own.value())) {

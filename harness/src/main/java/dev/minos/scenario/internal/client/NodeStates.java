@@ -29,12 +29,12 @@ public final class NodeStates {
         for (String node : shift.system().members()) {
             Map<String, String> own = own(node);
             if (own == null) {
-                return "what " + node + " holds cannot be read";
+                return "the state of " + node + " cannot be read";
             }
             String difference = first == null ? null : difference(first, own);
             if (difference != null) {
                 return CatchUp.difference(
-                        shift, difference + " on " + node + " (the first is what " + firstNode + " holds)");
+                        shift, difference + " on " + node + " (the first value is from " + firstNode + ")");
             }
             if (first == null) {
                 first = own;

@@ -27,7 +27,7 @@ record Expectations(Map<String, Expectation> byMode, Map<String, String> levels)
         Expectations all = new Expectations(new LinkedHashMap<>(), new LinkedHashMap<>());
         YamlMap expect = yaml.map("expect");
         if (workload.modes().isEmpty()) {
-            throw yaml.mistake("workload", "No client reads, and so there is nothing to judge.");
+            throw yaml.mistake("workload", "No client reads, so there is nothing to check.");
         }
         for (String mode : expect.keys()) {
             if (!workload.modes().contains(mode)) {
@@ -38,7 +38,7 @@ record Expectations(Map<String, Expectation> byMode, Map<String, String> levels)
         }
         for (String mode : workload.modes()) {
             if (!all.byMode.containsKey(mode)) {
-                throw yaml.mistake("expect", "Say what is expected of '" + mode + "' (any, if nothing).");
+                throw yaml.mistake("expect", "Give an expectation for '" + mode + "' ('any' for none).");
             }
         }
         return all;
@@ -62,7 +62,7 @@ record Expectations(Map<String, Expectation> byMode, Map<String, String> levels)
         }
         if (expectation.isStrict() && expectation != good) {
             throw expect.mistake(
-                    mode, "'" + mode + "' is no promise of that kind: say " + String.join(", ", known) + ".");
+                    mode, "This expectation does not apply to '" + mode + "': use " + String.join(", ", known) + ".");
         }
         byMode.put(mode, expectation);
     }
@@ -99,7 +99,7 @@ record Expectations(Map<String, Expectation> byMode, Map<String, String> levels)
                 }
             });
             if (modes.isEmpty()) {
-                throw yaml.mistake(STOP, "There is no violation to stop at: nothing is expected of any mode.");
+                throw yaml.mistake(STOP, "There is no violation to stop at: every mode has the expectation 'any'.");
             }
         }
         for (String mode : modes) {

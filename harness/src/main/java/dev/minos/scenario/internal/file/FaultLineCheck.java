@@ -31,7 +31,7 @@ public final class FaultLineCheck {
             Fault.parse(line);
             return null;
         } catch (IllegalArgumentException e) {
-            return "This is no fault: " + e.getMessage() + ".";
+            return "Invalid fault: " + e.getMessage() + ".";
         }
     }
 
@@ -51,13 +51,13 @@ public final class FaultLineCheck {
                 fault.resolve(new Scope(names, () -> leader, new Random(i)));
                 return null;
             } catch (NoSuchNodeException e) {
-                return "'" + line + "' means " + e.node() + ", and the nodes are n1 to n" + nodes + "."
+                return "'" + line + "' refers to " + e.node() + ", but the nodes are n1 to n" + nodes + "."
                         + role(e.node(), line);
             } catch (CannotInjectException e) {
                 reason = String.valueOf(e.getMessage());
             }
         }
-        return "'" + line + "' can never be done to " + nodes + " nodes: " + reason + ".";
+        return "'" + line + "' cannot be applied to " + nodes + " nodes: " + reason + ".";
     }
 
     /** What was meant by a word that looks like no node's name. */

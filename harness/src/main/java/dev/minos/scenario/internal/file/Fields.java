@@ -10,7 +10,7 @@ final class Fields {
     static Duration positive(YamlMap yaml, String key) {
         Duration duration = yaml.duration(key);
         if (duration.isZero()) {
-            throw yaml.mistake(key, "'" + key + "' must be more than nothing.");
+            throw yaml.mistake(key, "'" + key + "' must be greater than zero.");
         }
         return duration;
     }

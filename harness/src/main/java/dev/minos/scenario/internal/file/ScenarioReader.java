@@ -59,9 +59,9 @@ public final class ScenarioReader {
         if (once.compareTo(timing.time()) > 0 && !recorded) {
             throw yaml.mistake(
                     "time",
-                    "'time' is " + Durations.text(timing.time()) + ", and the "
+                    "'time' is " + Durations.text(timing.time()) + ", but the "
                             + (yaml.has("plan") ? "plan" : "schedule") + " takes " + Durations.text(once)
-                            + ": its end would never come.");
+                            + " and would not finish.");
         }
         Expectations expected = Expectations.read(yaml, workload);
         onlyOfRegisters(yaml, workload);
@@ -107,10 +107,11 @@ public final class ScenarioReader {
         if (until != null && yaml.truth("endless")) {
             throw yaml.mistake(
                     "until",
-                    "A run without end keeps no history to look for stale reads in; 'stop-at-violation' ends it.");
+                    "An endless run keeps no history to search for stale reads; use"
+                            + " 'stop-at-violation' to end it.");
         }
         if (until != null && yaml.has("plan")) {
-            throw yaml.mistake("until", "'until' ends a 'schedule' early; a 'plan' is followed to its end.");
+            throw yaml.mistake("until", "'until' applies only to a 'schedule'; a 'plan' always runs to its end.");
         }
         if (until != null && !workload.modes().contains(until)) {
             throw yaml.mistake(
@@ -128,8 +129,8 @@ public final class ScenarioReader {
             if (yaml.has(key) && !yaml.texts(key).equals(List.of("false"))) {
                 throw yaml.mistake(
                         key,
-                        "'" + key + "' is for the workload 'registers'; '"
-                                + workload.kind().word() + "' is judged when the run is over.");
+                        "'" + key + "' applies only to the workload 'registers'; '"
+                                + workload.kind().word() + "' is checked after the run.");
             }
         }
     }
@@ -146,7 +147,8 @@ public final class ScenarioReader {
     private static String name(YamlMap yaml) {
         String name = yaml.text("name");
         if (!name.matches("[a-z0-9][a-z0-9-]*")) {
-            throw yaml.mistake("name", "'" + name + "' is no name: use small letters, digits and dashes.");
+            throw yaml.mistake(
+                    "name", "'" + name + "' is not a valid name: use lower-case letters, digits and dashes.");
         }
         return name;
     }
@@ -159,7 +161,7 @@ public final class ScenarioReader {
                 throw map.mistake(
                         "groups",
                         "The workload '" + workload.kind().word()
-                                + "' is judged by one log of all changes; with 'groups' there are several.");
+                                + "' is checked against a single log of changes, but 'groups' creates several.");
             }
             map.keys().forEach(key -> options.put(key, map.text(key)));
         }

@@ -35,14 +35,14 @@ public final class ScheduleReader {
             step.allowing(STEP_KEYS);
             List<String> faults = faults(step, check);
             if (faults.isEmpty() && step.has("for")) {
-                throw step.mistake("for", "'for' says how long a fault is held, but there is no 'fault'.");
+                throw step.mistake("for", "'for' is the duration of a fault, but this step has no 'fault'.");
             }
             Duration hold = faults.isEmpty() ? Duration.ZERO : step.duration("for");
             Duration wait = step.duration("wait", Duration.ZERO);
             Step.Until until = step.has("until") ? until(step, faults.isEmpty() ? wait : hold) : null;
             Step parsed = new Step(wait, faults, hold, drawn(step, faults, hold), until);
             if (parsed.length().isZero()) {
-                throw step.mistake("wait", "This step takes no time.");
+                throw step.mistake("wait", "This step has no duration.");
             }
             steps.add(parsed);
         }
@@ -57,7 +57,7 @@ public final class ScheduleReader {
         YamlMap until = step.map("until").allowing(List.of("writes", "within"));
         Duration within = until.duration("within");
         if (within.compareTo(least) <= 0) {
-            throw until.mistake("within", "'within' must be longer than the 'for' or 'wait' that it prolongs.");
+            throw until.mistake("within", "'within' must be longer than the 'for' or 'wait' that it extends.");
         }
         return new Step.Until(until.number("writes", 1), within);
     }
@@ -67,7 +67,7 @@ public final class ScheduleReader {
         if (!step.has("pattern")) {
             for (String key : List.of("rest", "hold")) {
                 if (step.has(key)) {
-                    throw step.mistake(key, "'" + key + "' belongs to a 'pattern', and there is none.");
+                    throw step.mistake(key, "'" + key + "' requires a 'pattern'.");
                 }
             }
             return null;
@@ -80,12 +80,12 @@ public final class ScheduleReader {
                 .orElseThrow(() ->
                         step.mistake("pattern", "There is no pattern '" + word + "'." + Suggestion.of(word, known)));
         if (faults.isEmpty()) {
-            throw step.mistake("pattern", "A pattern draws from 'faults', and there are none.");
+            throw step.mistake("pattern", "A 'pattern' requires a list of 'faults' to choose from.");
         }
         Schedules.Rhythm rhythm = new Schedules.Rhythm(Fields.positive(step, "rest"), Fields.positive(step, "hold"));
         List<Fault> parsed = faults.stream().map(Fault::parse).toList();
         if (pattern.plan(parsed, rhythm, time, 0).steps().isEmpty() && isEven(pattern)) {
-            throw step.mistake("for", "'for' is too short: not one round of this pattern fits into it.");
+            throw step.mistake("for", "'for' is too short for one round of this pattern.");
         }
         return new Step.Drawn(pattern, rhythm);
     }
@@ -122,7 +122,7 @@ public final class ScheduleReader {
         } catch (IllegalArgumentException e) {
             String[] words = line.strip().split("\\s+", 3);
             String fault = words.length == 3 && words[1].startsWith("+") ? check.problem(words[2]) : null;
-            return fault != null ? fault : "This is no plan: " + e.getMessage() + ".";
+            return fault != null ? fault : "Invalid plan: " + e.getMessage() + ".";
         }
     }
 

@@ -45,7 +45,7 @@ public final class WorkloadReader {
         List<ClientGroup> groups =
                 yaml.maps("clients").stream().map(reader::group).toList();
         if (groups.isEmpty()) {
-            throw yaml.mistake("clients", "There is no client.");
+            throw yaml.mistake("clients", "List at least one client.");
         }
         Duration timeout = yaml.has("timeout") ? Fields.positive(yaml, "timeout") : Duration.ofSeconds(3);
         return new Workload(reader.kind, yaml.number("keys", 1), timeout, groups);
@@ -91,7 +91,7 @@ public final class WorkloadReader {
     private ClientGroup group(YamlMap group) {
         YamlMap yaml = group.allowing(GROUP_KEYS).map("mix");
         if (yaml.keys().isEmpty()) {
-            throw group.mistake("mix", "These clients do nothing: name operations, such as 'write: 1'.");
+            throw group.mistake("mix", "These clients have no operations: add some, such as 'write: 1'.");
         }
         Map<OperationKind, Integer> mix = new LinkedHashMap<>();
         for (String word : yaml.keys()) {

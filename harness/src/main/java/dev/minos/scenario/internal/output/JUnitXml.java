@@ -2,9 +2,11 @@ package dev.minos.scenario.internal.output;
 
 import dev.minos.checker.Anomaly;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.text.VerdictText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -65,7 +67,7 @@ public final class JUnitXml {
         if (!result.lostWrites().isEmpty() && result.conclusion() == Conclusion.EXPECTED) {
             lines.add(result.lostWrites().sentence());
         }
-        result.unexplained().forEach(one -> lines.add("No rule explains " + one.text()));
+        result.unexplained().forEach(one -> lines.add("No rule matches " + one.text()));
         return lines.isEmpty() ? "" : "<system-out>" + text(String.join("\n", lines)) + "</system-out>";
     }
 
@@ -77,11 +79,15 @@ public final class JUnitXml {
         cases.append(String.format(Locale.ROOT, "%.3f", mode.size().millis() / 1000));
         if (mode.met()) {
             String found = text(String.join("\n", AnomalyText.lines(mode.anomalies())));
-            cases.append(found.isEmpty() ? "\"/>\n" : "\"><system-out>" + found + "</system-out></testcase>\n");
+            String label = VerdictText.of(mode, result.lostWrites());
+            cases.append(
+                    found.isEmpty()
+                            ? "\"/>\n"
+                            : "\"><system-out>" + label + "\n" + found + "</system-out></testcase>\n");
             return;
         }
         String text = mode.anomalies().isEmpty()
-                ? mode.verdict().text() + ", expected " + mode.expectation().text()
+                ? VerdictText.of(mode.verdict()) + ", expected " + expected(mode.expectation())
                         + (mode.reason() == null ? "" : ": " + mode.reason())
                 : (result.lostWrites().isEmpty() ? "" : result.lostWrites().headline() + ". ")
                         + mode.anomalies().get(0).description();
@@ -91,6 +97,10 @@ public final class JUnitXml {
         cases.append("\">")
                 .append(element(undecided ? "error" : "failure", text, mode.anomalies()))
                 .append("</testcase>\n");
+    }
+
+    private static String expected(Expectation expectation) {
+        return expectation == Expectation.KEPT ? "the guarantee to hold" : expectation.text();
     }
 
     /** Some CI servers show only the attribute, and GitLab only the text. */

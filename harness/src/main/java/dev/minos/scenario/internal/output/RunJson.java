@@ -284,7 +284,7 @@ public final class RunJson {
         try {
             return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(json) + "\n";
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a tree of JSON nodes can always be written", e);
+            throw new IllegalStateException("cannot serialize a JSON tree", e);
         }
     }
 }

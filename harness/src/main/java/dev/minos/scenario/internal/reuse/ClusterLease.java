@@ -70,7 +70,7 @@ class ClusterLease implements SystemUnderTest {
 
     @Override
     public EventStream watch(String node, String prefix, String cursor, Duration patience) throws IOException {
-        throw new IOException("a shared cluster cannot be watched");
+        throw new IOException("a shared cluster does not support watches");
     }
 
     @Override

@@ -102,7 +102,7 @@ public final class SharedCluster implements AutoCloseable {
         for (String node : running.nodes()) {
             NodeProcess process = running.cluster().process(node);
             if (!process.isAlive() || process.isPaused()) {
-                return "node " + node + " does not run (" + process.describe() + "); see "
+                return "node " + node + " is not running (" + process.describe() + "); see "
                         + file(last().directory(), node, LOG);
             }
         }

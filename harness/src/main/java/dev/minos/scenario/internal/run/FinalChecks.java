@@ -61,7 +61,7 @@ record FinalChecks(ClientContext shift, Supervisor supervisor, LongSupplier cloc
     private List<String> notRecovered() {
         return List.of(
                 "the cluster did not recover within " + shift.settleWithin().toSeconds()
-                        + " s after everything was healed: " + shift.system().states());
+                        + " s after all faults were healed: " + shift.system().states());
     }
 
     private List<String> reads(Clients clients) throws InterruptedException {
@@ -98,6 +98,6 @@ record FinalChecks(ClientContext shift, Supervisor supervisor, LongSupplier cloc
                 error = String.valueOf(reply.error());
             }
         }
-        return "with everything healed, no node takes a write of " + key + " any more: " + error;
+        return "after all faults were healed, no node accepts a write of " + key + ": " + error;
     }
 }

@@ -66,7 +66,7 @@ final class LogScan {
 
     /** The sentence for a node that nobody has ended. */
     static String ended(Path nodes, String node, int code) {
-        return "node " + node + " ended by itself with exit code " + code + " (the end of its log: "
+        return "node " + node + " crashed with exit code " + code + " (the end of its log: "
                 + shown(new NodeOutput(nodes.resolve(node)).lastWords()) + ")";
     }
 
@@ -107,7 +107,7 @@ final class LogScan {
             String more = count == 1 ? "" : " (and " + (count - 1) + " more such lines)";
             sentences.put(
                     new Place(node, firstNumber),
-                    "the log of " + node + " tells of a crash, line " + firstNumber + ": " + first + more);
+                    "the log of " + node + " reports a crash, line " + firstNumber + ": " + first + more);
         }
     }
 

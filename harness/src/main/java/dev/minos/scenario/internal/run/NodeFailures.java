@@ -63,7 +63,7 @@ final class NodeFailures {
         }
         if (hadRoom && room() < LEAST_ROOM) {
             Path home = run.directory().path();
-            shortage = "the run has filled the disk: less than " + (LEAST_ROOM >> 30) + " GiB are left in " + home;
+            shortage = "the disk is almost full: less than " + (LEAST_ROOM >> 30) + " GiB free in " + home;
             return true;
         }
         return logsLeaveNoDoubt(faults);

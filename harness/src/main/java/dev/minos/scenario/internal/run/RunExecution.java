@@ -245,8 +245,8 @@ public final class RunExecution {
             isBroken = !injector.open().isEmpty();
         }
         if (isBroken && timeline.unhealed().isEmpty()) {
-            troubles.add("a fault could be undone only when the clients had stopped, and so nobody asked the nodes"
-                    + " afterwards");
+            troubles.add("a fault could be healed only after the clients had stopped, so the final checks"
+                    + " were skipped");
         }
         String loss = system.loss();
         if (loss != null) {
@@ -274,7 +274,7 @@ public final class RunExecution {
     }
 
     private void phases(Injector injector, Recorder recorder, Clients clients) throws InterruptedException {
-        state.enter("warming up");
+        state.enter("warm-up");
         pause(scenario.timing().warmUp());
         state.enter("running");
         String until = tally == null ? scenario.until() : null;
@@ -324,18 +324,17 @@ public final class RunExecution {
         if (!run.setup().drawn() && tally == null) {
             untested.addAll(timeline.skipped());
         } else if (timeline.metNothing()) {
-            untested.add("nothing met any of the faults");
+            untested.add("none of the faults took effect");
         }
         for (String node : isStopped ? List.<String>of() : supervisor.lost()) {
-            untested.add(
-                    "node " + node + " does not run any more with files that were damaged, and so nobody knows whether"
-                            + " the others should have served without it");
+            untested.add("node " + node + " cannot run with its damaged files, so it is unknown whether the other nodes"
+                    + " should have been available without it");
             timeline.loses(node);
         }
         system.fetchLogs();
         for (String words : scenario.evidence()) {
             if (!LogScan.tells(run.directory().nodes(), system.nodes(), words)) {
-                untested.add("no node's log tells of '" + words + "'");
+                untested.add("no node's log contains '" + words + "'");
             }
         }
         return new Verdicts.Found(troubles, untested, complaints.atTheEnd(timeline.verbs()))
@@ -395,7 +394,7 @@ public final class RunExecution {
                         modes.add(mode + " " + verdict.decision().name().toLowerCase(Locale.ROOT) + " so far"));
         return String.format(
                 Locale.ROOT,
-                "%s after %d min: %s; %s; heap %d MB, %d operations in mind",
+                "%s after %d min: %s; %s; heap %d MB, %d operations in memory",
                 scenario.name(),
                 state.elapsed().toMinutes(),
                 String.join(", ", modes),

@@ -120,7 +120,7 @@ public final class Liveness {
                 Locale.ROOT,
                 "%s for %.1f s between %.1f s and %.1f s, although a majority was up and connected all the time"
                         + " (allowed: %s s)",
-                kind.equals(Workload.WRITE) ? "no write was acknowledged" : "no " + kind + " read was answered",
+                kind.equals(Workload.WRITE) ? "no write was acknowledged" : "no " + kind + " read succeeded",
                 (toNanos - fromNanos) / 1e9,
                 fromNanos / 1e9,
                 toNanos / 1e9,

@@ -18,7 +18,7 @@ public record LivenessViolation(String sentence, long fromNanos, long toNanos) {
     String excuse(MachineLoad machine) {
         return String.format(
                 Locale.ROOT,
-                "%s; but this machine was too busy to blame anybody: everything took %.0f times as long as on a free one",
+                "%s; inconclusive, because this machine was overloaded and ran %.0f times slower" + " than when idle",
                 sentence,
                 machine.slowdown(fromNanos, toNanos));
     }

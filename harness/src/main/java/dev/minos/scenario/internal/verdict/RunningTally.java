@@ -207,7 +207,7 @@ public final class RunningTally {
                 .reduce(slowestRecoveryNanos, Math::max);
         return String.format(
                 Locale.ROOT,
-                "%d operations, %d %s%s, never longer than %.1f s without a write%s",
+                "%d operations, %d %s%s, longest write outage %.1f s%s",
                 traffic.whole().values().stream()
                         .mapToLong(Window.Counts::invocations)
                         .sum(),

@@ -70,18 +70,17 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
         if (scenario.plan().steps().isEmpty()) {
             for (Window window : windows) {
                 untried(List.of(window))
-                        .forEach(kind -> gaps.add("while '" + window.fault() + "' was in force, no client tried a "
+                        .forEach(kind -> gaps.add("while '" + window.fault() + "' was active, no client attempted a "
                                 + name(kind, scenario)));
             }
         } else if (!windows.isEmpty()) {
             // Faults overlap: whoever waited for an answer all the time, because of others, had no turn for each kind.
             windows.stream()
                     .filter(window -> window.traffic().values().stream().allMatch(counts -> counts.invocations() == 0))
-                    .forEach(window ->
-                            gaps.add("while '" + window.fault() + "' was in force, no client tried anything"));
+                    .forEach(window -> gaps.add("while '" + window.fault() + "' was active, no client sent a request"));
             untried(windows)
                     .forEach(kind ->
-                            gaps.add("while any fault was in force, no client tried a " + name(kind, scenario)));
+                            gaps.add("while faults were active, no client attempted a " + name(kind, scenario)));
         }
         List<Window> answerable = windows.stream()
                 .filter(window -> window.left() != Window.Left.NO_MAJORITY)
@@ -98,13 +97,12 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
         List<String> telling =
                 whole.keySet().stream().filter(kind -> !local.contains(kind)).toList();
         if (wasTime && !telling.isEmpty() && telling.stream().noneMatch(kind -> succeeded(kind, answerable))) {
-            String what = local.isEmpty() ? "no request" : "nothing but " + String.join(" and ", local) + " reads";
-            gaps.add(what + " succeeded while any fault was in force");
+            String what = local.isEmpty() ? "no request" : "only " + String.join(" and ", local) + " reads";
+            gaps.add(what + " succeeded while faults were active");
         } else if (!serving.isEmpty()) {
             telling.stream()
                     .filter(kind -> matters(kind, scenario) && !succeeded(kind, answerable))
-                    .forEach(
-                            kind -> gaps.add("no " + name(kind, scenario) + " succeeded while any fault was in force"));
+                    .forEach(kind -> gaps.add("no " + name(kind, scenario) + " succeeded while faults were active"));
         }
         return gaps;
     }
@@ -120,9 +118,9 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
         boolean isCounted = linkBytes != Observed.NOT_COUNTED;
         return !isCut || !isCounted || linkBytes >= writes * LEAST_BYTES_OF_A_WRITE
                 ? null
-                : "only " + linkBytes + " bytes went through the links that faults cut, for " + writes
-                        + " writes: the nodes reach each other by another way (say {peer-http} in place of {http}, or"
-                        + " network: namespace)";
+                : "only " + linkBytes + " bytes crossed the links that faults cut, for " + writes
+                        + " writes: the nodes communicate by another route (use {peer-http} instead of"
+                        + " {http}, or network: namespace)";
     }
 
     private List<String> untried(List<Window> windows) {

@@ -12,6 +12,7 @@ import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.text.VerdictText;
 import dev.minos.system.ReadMode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -110,7 +111,7 @@ public final class Verdicts {
             return new Said(
                     Conclusion.UNKNOWN,
                     Cause.INTERRUPTED,
-                    "The run was stopped before its end; nothing wrong was seen until then.");
+                    "The run was interrupted; no violation was found before that.");
         }
         if (!found.troubles().isEmpty()) {
             return new Said(Conclusion.FAILED, Cause.TESTBED_FAILURE, sentence(String.join("; ", found.troubles())));
@@ -135,7 +136,7 @@ public final class Verdicts {
         Anomaly first = mode.anomalies().get(0);
         String title = workload.title(mode.mode());
         if (mode.expectation() == Expectation.LINEARIZABLE) {
-            return sentence("the " + title + " were to be linearizable and are not: "
+            return sentence("linearizability violation in " + title + ": "
                     + first.description().replaceFirst("^The ", "the "));
         }
         String level = workload.levels().get(mode.mode());
@@ -150,11 +151,13 @@ public final class Verdicts {
             OnlineVerdict verdict = online.modes().get(mode.mode());
             if (verdict != null && opposed(verdict.decision(), mode.verdict())) {
                 sentences.add("the " + mode.mode() + " reads were "
-                        + verdict.decision().name().toLowerCase(Locale.ROOT) + " while the run went on and are "
-                        + mode.verdict().text() + " in its history");
+                        + verdict.decision().name().toLowerCase(Locale.ROOT) + " in the online check but "
+                        + VerdictText.of(mode.verdict()) + " in the final check");
             }
         }
-        return sentences.isEmpty() ? null : "The checker contradicts itself: " + String.join("; ", sentences) + ".";
+        return sentences.isEmpty()
+                ? null
+                : "The online and final checks disagree: " + String.join("; ", sentences) + ".";
     }
 
     private static boolean opposed(Decision online, ModeResult.Word offline) {
@@ -165,10 +168,7 @@ public final class Verdicts {
     private static String stopped(OnlineResult.Stop stop, long begunNanos) {
         double seconds = Duration.ofNanos(stop.nanos() - begunNanos).toMillis() / 1e3;
         return String.format(
-                Locale.ROOT,
-                "It was ended %.1f s after its clients began, at a violation by %s reads.",
-                seconds,
-                stop.mode());
+                Locale.ROOT, "The run was stopped after %.1f s, at a violation in %s reads.", seconds, stop.mode());
     }
 
     /** What keeps a run without violation from meaning anything. */
@@ -176,7 +176,8 @@ public final class Verdicts {
         List<String> gaps = new ArrayList<>();
         for (ModeResult mode : modes) {
             if (mode.verdict() == ModeResult.Word.UNKNOWN && mode.expectation() != Expectation.ANY) {
-                gaps.add("the " + scenario.workload().title(mode.mode()) + " could not be decided: " + mode.reason());
+                gaps.add("the check of " + scenario.workload().title(mode.mode()) + " is inconclusive: "
+                        + mode.reason());
             }
         }
         if (modes.isEmpty()) {
@@ -187,19 +188,16 @@ public final class Verdicts {
     }
 
     private static String notShown(Workload workload, ModeResult mode, List<Window> windows) {
-        return "This scenario is to show a violation by " + workload.title(mode.mode())
-                + " and could not: none was seen in " + windows.size() + " fault windows.";
+        return "Expected a violation in " + workload.title(mode.mode()) + ", but found none in " + windows.size()
+                + " fault windows.";
     }
 
     private static String expected(Workload workload, List<ModeResult> modes) {
         List<String> parts = new ArrayList<>();
         for (ModeResult mode : modes) {
-            String good = workload.levels()
-                    .getOrDefault(mode.mode(), workload.kind().good(mode.mode()).text());
-            parts.add(workload.title(mode.mode()) + ": "
-                    + (mode.verdict() == ModeResult.Word.VIOLATED
-                            ? "not " + good
-                            : mode.verdict().isGood() ? good : mode.verdict().text()));
+            String level = workload.levels().get(mode.mode());
+            parts.add(mode.mode() + (level == null ? "" : " (" + level + ")") + ": "
+                    + VerdictText.of(mode, LostWrites.NONE));
         }
         return sentence("as expected; " + String.join(", ", parts));
     }

@@ -73,7 +73,7 @@ public record CounterWorkload() implements WorkloadKind {
 
     @Override
     public String need() {
-        return "writes that carry an Idempotency-Key";
+        return "writes with an Idempotency-Key";
     }
 
     @Override

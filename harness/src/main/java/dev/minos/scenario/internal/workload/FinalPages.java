@@ -60,7 +60,7 @@ final class FinalPages {
                 Request page = new Request.Page(prefix + ".", null, SetWorkload.LARGEST, mode);
                 Reply reply = there.record(invocation.apply(prefix, mode), () -> there.send(page), result);
                 if (reply.outcome() != Outcome.OK) {
-                    return "with everything healed, the " + mode + " page of " + prefix + " at " + node
+                    return "after all faults were healed, the " + mode + " range scan of " + prefix + " at " + node
                             + " still fails: " + reply.error();
                 }
             }

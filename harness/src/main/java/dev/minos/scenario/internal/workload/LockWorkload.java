@@ -43,7 +43,7 @@ public record LockWorkload(Duration ttl) implements WorkloadKind {
 
     public LockWorkload {
         if (ttl.toMillis() < 1) {
-            throw new IllegalArgumentException("a lock lasts for some time");
+            throw new IllegalArgumentException("a lock's time to live must be positive");
         }
     }
 
@@ -84,21 +84,20 @@ public record LockWorkload(Duration ttl) implements WorkloadKind {
     @Override
     public String claim(String mode) {
         return mode.equals(FencingPromise.FENCING)
-                ? "gives every owner a greater token, nobody a lock whose time is not over, and lets nobody write with a"
-                        + " smaller token after a greater one"
-                : "reads of what the locks protect are linearizable";
+                ? "tokens increase, locks do not overlap, and writes with a stale token are rejected"
+                : "reads of the protected registers are linearizable";
     }
 
     @Override
     public String need() {
-        return "keys with a time to live, and writes that carry an Idempotency-Key";
+        return "keys with a time to live, and writes with an Idempotency-Key";
     }
 
     @Override
     public WorkloadKind with(YamlMap workload) {
         Duration given = workload.duration(TTL, USUAL_TTL);
         if (given.toMillis() < 1) {
-            throw workload.mistake(TTL, "'ttl' must be a millisecond at least.");
+            throw workload.mistake(TTL, "'ttl' must be at least 1ms.");
         }
         return new LockWorkload(given);
     }

@@ -38,7 +38,8 @@ public record PageWorkload(int limit) implements WorkloadKind {
 
     public PageWorkload {
         if (limit < 1 || limit > SetWorkload.LARGEST) {
-            throw new IllegalArgumentException("a page has between 1 and " + SetWorkload.LARGEST + " keys");
+            throw new IllegalArgumentException(
+                    "the limit of a range scan must be between 1 and " + SetWorkload.LARGEST);
         }
     }
 
@@ -84,13 +85,13 @@ public record PageWorkload(int limit) implements WorkloadKind {
     @Override
     public String claim(String mode) {
         return mode.equals(PagePromise.PAGE)
-                ? "is of one moment, in order, without a key twice or beyond what was asked for"
-                : "show each key that was there, none that was not, and no old value";
+                ? "is an ordered snapshot, with no duplicate key and no key outside the requested range"
+                : "return every existing key, no absent key and no stale value";
     }
 
     @Override
     public String need() {
-        return "pages of keys by prefix";
+        return "range scans by prefix";
     }
 
     @Override
@@ -98,7 +99,8 @@ public record PageWorkload(int limit) implements WorkloadKind {
         int given = workload.number(LIMIT, 1, USUAL_LIMIT);
         if (given > SetWorkload.LARGEST) {
             throw workload.mistake(
-                    LIMIT, "'limit' is " + given + ", a page has at most " + SetWorkload.LARGEST + " keys.");
+                    LIMIT,
+                    "'limit' is " + given + ", but a range scan returns at most " + SetWorkload.LARGEST + " keys.");
         }
         return new PageWorkload(given);
     }

@@ -45,7 +45,7 @@ final class Retries {
 
     /** Asks for what changes nothing, at one node after another, until one answers. */
     Reply read(Request request) {
-        Reply reply = Reply.fail("nobody was asked", null);
+        Reply reply = Reply.fail("no request was sent", null);
         for (ClientSession node : nodes) {
             reply = node.send(request);
             if (reply.outcome() == Outcome.OK || isOver()) {

@@ -130,7 +130,7 @@ final class SetClient implements WorkloadClients.Client {
     /** A page that does not show all is no read of the set. */
     static Reply whole(Reply reply) {
         Reply.Page page = reply.page();
-        return page != null && page.more() ? Reply.fail("larger than a page", reply.node()) : reply;
+        return page != null && page.more() ? Reply.fail("larger than one range scan", reply.node()) : reply;
     }
 
     /** What a page showed, as a history names it. */

@@ -59,12 +59,12 @@ public record SetWorkload() implements WorkloadKind {
 
     @Override
     public String claim(String mode) {
-        return "show what was added and not removed, and nothing else";
+        return "return exactly the elements that were added and not removed";
     }
 
     @Override
     public String need() {
-        return "pages of keys by prefix, and writes that carry an Idempotency-Key";
+        return "range scans by prefix, and writes with an Idempotency-Key";
     }
 
     @Override

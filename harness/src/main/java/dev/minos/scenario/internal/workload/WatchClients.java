@@ -39,14 +39,13 @@ final class WatchClients implements WorkloadClients {
         Retries store = new Retries(run, session);
         if (!session.record(ClientSession.Invocation.of(write), () -> store.once(write), Reply::value)
                 .decided()) {
-            return List.of("with everything healed, no write is acknowledged");
+            return List.of("after all faults were healed, no write is acknowledged");
         }
         for (Watcher watcher : watchers) {
             if (!watcher.goOnUntil(last, System.nanoTime() + run.settleWithin().toNanos())) {
-                wrong.add("with everything healed, the watch of client " + watcher.number()
-                        + " was not told of the last write within "
-                        + run.settleWithin().toSeconds() + " s; it stands at "
-                        + watcher.cursor());
+                wrong.add("after all faults were healed, watcher " + watcher.number()
+                        + " did not receive the last write within "
+                        + run.settleWithin().toSeconds() + " s; its cursor is " + watcher.cursor());
             }
             String early = watcher.forgottenTooSoon();
             if (early != null) {

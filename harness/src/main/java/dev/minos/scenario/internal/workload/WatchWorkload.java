@@ -74,18 +74,18 @@ public record WatchWorkload() implements WorkloadKind {
 
     @Override
     public String claim(String mode) {
-        return "tells every change once and in order, and nothing that did not happen";
+        return "delivers every change exactly once and in order, and no change that did not happen";
     }
 
     @Override
     public String need() {
-        return "a watch that can be resumed, and writes that carry an Idempotency-Key";
+        return "resumable watches, and writes with an Idempotency-Key";
     }
 
     @Override
     public @Nullable String mistake(Set<OperationKind.Verb> verbs) {
         return verbs.contains(OperationKind.Verb.WATCH) && verbs.size() > 1
-                ? "A client that watches does nothing else."
+                ? "A client that watches cannot have other operations."
                 : null;
     }
 
@@ -108,7 +108,7 @@ public record WatchWorkload() implements WorkloadKind {
                 .anyMatch(i -> windows.stream()
                         .anyMatch(window -> history.invokedNanos(i) >= window.fromNanos()
                                 && history.completedNanos(i) <= window.toNanos()));
-        return served && !told ? "no watcher was told of any change while a fault was in force" : null;
+        return served && !told ? "no watcher received a change while a fault was active" : null;
     }
 
     static String key(int number) {

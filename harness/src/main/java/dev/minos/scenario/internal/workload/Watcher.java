@@ -117,9 +117,9 @@ final class Watcher implements WorkloadClients.Client {
         if (forgotten[0]) {
             long operations = run.operations();
             if (operations < run.system().watchHistory()) {
-                forgottenTooSoon = asked + " told client " + number()
-                        + " that changes are forgotten, after no more than " + operations
-                        + " of them; it must remember " + run.system().watchHistory();
+                forgottenTooSoon = asked + " told watcher " + number()
+                        + " that its changes were compacted, after at most " + operations + " changes; it must retain "
+                        + run.system().watchHistory();
             }
             beginAnew();
         }

@@ -109,7 +109,7 @@ public final class WorkloadKinds {
             }
         }
         if (kind.promises().contains(Workload.WRITE)) {
-            return "a promise cannot be named '" + Workload.WRITE + "'";
+            return "a guarantee cannot be named '" + Workload.WRITE + "'";
         }
         return kind.settingKeys().stream()
                 .filter(COMMON_KEYS::contains)

@@ -84,7 +84,7 @@ public final class Findings {
 
     /** For a history in which nothing could have gone wrong. */
     public static Verdict nothing(String why) {
-        return new Verdict.Unknown("there is nothing to judge: " + why, List.of(), 0);
+        return new Verdict.Unknown("nothing to check: " + why, List.of(), 0);
     }
 
     /** Two operations, in this order, and what each does. */

@@ -87,8 +87,8 @@ public final class Presence {
     private KeyResult judge(String key, @Nullable List<Change> its, long deadlineNanos) {
         Duration left = Duration.ofNanos(deadlineNanos - System.nanoTime());
         if (left.isNegative() || left.isZero()) {
-            String reason = "not everything could be looked at within "
-                    + options.timeout().toSeconds() + " s";
+            String reason =
+                    "the check did not finish within " + options.timeout().toSeconds() + " s";
             return new KeyResult(key, KeyResult.Decision.UNKNOWN, 0, "none", 0, 0, reason, List::of, null);
         }
         List<Event> events = new ArrayList<>();

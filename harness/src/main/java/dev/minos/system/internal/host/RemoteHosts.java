@@ -40,8 +40,8 @@ public final class RemoteHosts implements NodeHosts {
     /** Logs in everywhere; an {@link IOException} says which host is not as it must be. */
     public static RemoteHosts open(HostsFile file, List<String> nodes) throws IOException {
         if (nodes.size() > file.hosts().size()) {
-            throw new IOException(nodes.size() + " nodes need a host each, and there are "
-                    + file.hosts().size() + "; --nodes " + file.hosts().size() + " makes do with them.");
+            throw new IOException(nodes.size() + " nodes need a host each, but there are only "
+                    + file.hosts().size() + "; use --nodes " + file.hosts().size() + ".");
         }
         RemoteHosts ground = new RemoteHosts();
         try {

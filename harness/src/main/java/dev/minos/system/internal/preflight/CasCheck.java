@@ -23,7 +23,7 @@ record CasCheck(Session session, Observer observer) {
         Exchange cas = session.send(session.home(), new Request.Cas(key, old, value));
         if (!cas.isOk()) {
             String advice = cas.reply().decided()
-                    ? "Check the rules, and the places and encodings of {expected} and {value}."
+                    ? "Check the rules, and the positions and encodings of {expected} and {value}."
                     : Session.advice(cas);
             return Finding.ofRule("A cas that expects the current value must mean 'ok'. " + advice, cas);
         }
@@ -31,7 +31,7 @@ record CasCheck(Session session, Observer observer) {
         return read.returned(value) || (read.returned(old) && !observer.seesUpdates())
                 ? null
                 : Finding.ofRequest(
-                                "The cas counts as done, but the key does not have the new value "
+                                "The cas was classified as ok, but the key does not have the new value "
                                         + Exchange.quoted(value) + ". Check the request and its rules.",
                                 cas)
                         .shownBy(read);

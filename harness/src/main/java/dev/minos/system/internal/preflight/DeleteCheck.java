@@ -29,7 +29,8 @@ record DeleteCheck(Session session, Observer observer) {
         Exchange read = observer.await(key, null);
         if (read.returned(value) && (observer.seesUpdates() || delete.means("absent"))) {
             return Finding.ofRequest(
-                            "The delete counts as done, but the key is still there. Check its method, path and body.",
+                            "The delete was classified as ok, but the key still exists. Check its method,"
+                                    + " path and body.",
                             delete)
                     .shownBy(read);
         }

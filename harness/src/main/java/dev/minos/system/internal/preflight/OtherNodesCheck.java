@@ -37,8 +37,9 @@ record OtherNodesCheck(Session session) {
         if (unseen != null) {
             session.warn(Finding.ofRule(
                     "A value written at " + write.node() + " was not read at " + unseen.node() + " within "
-                            + PATIENCE.toSeconds() + " s. If the store is not at fault, check that 'command' and"
-                            + " 'peers' join the nodes into one cluster, and that the rule fits this response.",
+                            + PATIENCE.toSeconds()
+                            + " s. If the store is not at fault, check that 'command' and 'peers' join the"
+                            + " nodes into one cluster, and that the rule matches this response.",
                     write,
                     unseen));
         }
@@ -57,10 +58,10 @@ record OtherNodesCheck(Session session) {
     private static @Nullable Finding misread(Exchange read, String value) {
         return isMisread(read, value)
                 ? Finding.ofRule(
-                        "The rules of the " + read.name() + " do not fit the response of " + read.node()
-                                + ", which should return " + Exchange.quoted(value) + ". Every node must serve reads"
-                                + " or redirect them with 307 or 308. If followers reject this read by design and it is"
-                                + " not the stale read, add a rule with 'means: fail'.",
+                        "The rules of the " + read.name() + " do not match the response of " + read.node()
+                                + ", which should return " + Exchange.quoted(value)
+                                + ". Every node must serve reads or redirect them with 307 or 308. If followers"
+                                + " reject this read by design and it is not the stale read, add a rule with 'means: fail'.",
                         read)
                 : null;
     }
@@ -79,7 +80,7 @@ record OtherNodesCheck(Session session) {
             Exchange read = session.await(session.home(), request, PATIENCE, one -> one.returned(value));
             if (read.returned(null)) {
                 session.warn(Finding.ofRule(
-                                "A write at " + node + " counts as done but did not reach " + session.home()
+                                "A write at " + node + " was classified as ok but did not reach " + session.home()
                                         + ". Check that this response really means 'ok'.",
                                 write)
                         .shownBy(read));

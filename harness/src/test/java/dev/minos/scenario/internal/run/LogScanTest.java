@@ -34,9 +34,9 @@ final class LogScanTest {
         Path log = Files.createDirectory(nodes.resolve("n1")).resolve("node.log");
         Files.writeString(log, "café\n  the id is empty\n\n", StandardCharsets.ISO_8859_1);
         assertEquals(
-                "node n1 ended by itself with exit code 1 (the end of its log: the id is empty)",
+                "node n1 crashed with exit code 1 (the end of its log: the id is empty)",
                 LogScan.ended(nodes, "n1", 1));
-        assertTrue(LogScan.ended(nodes, "n2", 137).endsWith("it said nothing)"));
+        assertTrue(LogScan.ended(nodes, "n2", 137).endsWith("it printed nothing)"));
     }
 
     @Test
@@ -48,8 +48,7 @@ final class LogScanTest {
                 .values());
         assertEquals(1, found.size(), found::toString);
         assertTrue(
-                found.get(0).startsWith("the log of n2 tells of a crash, line 2: Exception in thread"),
-                found::toString);
+                found.get(0).startsWith("the log of n2 reports a crash, line 2: Exception in thread"), found::toString);
         assertTrue(found.get(0).endsWith("(and 1 more such lines)"), found::toString);
     }
 
@@ -106,7 +105,7 @@ final class LogScanTest {
                 scan.crashes(List.of("n1"), before);
                 Files.write(log, all);
                 assertEquals(
-                        List.of("the log of n1 tells of a crash, line 5: panic: né (and 1 more such lines)"),
+                        List.of("the log of n1 reports a crash, line 5: panic: né (and 1 more such lines)"),
                         List.copyOf(scan.crashes(List.of("n1"), full).values()),
                         "after " + written + " bytes");
             }

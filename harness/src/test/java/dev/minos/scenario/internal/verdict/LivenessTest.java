@@ -81,7 +81,7 @@ final class LivenessTest {
         // None is answered between 310 and 490.
         List<LivenessViolation> stalls = stalls(List.of(KILL), Duration.ofNanos(179));
         assertEquals(2, stalls.size(), stalls::toString);
-        assertTrue(stalls.get(0).sentence().startsWith("no consistent read was answered for"), stalls::toString);
+        assertTrue(stalls.get(0).sentence().startsWith("no consistent read succeeded for"), stalls::toString);
     }
 
     private static Window window(History history, long endNanos) {

@@ -44,7 +44,7 @@ final class MachineLoadTest {
             machine.add(150, 12);
             Verdicts.Found found = Verdicts.Found.nothing().and(List.of(LATE), machine);
             assertEquals(List.of(), found.faulty());
-            assertTrue(found.untested().get(0).endsWith("12 times as long as on a free one"), found::toString);
+            assertTrue(found.untested().get(0).endsWith("12 times slower than when idle"), found::toString);
         }
     }
 }

@@ -149,7 +149,7 @@ abstract class BenchCluster implements AutoCloseable {
         while (!condition.holds()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new IOException(
-                        "Waited in vain for " + what + " of " + name() + "; logs are in " + directory + ".");
+                        "Timed out waiting for " + what + " of " + name() + "; logs are in " + directory + ".");
             }
             TimeUnit.MILLISECONDS.sleep(10);
         }

@@ -27,7 +27,7 @@ final class EtcdCluster extends BenchCluster {
         super(size, directory);
         this.program = program()
                 .orElseThrow(() -> new IOException(
-                        "There is no etcd on the PATH; on Debian, 'apt-get install etcd-server' brings it."));
+                        "etcd is not on the PATH; on Debian, install it with 'apt-get install etcd-server'."));
         this.value = value.clone();
     }
 

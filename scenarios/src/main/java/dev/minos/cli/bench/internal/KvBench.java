@@ -130,7 +130,7 @@ final class KvBench {
             throws IOException, InterruptedException {
         List<Double> millis = new ArrayList<>();
         if (cluster.nodes().size() < 3) {
-            tell.accept("Failover is left out: it takes three nodes.");
+            tell.accept("Failover is skipped: it needs three nodes.");
             return millis;
         }
         for (int i = 0; i < plan.trials(); i++) {
@@ -146,7 +146,7 @@ final class KvBench {
             long deadline = killed + BenchCluster.PATIENCE.toNanos();
             for (int attempt = 0; !cluster.tryWrite(others.get(attempt % others.size()), ATTEMPT); attempt++) {
                 if (System.nanoTime() - deadline > 0) {
-                    throw new IOException(cluster.name() + " takes no write any more.");
+                    throw new IOException(cluster.name() + " no longer accepts writes.");
                 }
                 TimeUnit.MILLISECONDS.sleep(2);
             }

@@ -28,12 +28,12 @@ import picocli.CommandLine.Spec;
         name = "kv",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Measures a cluster of our nodes, each with fsync: requests a second, failover, start.")
+        description = "Measure throughput, latency, failover and startup of a cluster of Minos nodes," + " with fsync.")
 public final class KvBenchCommand implements Callable<Integer> {
     private static final int VALUE_BYTES = 128;
     private static final int MOST_CLIENTS = 1000;
 
-    @Option(names = "--vs", paramLabel = "etcd", description = "Beside this store, measured in the same run.")
+    @Option(names = "--vs", paramLabel = "etcd", description = "Store to compare with, measured in the same run.")
     private @Nullable String versus;
 
     @Option(
@@ -42,35 +42,35 @@ public final class KvBenchCommand implements Callable<Integer> {
             split = ",",
             hideParamSyntax = true,
             defaultValue = "1,16,64",
-            description = "Numbers of clients in closed loops (${DEFAULT-VALUE}).")
+            description = "Numbers of closed-loop clients. Default: ${DEFAULT-VALUE}.")
     private List<Integer> clients = List.of(1, 16, 64);
 
     @Option(
             names = "--nodes",
             paramLabel = "N",
             defaultValue = "3",
-            description = "Number of nodes (${DEFAULT-VALUE}).")
+            description = "Number of nodes. Default: ${DEFAULT-VALUE}.")
     private int nodes = 3;
 
     @Option(
             names = "--time",
             paramLabel = "3s",
             defaultValue = "3s",
-            description = "Measured time of each figure (${DEFAULT-VALUE}).")
+            description = "Duration of each measurement. Default: ${DEFAULT-VALUE}.")
     private String time = "3s";
 
     @Option(
             names = "--warm-up",
             paramLabel = "20s",
             defaultValue = "20s",
-            description = "Before the figures of each kind of request (${DEFAULT-VALUE}).")
+            description = "Warm-up before each request type. Default: ${DEFAULT-VALUE}.")
     private String warmUp = "20s";
 
     @Option(
             names = "--trials",
             paramLabel = "N",
             defaultValue = "20",
-            description = "How often the leader is killed (${DEFAULT-VALUE}).")
+            description = "Number of times the leader is killed. Default: ${DEFAULT-VALUE}.")
     private int trials = 20;
 
     @Option(
@@ -78,7 +78,7 @@ public final class KvBenchCommand implements Callable<Integer> {
             paramLabel = "load,failover,start",
             split = ",",
             hideParamSyntax = true,
-            description = "What to measure (all of it).")
+            description = "Parts to measure. Default: all.")
     private List<String> parts = List.of();
 
     @Option(
@@ -86,16 +86,16 @@ public final class KvBenchCommand implements Callable<Integer> {
             paramLabel = "write,linearizable-read,leader-read,local-read",
             split = ",",
             hideParamSyntax = true,
-            description = "Kinds of requests of the load (all of them).")
+            description = "Request types to measure. Default: all.")
     private List<String> requests = List.of();
 
     @Option(
             names = "--below",
             paramLabel = "DIR",
-            description = "Where the nodes' data are meanwhile (this directory).")
+            description = "Directory for the nodes' temporary data. Default: the current one.")
     private Path below = Path.of(".");
 
-    @Option(names = "--json", description = "The figures in JSON.")
+    @Option(names = "--json", description = "Print the results as JSON.")
     private boolean json;
 
     @Spec
@@ -122,7 +122,7 @@ public final class KvBenchCommand implements Callable<Integer> {
             out.println(Table.json(outcomes));
         } else {
             out.println();
-            out.println("Requests a second (p50 and p99 in ms):");
+            out.println("Throughput in requests/s (p50 and p99 latency in ms):");
             Table.load(outcomes).forEach(out::println);
             out.println();
             Table.times(outcomes).forEach(out::println);
@@ -135,13 +135,13 @@ public final class KvBenchCommand implements Callable<Integer> {
             throw new UsageException("--vs is '" + versus + "', expected etcd.");
         }
         if (versus != null && EtcdCluster.program().isEmpty()) {
-            throw new IOException("There is no etcd on the PATH; on Debian, 'apt-get install etcd-server' brings it.");
+            throw new IOException("etcd is not on the PATH; on Debian, install it with 'apt-get install etcd-server'.");
         }
         if (clients.isEmpty() || clients.stream().anyMatch(number -> number < 1 || number > MOST_CLIENTS)) {
             throw new UsageException("--clients expects numbers from 1 to " + MOST_CLIENTS + ".");
         }
         if (nodes < 1 || nodes > 9 || trials < 1 || trials > 1000) {
-            throw new UsageException("--nodes is from 1 to 9, --trials from 1 to 1000.");
+            throw new UsageException("--nodes expects 1 to 9, --trials 1 to 1000.");
         }
         if (!Files.isDirectory(below)) {
             throw new UsageException("There is no directory " + below + ".");

@@ -83,7 +83,7 @@ final class LinkLoad {
                 long start = System.nanoTime();
                 out.write(message);
                 if (in.readNBytes(message, 0, MESSAGE_BYTES) < MESSAGE_BYTES) {
-                    throw new IOException("the link was closed amid a round trip");
+                    throw new IOException("the link was closed during a round trip");
                 }
                 nanos[Math.max(i - warmUp, 0)] = System.nanoTime() - start;
             }
@@ -111,7 +111,7 @@ final class LinkLoad {
                         client.getOutputStream().write(chunk, 0, (int) Math.min(left, CHUNK_BYTES));
                     }
                     if (client.getInputStream().read() != 1) {
-                        throw new IOException("the link was closed amid a stream");
+                        throw new IOException("the link was closed during a stream");
                     }
                     return streamBytes / 1e6 / ((System.nanoTime() - start) / 1e9);
                 });

@@ -27,8 +27,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "network",
         mixinStandardHelpOptions = true,
-        description = "Measures what it costs that links can be broken: round trips and one stream between two nodes,"
-                + " without anything between them, through a proxy, and as packets in namespaces.")
+        description = "Measure the overhead of network fault injection: latency and throughput between"
+                + " two nodes, over loopback, through a proxy, and in network namespaces.")
 public final class NetworkBenchCommand implements Callable<Integer> {
     private static final long SEED = 1;
     private static final int RAFT_PORT = 7000;
@@ -38,14 +38,14 @@ public final class NetworkBenchCommand implements Callable<Integer> {
             names = "--rounds",
             paramLabel = "N",
             defaultValue = "15000",
-            description = "Round trips, the first third for warm-up (${DEFAULT-VALUE}).")
+            description = "Number of round trips; the first third is warm-up. Default: ${DEFAULT-VALUE}.")
     private int rounds;
 
     @Option(
             names = "--megabytes",
             paramLabel = "N",
             defaultValue = "200",
-            description = "What the stream carries (${DEFAULT-VALUE}).")
+            description = "Megabytes to send in the stream. Default: ${DEFAULT-VALUE}.")
     private int megabytes;
 
     @Spec
@@ -67,15 +67,15 @@ public final class NetworkBenchCommand implements Callable<Integer> {
                         .originalArgs();
                 return NamespaceTestbed.relaunch(Main.class, arguments);
             }
-            out.println("no namespaces here: " + obstacle);
+            out.println("network namespaces are not available: " + obstacle);
         } else {
             Interface.LOOPBACK.up();
         }
         out.println("| between two nodes | round trip p50 | p99 | one stream |");
         out.println("|---|---|---|---|");
-        tell(out, "nothing (loopback)", new Loopback());
+        tell(out, "direct (loopback)", new Loopback());
         try (Proxied proxied = new Proxied()) {
-            tell(out, "a proxy", proxied);
+            tell(out, "proxy", proxied);
         }
         if (NamespaceTestbed.inside()) {
             for (Carrier carrier : Carrier.values()) {
@@ -87,9 +87,9 @@ public final class NetworkBenchCommand implements Callable<Integer> {
 
     private void packets(PrintWriter out, Carrier carrier) throws IOException {
         String name = switch (carrier) {
-            case BRIDGE -> "packets, the kernel's bridge";
-            case SWITCH -> "packets, the switch on TUN devices";
-            case VETH -> "packets, the switch on raw sockets";
+            case BRIDGE -> "namespaces, kernel bridge";
+            case SWITCH -> "namespaces, switch on TUN devices";
+            case VETH -> "namespaces, switch on raw sockets";
         };
         if (carrier.obstacle() != null) {
             out.println("| " + name + " | " + carrier.obstacle() + " | | |");

@@ -45,7 +45,8 @@ record RecordingBench(Path below, RecordedLoad.Times times, PrintWriter out) {
                 100 * recorded.operationsPerSecond() / bare);
         out.printf(
                 Locale.ROOT,
-                "             judging %d operations took %.2f s, %.1f %% of the %.1f s in which they were recorded (%s)%n",
+                "             checking %d operations took %.2f s, %.1f %% of the %.1f s in which"
+                        + " they were recorded (%s)%n",
                 recorded.operations(),
                 seconds(recorded.checking()),
                 100 * seconds(recorded.checking()) / seconds(recorded.recording()),

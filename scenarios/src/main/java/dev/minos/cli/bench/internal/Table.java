@@ -26,7 +26,7 @@ final class Table {
                 figures.perSecond(),
                 figures.p50Millis(),
                 figures.p99Millis(),
-                figures.refused() == 0 ? "" : ", " + figures.refused() + " refused");
+                figures.refused() == 0 ? "" : ", " + figures.refused() + " rejected");
     }
 
     /** A Markdown table: a row for each kind of request and number of clients, a column for each way into a store. */
@@ -74,7 +74,7 @@ final class Table {
     /** Median, smallest and largest of each kind of time. */
     static List<String> times(List<KvBench.Outcome> outcomes) {
         List<String> lines = new ArrayList<>();
-        lines.add("| median (smallest, largest) in ms | "
+        lines.add("| median (min, max) in ms | "
                 + String.join(
                         " | ", outcomes.stream().map(KvBench.Outcome::store).toList()) + " |");
         lines.add("|---|" + "---|".repeat(outcomes.size()));
@@ -82,7 +82,7 @@ final class Table {
                 "first acknowledged write after kill -9 of the leader",
                 outcomes.stream().map(KvBench.Outcome::failover).toList()));
         lines.add(row(
-                "that node's start until it is ready again",
+                "restart of that node until it is ready",
                 outcomes.stream().map(KvBench.Outcome::nodeStart).toList()));
         lines.add(row(
                 "start of five nodes until all are ready",

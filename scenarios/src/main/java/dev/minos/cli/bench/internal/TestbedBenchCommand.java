@@ -26,9 +26,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "testbed",
         mixinStandardHelpOptions = true,
-        description =
-                "Measures the testbed itself: the scenario 'healthy' beside etcd, the suite 'quick' beside another"
-                        + " build, a restart beside the start of a lone node, and recording beside a bare load generator.")
+        description = "Measure the testbed itself. Compares the scenario 'healthy' with etcd, the"
+                + " suite 'quick' with another build, a restart with the start of a single node,"
+                + " and recording with a bare load generator.")
 public final class TestbedBenchCommand implements Callable<Integer> {
     private static final List<String> PARTS = List.of("healthy", "quick", "restart", "recording");
     private static final List<String> RECORDING_OPTIONS = List.of("--clients", "--time", "--warm-up");
@@ -93,7 +93,7 @@ public final class TestbedBenchCommand implements Callable<Integer> {
         }
         List<String> chosen = chosenParts();
         if (against != null && !chosen.contains("quick")) {
-            throw new UsageException("--against is for the part quick, which --parts leaves out.");
+            throw new UsageException("--against applies to the part quick, which --parts omits.");
         }
         Launcher other = against == null ? null : Launcher.in(against);
         if (chosen.stream().anyMatch(part -> !part.equals("recording"))) {

@@ -11,10 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** {@code minos cluster down}. */
-@Command(
-        name = "down",
-        mixinStandardHelpOptions = true,
-        description = "Ends the cluster; nothing of it is left running.")
+@Command(name = "down", mixinStandardHelpOptions = true, description = "Stop the cluster and all its processes.")
 public final class DownCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -24,9 +21,9 @@ public final class DownCommand implements Callable<Integer> {
         StateFile file = StateFile.ofUser();
         if (file.read().isEmpty()) {
             if (file.isClaimed()) {
-                throw new UsageException("A cluster is just starting or ending; ask again in a moment.");
+                throw new UsageException("A cluster is starting or stopping; try again in a moment.");
             }
-            spec.commandLine().getOut().println("No cluster runs.");
+            spec.commandLine().getOut().println("No cluster is running.");
             return ExitCode.AS_EXPECTED;
         }
         try {

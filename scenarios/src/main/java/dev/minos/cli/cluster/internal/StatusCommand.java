@@ -17,9 +17,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "status",
         mixinStandardHelpOptions = true,
-        description = "What every node says of itself, and the faults in force.")
+        description = "Show the status of each node and the active faults.")
 public final class StatusCommand implements Callable<Integer> {
-    @Option(names = "--json", description = "The same in JSON.")
+    @Option(names = "--json", description = "Print the status as JSON.")
     private boolean json;
 
     @Spec

@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
         name = "up",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Starts a cluster, and ends it with Ctrl-C, with 'minos cluster down' or with its terminal.")
+        description = "Start a cluster. It stops on Ctrl-C, on 'minos cluster down', or when its" + " terminal closes.")
 public final class UpCommand implements Callable<Integer> {
     private static final int MOST_NODES = 9;
     /** Long enough to type a command between a leader's fall and its noticing. */
@@ -40,32 +40,36 @@ public final class UpCommand implements Callable<Integer> {
             names = "--nodes",
             paramLabel = "N",
             defaultValue = "3",
-            description = "Number of nodes (${DEFAULT-VALUE}).")
+            description = "Number of nodes. Default: ${DEFAULT-VALUE}.")
     private int nodes = 3;
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "Keep data and logs here, and go on with what is there; else they go with the cluster.")
+            description = "Directory for data and logs; existing data is reused. Default: a temporary"
+                    + " directory, deleted with the cluster.")
     private @Nullable Path data;
 
     @Option(
             names = "--slow-motion",
-            description = "Elections take seconds, so that one can watch what happens before and after them.")
+            description = "Use election timeouts of several seconds, to make elections easy to observe.")
     private boolean slowMotion;
 
     @Option(
             names = "--clocks",
-            description = "Clocks that can be wrong ('minos fault clock n3 +5s'); nodes are a little slower for it.")
+            description = "Enable clock faults ('minos fault clock n3 +5s'). Slows the nodes slightly.")
     private boolean clocks;
 
     @Option(
             names = "--node-option",
             paramLabel = "NAME=VALUE",
-            description = "An option of 'minos node' for every node, e.g. consistent-reads=ratis.")
+            description = "Option of 'minos node' for every node, such as consistent-reads=ratis.")
     private Map<String, String> nodeOptions = new LinkedHashMap<>();
 
-    @Option(names = "--background", description = "Returns when the cluster serves; 'minos cluster down' ends it.")
+    @Option(
+            names = "--background",
+            description =
+                    "Run in the background and return when the cluster is ready; 'minos cluster" + " down' stops it.")
     private boolean background;
 
     @Spec
@@ -91,7 +95,7 @@ public final class UpCommand implements Callable<Integer> {
         Set<Need> needs = clocks ? Set.of(Need.CLOCK) : Set.of();
         String obstacle = Means.obstacle(needs);
         if (obstacle != null) {
-            throw new IOException("No clock can be wrong here: " + obstacle + ".");
+            throw new IOException("Clock faults are not available here: " + obstacle + ".");
         }
         try (LocalCluster cluster =
                 LocalCluster.start(new LocalCluster.Plan(nodes, data, options, needs), StateFile.ofUser(), line -> {
@@ -120,7 +124,7 @@ public final class UpCommand implements Callable<Integer> {
         for (String node : cluster.nodes()) {
             out.println(node + "  " + cluster.address(node));
         }
-        out.println((data == null ? "data and logs, until the cluster ends, in " : "data and logs in ")
+        out.println((data == null ? "data and logs (deleted when the cluster stops) in " : "data and logs in ")
                 + cluster.directory());
         out.println(
                 "ready; in another terminal: minos kv put KEY VALUE, minos fault isolate leader, minos cluster down");
@@ -131,8 +135,8 @@ public final class UpCommand implements Callable<Integer> {
     private int inBackground() throws IOException, InterruptedException {
         StateFile file = StateFile.ofUser();
         if (file.read().isPresent()) {
-            throw new IOException(
-                    "A cluster runs already; 'minos cluster status' shows it, 'minos cluster down' ends it.");
+            throw new IOException("A cluster is already running; 'minos cluster status' shows it, 'minos cluster"
+                    + " down' stops it.");
         }
         Files.createDirectories(file.log().toAbsolutePath().getParent());
         List<String> words = new ArrayList<>();
@@ -159,7 +163,7 @@ public final class UpCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         file.read().ifPresent(state -> {
             state.http().forEach((node, address) -> out.println(node + "  " + address));
-            out.println("ready, in process " + state.pid() + "; what happens is told in " + file.log());
+            out.println("ready, process " + state.pid() + "; events are logged in " + file.log());
         });
         return ExitCode.AS_EXPECTED;
     }

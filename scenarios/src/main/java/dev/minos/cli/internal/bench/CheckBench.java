@@ -107,12 +107,12 @@ public final class CheckBench {
     private void notes(double @Nullable [] knossos) {
         if (knossos != null) {
             long silent = Arrays.stream(knossos).filter(Double::isNaN).count();
-            out.println(
-                    "knossos: medians within one JVM, reading left out; it looks at no refusal. Without an answer in "
-                            + patience.toSeconds() + " s a history: " + silent + " of " + knossos.length);
+            out.println("knossos: medians within one JVM, without parsing; it ignores CAS mismatches."
+                    + " Histories without a result in " + patience.toSeconds() + " s: " + silent + " of "
+                    + knossos.length);
         }
         if (peer != null) {
-            out.println("peer: the whole command with its start, at most " + patience.toSeconds() + " s: " + peer);
+            out.println("peer: the whole command including startup, at most " + patience.toSeconds() + " s: " + peer);
         }
         out.flush();
     }

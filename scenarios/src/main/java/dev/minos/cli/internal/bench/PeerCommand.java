@@ -30,7 +30,7 @@ public final class PeerCommand {
         this.words = List.of(WORDS.split(command.trim(), -1));
         if (words.stream().noneMatch(word -> word.contains(FILE))) {
             throw new IllegalArgumentException(
-                    "--peer is '" + command + "', expected a command with " + FILE + " where the history goes.");
+                    "--peer is '" + command + "', expected a command with " + FILE + " in place of the history file.");
         }
     }
 
@@ -44,7 +44,7 @@ public final class PeerCommand {
                 long start = System.nanoTime();
                 if (!ended(file, output.toFile(), limit)) {
                     silent++;
-                    return "no answer";
+                    return "no result";
                 }
                 millis[i] = (System.nanoTime() - start) / 1e6;
                 verdict = lastWord(output);
@@ -59,7 +59,7 @@ public final class PeerCommand {
 
     /** Of all files that it answered for. */
     String sum() {
-        return String.format(Locale.ROOT, "%.1f%s", sumMillis, silent == 0 ? "" : " (" + silent + " silent)");
+        return String.format(Locale.ROOT, "%.1f%s", sumMillis, silent == 0 ? "" : " (" + silent + " without a result)");
     }
 
     private boolean ended(Path file, File output, Duration limit) throws IOException {

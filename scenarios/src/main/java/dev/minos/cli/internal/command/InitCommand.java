@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
         name = "init",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        description = "Write a commented starting file, and its JSON schema beside it. Never overwrites a file.")
+        description = "Write a commented template, and its JSON schema beside it. Never overwrites a file.")
 final class InitCommand implements Runnable {
     private static final String FILE = "The file to write; .yaml is added if missing. Default: ${DEFAULT-VALUE}.";
 
@@ -23,10 +23,10 @@ final class InitCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Say what to write: system or scenario.");
+        throw new ParameterException(spec.commandLine(), "Name a template: system or scenario.");
     }
 
-    @Command(mixinStandardHelpOptions = true, description = "A description of your store, to fill in.")
+    @Command(mixinStandardHelpOptions = true, description = "Write a system file for your store, to fill in.")
     void system(
             @Parameters(paramLabel = "FILE", arity = "0..1", defaultValue = "my-system.yaml", description = FILE)
                     Path file)
@@ -34,7 +34,7 @@ final class InitCommand implements Runnable {
         Template.SYSTEM.write(file, spec.commandLine().getOut());
     }
 
-    @Command(mixinStandardHelpOptions = true, description = "A scenario that runs as it is.")
+    @Command(mixinStandardHelpOptions = true, description = "Write a scenario that is ready to run.")
     void scenario(
             @Parameters(paramLabel = "FILE", arity = "0..1", defaultValue = "my-scenario.yaml", description = FILE)
                     Path file)

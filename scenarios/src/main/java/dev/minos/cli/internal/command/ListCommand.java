@@ -31,26 +31,26 @@ final class ListCommand implements Runnable {
         out.println("Details: minos list scenarios | systems | workloads | faults");
     }
 
-    @Command(mixinStandardHelpOptions = true, description = "The built-in scenarios, and the suites that they are in.")
+    @Command(mixinStandardHelpOptions = true, description = "List the built-in scenarios and their suites.")
     void scenarios() {
         CatalogueListing.details(out());
     }
 
-    @Command(mixinStandardHelpOptions = true, description = "The systems for --system, and which are installed.")
+    @Command(mixinStandardHelpOptions = true, description = "List the systems for --system, and which are installed.")
     void systems() {
         SystemListing.details(out());
     }
 
     @Command(
             mixinStandardHelpOptions = true,
-            description = "The workloads for a scenario's 'kind', and their operations.")
+            description = "List the workloads for a scenario's 'kind', and their operations.")
     void workloads() {
         WorkloadListing.details(out(), spec.commandLine().getErr());
     }
 
     @Command(
             mixinStandardHelpOptions = true,
-            description = "The faults, which work on this machine, and what is missing.")
+            description = "List the faults, which of them work on this machine, and what the others need.")
     void faults() {
         FaultListing.details(out());
     }

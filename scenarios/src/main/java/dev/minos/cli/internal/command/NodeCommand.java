@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Unmatched;
 
 /** {@code minos node}: one KV node in this process; its options are those of {@link NodeMain}. */
-@Command(name = "node", description = "One KV node; 'minos node --help' tells its options.")
+@Command(name = "node", description = "Run one KV node; see 'minos node --help' for its options.")
 final class NodeCommand implements Runnable {
     @Unmatched
     private List<String> arguments = new ArrayList<>();

@@ -18,8 +18,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "report",
         mixinStandardHelpOptions = true,
-        description =
-                "Writes the page of a run again, from the files of the run; of two runs, a page that compares them.")
+        description = "Regenerate the report of a run from its files, or compare two runs.")
 final class ReportCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -28,7 +27,7 @@ final class ReportCommand implements Callable<Integer> {
             index = "0",
             paramLabel = "RUN",
             defaultValue = "runs/latest",
-            description = "The run's directory (${DEFAULT-VALUE}).")
+            description = "Run directory. Default: ${DEFAULT-VALUE}.")
     private Path run = Path.of("runs", "latest");
 
     @Parameters(
@@ -54,7 +53,7 @@ final class ReportCommand implements Callable<Integer> {
             throw new UsageException("There is no run " + run + ".");
         }
         if (!Files.exists(run.resolve("run.json")) && !Files.exists(run.resolve("suite.json"))) {
-            throw new UsageException(run + " is no run: it has neither run.json nor suite.json.");
+            throw new UsageException(run + " is not a run directory: it has neither run.json nor suite.json.");
         }
     }
 }

@@ -17,31 +17,35 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "serve",
         mixinStandardHelpOptions = true,
-        description = "Shows all runs in the browser, until it is stopped; on this machine only.")
+        description = "Serve the reports of all runs on localhost, until stopped.")
 final class ServeCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--port", paramLabel = "PORT", defaultValue = "8420", description = "Port (${DEFAULT-VALUE}).")
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            defaultValue = "8420",
+            description = "Port. Default: ${DEFAULT-VALUE}.")
     private int port = 8420;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "runs",
-            description = "Where the runs are (${DEFAULT-VALUE}).")
+            description = "Directory that holds the runs. Default: ${DEFAULT-VALUE}.")
     private Path runs = Path.of("runs");
 
     @Override
     public Integer call() throws IOException {
         if (port < 0 || port > 65_535) {
-            throw new UsageException("There is no port " + port + ".");
+            throw new UsageException(port + " is not a valid port.");
         }
         if (!Files.isDirectory(runs)) {
-            throw new UsageException("There is no directory " + runs + "; 'minos run' makes it.");
+            throw new UsageException("There is no directory " + runs + "; 'minos run' creates it.");
         }
         try (RunsServer server = RunsServer.start(runs, port)) {
-            spec.commandLine().getOut().println("runs at " + server.address() + "  (Ctrl-C ends it)");
+            spec.commandLine().getOut().println("runs at " + server.address() + "  (Ctrl-C to stop)");
             spec.commandLine().getOut().flush();
             new CountDownLatch(1).await();
         } catch (InterruptedException e) {

@@ -37,7 +37,7 @@ public enum Template {
         Path file = target(wanted);
         String text = new String(resource(kind() + ".yaml"), UTF_8).replace("@NAME@", name(file));
         if (!create(file, text.getBytes(UTF_8))) {
-            throw new UsageException(file + " exists already; name another file: minos init " + kind() + " FILE.");
+            throw new UsageException(file + " already exists; name another file: minos init " + kind() + " FILE.");
         }
         out.println("wrote " + file);
 

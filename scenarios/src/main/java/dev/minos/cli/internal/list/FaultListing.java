@@ -24,7 +24,7 @@ public final class FaultListing {
 
     public static void details(PrintWriter out) {
         List<FaultRow> rows = Machine.faults();
-        out.printf("%-34s %-6s %-10s %-6s%n", "What this machine can do", "proxy", "namespace", "hosts");
+        out.printf("%-34s %-6s %-10s %-6s%n", "Faults on this machine", "proxy", "namespace", "hosts");
         for (FaultRow row : rows) {
             out.printf(
                     "  %-32s %-6s %-10s %-6s %s%n",
@@ -34,11 +34,11 @@ public final class FaultListing {
                     word(row, FaultRow.Place.HOSTS),
                     row.how());
         }
-        out.println("  hosts: over SSH (--hosts FILE); what a host lacks is told when a run starts there");
+        out.println("  hosts: over SSH (--hosts FILE); missing prerequisites are reported when a run starts");
         out.println("  packets in namespaces: " + Machine.carrier());
-        out.println("  leftovers: " + Machine.guard());
+        out.println("  cleanup: " + Machine.guard());
         out.println();
-        out.println("Why not:");
+        out.println("Unavailable faults:");
         for (FaultRow.Place place : FaultRow.Place.values()) {
             Map<String, List<String>> reasons = new LinkedHashMap<>();
             for (FaultRow row : rows) {

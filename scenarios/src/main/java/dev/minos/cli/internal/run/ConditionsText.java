@@ -14,12 +14,13 @@ final class ConditionsText {
         List<String> lines = new ArrayList<>();
         Saturation saturation = result.conditions().saturation();
         if (saturation != null && saturation.saturated()) {
-            lines.add("the machine was saturated (" + saturation.text() + "): the latencies are not the store's");
+            lines.add("the machine was saturated (" + saturation.text()
+                    + "): latencies reflect the machine, not the store");
         }
         List<String> earlier = result.conditions().earlierScenarios();
         if (!earlier.isEmpty() && result.conclusion() != Conclusion.EXPECTED) {
-            lines.add("the cluster had run " + String.join(", ", earlier)
-                    + " before; --fresh-clusters starts one for each scenario");
+            lines.add("cluster reused from " + String.join(", ", earlier)
+                    + "; --fresh-clusters starts a new one for each scenario");
         }
         return lines;
     }

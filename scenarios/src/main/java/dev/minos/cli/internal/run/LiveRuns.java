@@ -228,7 +228,7 @@ final class LiveRuns implements LiveServer.Source {
     /** What is to be shown may yet come; what is forbidden has happened once it is seen. */
     private static void meanwhile(ObjectNode json, Expectation expectation, @Nullable OnlineVerdict verdict) {
         if (verdict == null || verdict.operations() == 0) {
-            json.put("verdict", "unknown").put("met", true).put("sentence", "nothing is decided yet");
+            json.put("verdict", "unknown").put("met", true).put("sentence", "no verdict yet");
             return;
         }
         OnlineVerdict.Violation violation = verdict.violation();

@@ -2,9 +2,11 @@ package dev.minos.cli.internal.run;
 
 import dev.minos.checker.Anomaly;
 import dev.minos.cli.internal.support.AnomalyText;
+import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
+import dev.minos.scenario.internal.text.VerdictText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -66,7 +68,8 @@ final class Matrix {
             case EXPECTED -> paint(GREEN, "as expected");
             case UNKNOWN -> paint(YELLOW, "unknown");
             case FAILED -> paint(RED, "testbed failed");
-            case VIOLATED -> paint(RED, "NOT as expected");
+            case VIOLATED ->
+                paint(RED, result.cause() == Cause.VIOLATION_NOT_SHOWN ? "expected violation not found" : "violated");
         };
     }
 
@@ -94,17 +97,17 @@ final class Matrix {
 
     private static String word(RunResult result, ModeResult mode) {
         if (mode.verdict() != ModeResult.Word.VIOLATED) {
-            return mode.verdict().text();
+            return VerdictText.of(mode.verdict());
         }
-        if (!result.lostWrites().isEmpty()) {
-            return "lost writes";
-        }
-        if (mode.violations().isEmpty() && !mode.anomalies().isEmpty()) {
+        if (result.lostWrites().isEmpty()
+                && mode.violations().isEmpty()
+                && !mode.anomalies().isEmpty()) {
             List<String> names =
                     mode.anomalies().stream().map(Anomaly::name).distinct().toList();
-            return "violated: " + AnomalyText.plain(names.get(0)) + (names.size() > 1 ? " +" + (names.size() - 1) : "");
+            return "violated: " + AnomalyText.plain(names.get(0)) + (names.size() > 1 ? " +" + (names.size() - 1) : "")
+                    + " (" + VerdictText.label(mode.expectation()) + ")";
         }
-        return mode.staleness() == null || mode.staleness().stale() == 0 ? "violated" : "stale reads";
+        return VerdictText.of(mode, result.lostWrites());
     }
 
     private String cell(RunResult result, String name, int width) {
@@ -114,7 +117,11 @@ final class Matrix {
                 if (!mode.met()) {
                     return paint(RED, word);
                 }
-                return mode.verdict().isGood() ? paint(GREEN, word) : paint(YELLOW, word);
+                return switch (mode.verdict()) {
+                    case LINEARIZABLE, KEPT -> paint(GREEN, word);
+                    case UNKNOWN -> paint(YELLOW, word);
+                    case VIOLATED -> word;
+                };
             }
         }
         return pad("-", width);

@@ -33,11 +33,11 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "probe",
         mixinStandardHelpOptions = true,
-        description = "Checks a system file against a healthy cluster and prints each request and response.",
+        description = "Check a system file against a healthy cluster and print each request and response.",
         footer = {
             "",
-            "Exit codes: 0 the file fits the store; 3 the cluster did not start or stay up;",
-            "64 wrong usage; 65 the file is unreadable or does not fit the responses."
+            "Exit codes: 0 the file matches the store; 3 the cluster did not start or stay up;",
+            "64 wrong usage; 65 the file is unreadable or does not match the responses."
         })
 public final class ProbeCommand implements Callable<Integer> {
     private static final Duration START_PATIENCE = Duration.ofSeconds(60);
@@ -55,7 +55,7 @@ public final class ProbeCommand implements Callable<Integer> {
     @Option(
             names = "--nodes",
             paramLabel = "N",
-            description = "Number of nodes to start; default: 3, or the number of hosts if there are fewer.")
+            description = "Number of nodes to start. Default: 3, or the number of hosts if there are fewer.")
     private @Nullable Integer nodes;
 
     @Option(names = "--hosts", paramLabel = "FILE", description = "Start the nodes on these hosts, over SSH.")
@@ -64,7 +64,7 @@ public final class ProbeCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Directory that keeps the nodes' logs if the probe fails; default: runs.")
+            description = "Directory that keeps the nodes' logs if the probe fails. Default: runs.")
     private Path out = Path.of("runs");
 
     @Override
@@ -125,7 +125,7 @@ public final class ProbeCommand implements Callable<Integer> {
             throw new IOException(whyAborted(system, directory));
         }
         terminal.println();
-        terminal.println(file + " fits the store: " + printer.exchanges + " requests, " + printer.warnings
+        terminal.println(file + " matches the store: " + printer.exchanges + " requests, " + printer.warnings
                 + (printer.warnings == 1 ? " warning." : " warnings."));
     }
 

@@ -20,7 +20,7 @@ final class RecordedRun {
             throw new UsageException("There is no run " + run + ".");
         }
         if (!Replay.isRun(run)) {
-            throw new UsageException(run + " is not the directory of one run." + inside(run));
+            throw new UsageException(run + " is not the directory of a single run." + inside(run));
         }
         try {
             return Replay.of(new RunDirectory(run));
@@ -36,7 +36,7 @@ final class RecordedRun {
                     .map(path -> path.getFileName().toString())
                     .sorted()
                     .toList();
-            return runs.isEmpty() ? "" : " It holds " + String.join(", ", runs) + ".";
+            return runs.isEmpty() ? "" : " It contains " + String.join(", ", runs) + ".";
         }
     }
 }

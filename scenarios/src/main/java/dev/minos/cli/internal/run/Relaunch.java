@@ -56,14 +56,14 @@ final class Relaunch {
     int call(String... more) throws IOException {
         String obstacle = NamespaceTestbed.obstacle();
         if (obstacle != null) {
-            throw new IOException("This machine cannot make network namespaces: " + obstacle + ".");
+            throw new IOException("This machine cannot create network namespaces: " + obstacle + ".");
         }
         List<String> words =
                 new ArrayList<>(spec.commandLine().getParent().getParseResult().originalArgs());
         words.addAll(List.of(more));
         int code = NamespaceTestbed.relaunch(Main.class, words);
         if (code > KILLED) {
-            throw new IOException("The testbed inside its namespaces was ended by signal " + (code - KILLED) + ".");
+            throw new IOException("The testbed was killed by signal " + (code - KILLED) + " inside its namespaces.");
         }
         return code;
     }

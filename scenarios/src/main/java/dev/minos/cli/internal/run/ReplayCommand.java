@@ -19,24 +19,28 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "replay",
         mixinStandardHelpOptions = true,
-        description = "Does a recorded run again: the same clients, every fault at the same time.")
+        description = "Replay a recorded run with the same clients, and the same faults at the same times.")
 public final class ReplayCommand implements Callable<Integer> {
     private static final int MOST_TIMES = 1000;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "RUN", description = "The directory of one run.")
+    @Parameters(paramLabel = "RUN", description = "Directory of a single run.")
     private Path run = Path.of("");
 
-    @Option(names = "--times", paramLabel = "N", defaultValue = "1", description = "How often (${DEFAULT-VALUE}).")
+    @Option(
+            names = "--times",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Number of replays. Default: ${DEFAULT-VALUE}.")
     private int times;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "runs",
-            description = "Where runs are kept (${DEFAULT-VALUE}).")
+            description = "Directory for the runs. Default: ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs");
 
     @Override
@@ -46,9 +50,9 @@ public final class ReplayCommand implements Callable<Integer> {
         }
         Replay replay = RecordedRun.of(run);
         if (replay.unbroken() && !replay.outcome().equals(Conclusion.VIOLATED.text())) {
-            throw new UsageException(
-                    "None of the faults of " + run + " took effect, so there is nothing to do again; for"
-                            + " another try: minos run " + new RunDirectory(run).scenario());
+            throw new UsageException("None of the faults of " + run
+                    + " took effect, so there is nothing to replay; to try again: minos run "
+                    + new RunDirectory(run).scenario());
         }
         SystemChoice system = SystemChoice.ofRun(new RunDirectory(run));
         Relaunch relaunch = Relaunch.of(spec, system, replay);

@@ -32,12 +32,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "run",
         mixinStandardHelpOptions = true,
-        description = "Runs scenarios against a real cluster and judges what the clients saw.",
+        description = "Run scenarios against a real cluster and check what the clients observed.",
         footer = {
             "",
-            "Exit codes: 0 as expected; 1 violated, or an expected violation not seen;",
+            "Exit codes: 0 as expected; 1 violated, or an expected violation not found;",
             "2 unknown; 3 the testbed itself failed; 64 wrong usage; 65 unreadable input,",
-            "or a system file that does not fit its store."
+            "or a system file that does not match its store."
         })
 public final class RunCommand implements Callable<Integer> {
     private static final String DEFAULT_SUITE = "quick";
@@ -49,59 +49,61 @@ public final class RunCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "SCENARIO|SUITE|FILE.yaml",
-            description = "What to run; the suite 'quick' if nothing is named.")
+            description = "Scenarios, suites or scenario files to run. Default: the suite 'quick'.")
     private List<String> names = new ArrayList<>();
 
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Decides every draw, also where a scenario names a seed; printed first.")
+            description = "Random seed; overrides the scenario's. Printed at the start of the run.")
     private @Nullable Long seed;
 
-    @Option(names = "--nodes", paramLabel = "N", description = "Number of nodes instead of the scenario's.")
+    @Option(names = "--nodes", paramLabel = "N", description = "Number of nodes. Default: the scenario's.")
     private @Nullable Integer nodes;
 
-    @Option(names = "--clients", paramLabel = "N", description = "Number of clients instead of the scenario's.")
+    @Option(names = "--clients", paramLabel = "N", description = "Number of clients. Default: the scenario's.")
     private @Nullable Integer clients;
 
     @Option(
             names = "--time",
             paramLabel = "30s",
-            description =
-                    "How long faults go on, instead of the scenario's time; of 'nightly', about how long the whole"
-                            + " suite takes (3h).")
+            description = "Duration of the fault phase. Default: the scenario's. For 'nightly', the"
+                    + " approximate duration of the whole suite (3h).")
     private @Nullable String time;
 
     @Option(
             names = "--stop-at-violation",
-            description = "Judge while the run goes on; end it at the first violation of a mode of which anything is"
-                    + " expected (scenarios of registers only).")
+            description = "Check during the run, and stop at the first violation in a mode that has an"
+                    + " expectation. Register workloads only.")
     private boolean stopAtViolation;
 
     @Option(
             names = "--upgrade-to",
             paramLabel = "BUILD",
-            description = "What scenarios with the node option 'upgrade-to' restart nodes as: a built source tree of"
-                    + " Minos, a directory of jars or a class path; for a described system another program.")
+            description = "Build that scenarios with the node option 'upgrade-to' restart nodes with: a"
+                    + " built Minos source tree, a directory of jars or a class path. With a system"
+                    + " file, another program.")
     private @Nullable String upgradeTo;
 
     @Option(
             names = "--network",
             paramLabel = "auto|proxy|namespace",
             defaultValue = "auto",
-            description =
-                    "How links are broken: by proxies, in network namespaces, packet by packet, or (auto) by proxies"
-                            + " in every scenario of which no fault needs namespaces.")
+            description = "Mechanism for network faults: proxy (TCP proxies), namespace (packet level), or"
+                    + " auto (proxies unless a fault of the scenario needs namespaces).")
     private String network = "auto";
 
-    @Option(names = "--pcap", description = "Keeps all packets between the nodes in packets.pcap (namespace network).")
+    @Option(
+            names = "--pcap",
+            description = "Capture all packets between the nodes in packets.pcap (namespace network).")
     private boolean pcap;
 
     @Option(
             names = "--system",
             paramLabel = "minos|FILE.yaml|CLASS",
             defaultValue = SystemChoice.MINOS,
-            description = "What is tested: Minos' own nodes, or a store that a file describes (docs/reference/system.md).")
+            description = "System under test: Minos' own nodes, or a store described by a system file"
+                    + " (docs/reference/system.md).")
     private String system = SystemChoice.MINOS;
 
     @Option(
@@ -118,27 +120,29 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--hosts",
             paramLabel = "FILE",
-            description = "Starts the nodes on these hosts, over SSH, and breaks them there (docs/guides/remote.md).")
+            description = "Start the nodes and inject faults on these hosts, over SSH (docs/guides/remote.md).")
     private @Nullable Path hosts;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "runs",
-            description = "Where runs are kept (${DEFAULT-VALUE}).")
+            description = "Directory for the runs. Default: ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs");
 
-    @Option(
-            names = "--live",
-            description = "Serve a page that follows the run, on this machine only; its address is printed.")
+    @Option(names = "--live", description = "Serve a live page of the run on localhost, and print its address.")
     private boolean live;
 
-    @Option(names = "--live-port", paramLabel = "PORT", description = "Port of that page; 0 is any free one (0).")
+    @Option(
+            names = "--live-port",
+            paramLabel = "PORT",
+            description = "Port of the live page. Default: 0, any free port.")
     private @Nullable Integer livePort;
 
     @Option(
             names = "--json",
-            description = "One JSON document on standard output at the end; everything else on standard error.")
+            description = "Print one JSON document on standard output at the end; all other output goes to"
+                    + " standard error.")
     private boolean json;
 
     @Override
@@ -151,16 +155,16 @@ public final class RunCommand implements Callable<Integer> {
                 && suite.scenarios().stream()
                         .noneMatch(scenario -> scenario.nodeOptions().containsKey(Build.UPGRADE))) {
             throw new UsageException(
-                    "Nothing is upgraded here; --upgrade-to belongs to scenarios such as" + " 'rolling-upgrade'.");
+                    "--upgrade-to applies only to scenarios that upgrade nodes, such as 'rolling-upgrade'.");
         }
         if (!NETWORKS.contains(network)) {
             throw new UsageException("There is no network '" + network + "'." + Suggestion.of(network, NETWORKS));
         }
         if (chosenSystem.needsNamespaces() && network.equals("proxy")) {
-            throw new UsageException(system + " needs addresses of its own: leave out --network proxy.");
+            throw new UsageException(system + " needs network namespaces: omit --network proxy.");
         }
         if (pcap && network.equals("proxy")) {
-            throw new UsageException("--pcap keeps packets, and --network proxy has none.");
+            throw new UsageException("--pcap needs network namespaces: omit --network proxy.");
         }
         boolean inNamespaces = network.equals("namespace") || pcap || chosenSystem.needsNamespaces();
         Running.Style style = style(inNamespaces, canReuseClusters(chosenSystem));
@@ -185,7 +189,7 @@ public final class RunCommand implements Callable<Integer> {
             return store;
         }
         if (!network.equals("auto") || pcap) {
-            throw new UsageException("--hosts breaks the network that the hosts have: leave out --network and --pcap.");
+            throw new UsageException("--hosts uses the hosts' own network: omit --network and --pcap.");
         }
         return SystemChoice.on(hosts, store);
     }
@@ -201,14 +205,14 @@ public final class RunCommand implements Callable<Integer> {
     private Running.Style style(boolean inNamespaces, boolean reusesClusters) {
         int port = livePort == null ? 0 : livePort;
         if (port < 0 || port > 65_535) {
-            throw new UsageException("There is no port " + port + ".");
+            throw new UsageException(port + " is not a valid port.");
         }
         if (livePort != null && !live) {
-            throw new UsageException("--live-port is the port of --live, which is missing.");
+            throw new UsageException("--live-port requires --live.");
         }
         if (live && inNamespaces) {
             throw new UsageException(
-                    "--live cannot be reached from outside of a testbed in namespaces; use --network proxy.");
+                    "--live is not reachable from outside the testbed's namespaces; use --network proxy.");
         }
         Links packets = pcap ? Links.CAPTURED : Links.PACKETS;
         return new Running.Style(json, live ? port : -1, inNamespaces ? packets : Links.AS_NEEDED, reusesClusters);
@@ -232,18 +236,17 @@ public final class RunCommand implements Callable<Integer> {
                 if (!mayLeaveOut) {
                     throw new UsageException("Nothing to run: " + lastReason + ".");
                 }
-                told.accept("left out: " + lastReason);
+                told.accept("skipped: " + lastReason);
             }
         }
         if (fitted.isEmpty()) {
-            throw new UsageException("Nothing of '" + suite.name() + "' is left to run: " + lastReason + ".");
+            throw new UsageException("No scenario of '" + suite.name() + "' can run: " + lastReason + ".");
         }
         if (clients != null) {
             fitted.stream()
                     .filter(scenario -> scenario.breaks() && !scenario.isLivenessJudged())
-                    .forEach(
-                            scenario -> told.accept(scenario.name() + " without a bound on how long the cluster may not"
-                                    + " serve: that takes a client at every node"));
+                    .forEach(scenario -> told.accept(
+                            scenario.name() + " without the availability check, which needs a client at every node"));
         }
         return new Suite(suite.name(), suite.description(), fitted);
     }
@@ -252,7 +255,7 @@ public final class RunCommand implements Callable<Integer> {
     private static void requireNamedNodes(Scenario scenario) {
         String problem = scenario.misfit();
         if (problem != null) {
-            throw new Fitting.UnfitException("of " + scenario.name() + " " + problem);
+            throw new Fitting.UnfitException("in " + scenario.name() + ", " + problem);
         }
     }
 
@@ -261,7 +264,7 @@ public final class RunCommand implements Callable<Integer> {
         List<String> wanted = names.isEmpty() ? List.of(DEFAULT_SUITE) : names;
         if (wanted.contains(Swarm.SUITE)) {
             if (wanted.size() > 1) {
-                throw new UsageException("'" + Swarm.SUITE + "' is drawn as a whole; run it by itself.");
+                throw new UsageException("'" + Swarm.SUITE + "' is generated as a whole; run it by itself.");
             }
             return Swarm.suite(drawn, time == null ? Swarm.USUAL_TIME : time());
         }
@@ -280,7 +283,7 @@ public final class RunCommand implements Callable<Integer> {
             throw new UsageException("A scenario is named twice.");
         }
         String name = scenarios.size() == 1 ? scenarios.get(0).name() : "custom";
-        return new Suite(name, "What was asked for on the command line.", scenarios);
+        return new Suite(name, "The scenarios named on the command line.", scenarios);
     }
 
     /** @param system decides which read modes and node options a file may name */

@@ -86,8 +86,8 @@ final class Running {
                 + (!spec.optionsMap().containsKey("--seed")
                         ? ""
                         : drawsByOne
-                                ? "  (the same draws again: --seed " + seed + ")"
-                                : "  (of the scenarios that name none of their own)"));
+                                ? "  (to repeat: --seed " + seed + ")"
+                                : "  (for scenarios without a seed of their own)"));
         RunDirectory directory = RunDirectory.create(out, suite.name(), Instant.now(), seed);
         ScenarioRun.Setup setup = new ScenarioRun.Setup(
                 seed,
@@ -154,7 +154,7 @@ final class Running {
                         && Files.exists(directory.history())
                         && Files.size(directory.history()) > LONGEST_HISTORY;
         if (tooLong) {
-            terminal.println("report   none: the history is too long for a page");
+            terminal.println("report   none: the history is too long");
             return null;
         }
         try {
@@ -173,7 +173,7 @@ final class Running {
         terminal.print(new Matrix(people.colours()).of(results));
         terminal.println();
         Path page = page(suite, directory);
-        terminal.println("again    minos check " + directory.path());
+        terminal.println("recheck  minos check " + directory.path());
         terminal.flush();
         if (style.json()) {
             PrintWriter machine = spec.commandLine().getOut();
@@ -199,7 +199,7 @@ final class Running {
         long count = unexplained.stream().mapToLong(UnexplainedResponses::count).sum();
         if (count > 0) {
             terminal.printf(
-                    "%-16s %d %s that no rule explains (a write then counts as indeterminate, a read as failed):%n",
+                    "%-16s %d %s that no rule matches (a write then counts as indeterminate, a read" + " as failed):%n",
                     "", count, count == 1 ? "response" : "responses");
             unexplained.stream().limit(MAX_UNEXPLAINED).forEach(one -> terminal.printf("%-16s   %s%n", "", one.text()));
         }

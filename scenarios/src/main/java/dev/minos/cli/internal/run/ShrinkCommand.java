@@ -28,37 +28,35 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "shrink",
         mixinStandardHelpOptions = true,
-        description =
-                "Finds the smallest list of faults with which a failed run fails again, and prints it as a scenario.")
+        description = "Find the smallest set of faults that reproduces a failed run, and print it as a" + " scenario.")
 public final class ShrinkCommand implements Callable<Integer> {
     private static final int MOST = 1000;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "RUN", description = "The directory of one run that failed.")
+    @Parameters(paramLabel = "RUN", description = "Directory of a single failed run.")
     private Path run = Path.of("");
 
     @Option(
             names = "--times",
             paramLabel = "N",
             defaultValue = "3",
-            description =
-                    "How often a list of faults is run before it counts as one that does not fail (${DEFAULT-VALUE}).")
+            description = "Number of runs of each candidate before it counts as passing. Default: ${DEFAULT-VALUE}.")
     private int times;
 
     @Option(
             names = "--trials",
             paramLabel = "N",
             defaultValue = "50",
-            description = "How many lists are tried at most (${DEFAULT-VALUE}).")
+            description = "Maximum number of candidates to try. Default: ${DEFAULT-VALUE}.")
     private int trials;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "runs",
-            description = "Where runs are kept (${DEFAULT-VALUE}).")
+            description = "Directory for the runs. Default: ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs");
 
     @Override
@@ -70,7 +68,7 @@ public final class ShrinkCommand implements Callable<Integer> {
         RunDirectory original = new RunDirectory(run.toRealPath());
         SoughtFailure sought = SoughtFailure.of(original, recorded.scenario());
         if (sought == null) {
-            throw new UsageException("The store did nothing wrong in " + run + ", so there is nothing to shrink.");
+            throw new UsageException("The store did not fail in " + run + ", so there is nothing to shrink.");
         }
         SystemChoice system = SystemChoice.ofRun(original);
         Relaunch relaunch = Relaunch.of(spec, system, recorded);
@@ -79,7 +77,7 @@ public final class ShrinkCommand implements Callable<Integer> {
         }
         PrintWriter terminal = spec.commandLine().getErr();
         int faults = recorded.scenario().plan().steps().size();
-        terminal.println("sought   " + sought.text() + (faults > 1 ? ", with fewer than " + faults + " faults" : ""));
+        terminal.println("target   " + sought.text() + (faults > 1 ? ", with fewer than " + faults + " faults" : ""));
         RunDirectory directory = RunDirectory.create(out, "shrink", Instant.now(), recorded.seed());
         ShrinkRun shrinking = new ShrinkRun(
                 recorded,
@@ -108,14 +106,15 @@ public final class ShrinkCommand implements Callable<Integer> {
             throws IOException, InterruptedException {
         Scenario smallest = outcome.scenario();
         if (smallest == null) {
-            terminal.println("It did not fail again with all its faults in " + times + " runs; try a larger --times.");
+            terminal.println(
+                    "The failure was not reproduced with all faults in " + times + " runs; try a larger --times.");
             return ExitCode.UNKNOWN;
         }
         terminal.println("scenario minos run " + shrinking.write(smallest) + surroundings);
         if (!outcome.minimal()) {
-            terminal.println("stopped before every smaller list was tried; it may not be the smallest.");
+            terminal.println("stopped before all smaller candidates were tried; the result may not be minimal.");
         } else {
-            terminal.println("again    " + shrinking.again(smallest));
+            terminal.println("rerun    " + shrinking.again(smallest));
         }
         terminal.flush();
         spec.commandLine().getOut().print(ScenarioYaml.text(smallest));

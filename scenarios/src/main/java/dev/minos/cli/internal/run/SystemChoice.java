@@ -56,7 +56,7 @@ public sealed interface SystemChoice {
         known.addAll(ShippedSystems.names());
         return new Described(ShippedSystems.named(words)
                 .orElseThrow(() -> new UsageException("There is no system '" + words + "'."
-                        + Suggestion.of(words, known) + " A .yaml file or a class can be named, too.")));
+                        + Suggestion.of(words, known) + " You can also name a .yaml file or a class.")));
     }
 
     /** What a recorded run was against. */
@@ -102,9 +102,10 @@ public sealed interface SystemChoice {
         } catch (ClassNotFoundException e) {
             throw new UsageException("There is no class " + name + " on the class path; set MINOS_CLASSPATH.");
         } catch (ClassCastException e) {
-            throw new UsageException(name + " is no " + SystemFactory.class.getName() + ".");
+            throw new UsageException(name + " does not implement " + SystemFactory.class.getName() + ".");
         } catch (ReflectiveOperationException e) {
-            throw new UsageException(name + " cannot be made: it needs a public constructor without parameters.");
+            throw new UsageException(
+                    name + " cannot be instantiated: it needs a public constructor without parameters.");
         }
     }
 
@@ -167,7 +168,7 @@ public sealed interface SystemChoice {
     record OnHosts(SystemChoice store, HostsFile hosts) implements SystemChoice {
         public OnHosts {
             if (store instanceof Described described && described.description().isOnlyDriven()) {
-                throw new UsageException("--hosts starts nodes, and this system is only driven.");
+                throw new UsageException("--hosts starts nodes, but this system is an external cluster.");
             }
         }
 
@@ -189,8 +190,8 @@ public sealed interface SystemChoice {
         @Override
         public Scenario fitted(Scenario scenario, Consumer<String> told) {
             if (scenario.nodes() > hosts.hosts().size()) {
-                throw new UsageException(scenario.name() + " wants " + scenario.nodes() + " nodes and there are "
-                        + hosts.hosts().size() + " hosts: --nodes "
+                throw new UsageException(scenario.name() + " needs " + scenario.nodes() + " nodes, but there are "
+                        + hosts.hosts().size() + " hosts: use --nodes "
                         + hosts.hosts().size() + ".");
             }
             return store.fitted(scenario, told);
@@ -272,8 +273,8 @@ public sealed interface SystemChoice {
                 return SystemChoice.super.fitted(scenario, told);
             }
             if (scenario.breaks()) {
-                throw new Fitting.UnfitException(description.name() + " is only driven, and '" + scenario.name()
-                        + "' breaks nodes; run a scenario without faults, such as 'healthy'");
+                throw new Fitting.UnfitException(description.name() + " is an external cluster, and '" + scenario.name()
+                        + "' injects faults; run a scenario without faults, such as 'healthy'");
             }
             Scenario fitted = SystemChoice.super.fitted(scenario, told);
             return fitted.withNodes(description.endpoints().size())

@@ -27,7 +27,7 @@ public record Failure(String sentence, int exitCode) {
         }
         return new Failure(
                 "The testbed failed: " + exception.getClass().getSimpleName() + ": " + Reason.of(exception)
-                        + " (set MINOS_DEBUG=1 to see where)",
+                        + " (set MINOS_DEBUG=1 for a stack trace)",
                 ExitCode.TESTBED);
     }
 }

@@ -62,7 +62,7 @@ public final class OperationPicture {
                 inOrder.stream().mapToInt(o -> label.apply(o).length()).max().orElse(0);
         List<String> lines = new ArrayList<>();
         if (hidden > 0) {
-            lines.add("(" + hidden + " earlier operations; --json names them all)");
+            lines.add("(" + hidden + " earlier operations; --json lists them all)");
         }
         for (Operation operation : inOrder) {
             String role = roles.getOrDefault(operation.index(), "");
@@ -149,7 +149,7 @@ public final class OperationPicture {
         if (!operation.refused()) {
             return "";
         }
-        return operation.actualKnown() ? ", refused: it was " + value(operation.actual()) : ", refused";
+        return operation.actualKnown() ? ", mismatch: it was " + value(operation.actual()) : ", mismatch";
     }
 
     private static String value(@Nullable Object value) {

@@ -5,6 +5,7 @@ import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.internal.text.VerdictText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,8 +39,8 @@ public final class ViolationText {
     /** The anomalies of one mode, without indentation. */
     public static List<String> of(ModeResult mode, Path directory) {
         List<String> lines = new ArrayList<>();
+        lines.add(VerdictText.label(mode.expectation()) + " violation in " + mode.mode() + ":");
         if (mode.violations().isEmpty()) {
-            lines.add("in " + mode.mode() + ":");
             lines.addAll(AnomalyText.lines(mode.anomalies(), history(directory)));
         } else {
             ModeResult.Violation first = mode.violations().get(0);

@@ -10,15 +10,15 @@ import picocli.CommandLine.Parameters;
         name = "cas",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Sets a key if it holds what is expected ('put --if-absent' for a key that is to be absent).")
+        description = "Set a key if it has the expected value. For an absent key, use 'put --if-absent'.")
 public final class CasCommand extends KvSubcommand {
     @Parameters(index = "0", paramLabel = "KEY", description = "The key.")
     private String key = "";
 
-    @Parameters(index = "1", paramLabel = "EXPECTED", description = "What it must hold now.")
+    @Parameters(index = "1", paramLabel = "EXPECTED", description = "Expected current value.")
     private String expected = "";
 
-    @Parameters(index = "2", paramLabel = "VALUE", description = "What it shall hold then.")
+    @Parameters(index = "2", paramLabel = "VALUE", description = "New value.")
     private String value = "";
 
     @Override

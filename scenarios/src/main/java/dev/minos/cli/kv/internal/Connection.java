@@ -28,27 +28,30 @@ final class Connection {
             paramLabel = "ADDRESS,...",
             split = ",",
             hideParamSyntax = true,
-            description = "Nodes to ask, such as https://kv1:8443, or n1 of 'minos cluster up'"
-                    + " (MINOS_ENDPOINT, else all nodes of 'minos cluster up', else " + NOBODY_SAID + ").")
+            description = "Nodes to contact, such as https://kv1:8443, or n1 of 'minos cluster up'."
+                    + " Default: MINOS_ENDPOINT, else all nodes of 'minos cluster up', else " + NOBODY_SAID + ".")
     private List<String> endpoints = List.of();
 
     @Option(
             names = "--token",
             paramLabel = "SECRET",
             description =
-                    "Bearer token; everybody on this machine can read it, better use --token-file or MINOS_TOKEN.")
+                    "Bearer token. Visible to other users of this machine; prefer --token-file or" + " MINOS_TOKEN.")
     private @Nullable String token;
 
     @Option(names = "--token-file", paramLabel = "FILE", description = "File that holds the bearer token.")
     private @Nullable Path tokenFile;
 
-    @Option(names = "--tls-ca", paramLabel = "FILE.pem", description = "Whom to trust (else the JDK's authorities).")
+    @Option(
+            names = "--tls-ca",
+            paramLabel = "FILE.pem",
+            description = "CA certificates to trust (PEM). Default: the JDK's.")
     private @Nullable Path authorities;
 
     @Option(
             names = "--tls-cert",
             paramLabel = "FILE.pem",
-            description = "Our own certificate, where nodes ask for one.")
+            description = "Client certificate (PEM), if the nodes require one.")
     private @Nullable Path certificate;
 
     @Option(names = "--tls-key", paramLabel = "FILE.pem", description = "Private key (PEM: PKCS#8, PKCS#1 or SEC1).")
@@ -58,7 +61,7 @@ final class Connection {
             names = "--timeout",
             paramLabel = "10s",
             defaultValue = "10s",
-            description = "How long to try (${DEFAULT-VALUE}).")
+            description = "Time limit, including retries. Default: ${DEFAULT-VALUE}.")
     private String timeout = "10s";
 
     KvClient open() throws IOException {
@@ -80,7 +83,7 @@ final class Connection {
 
     private SSLContext tls() throws IOException {
         if ((certificate == null) != (key == null)) {
-            throw new UsageException("--tls-cert and --tls-key belong together.");
+            throw new UsageException("--tls-cert and --tls-key must be given together.");
         }
         try {
             return new PemTls(authorities, certificate, key).context();
@@ -130,7 +133,7 @@ final class Connection {
                 throw new UsageException("There is no node " + address
                         + (local.isPresent()
                                 ? " in the cluster that 'minos cluster up' started."
-                                : ": no cluster runs."));
+                                : ": no cluster is running."));
             }
         }
         return addresses;
@@ -138,7 +141,7 @@ final class Connection {
 
     private @Nullable String secret() throws IOException {
         if (token != null && tokenFile != null) {
-            throw new UsageException("--token and --token-file are two tokens: give one of them.");
+            throw new UsageException("Give either --token or --token-file.");
         }
         if (tokenFile != null) {
             try {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
         name = "delete",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Removes a key, or in one atomic step all keys with a prefix. An absent key is no error.")
+        description = "Remove a key, or atomically all keys with a prefix. An absent key is not an error.")
 public final class DeleteCommand extends KvSubcommand {
     @Parameters(arity = "0..1", paramLabel = "KEY", description = "The key.")
     private @Nullable String key;

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         synopsisHeading = "%nUsage: ",
         customSynopsis = "minos kv elect [OPTIONS] NAME [VALUE [-- COMMAND [ARGUMENTS]]]",
         description = {
-            "Campaigns for leadership, or without VALUE prints the current leader.",
+            "Campaign for leadership, or without VALUE print the current leader.",
             "The winner prints its fencing token and leads until it is stopped, or until COMMAND exits. COMMAND finds the"
                     + " token in MINOS_LEADER_TOKEN and is terminated when leadership is lost (exit code 2)."
         })
@@ -36,7 +36,7 @@ public final class ElectCommand extends KvSubcommand {
             index = "1",
             arity = "0..1",
             paramLabel = "VALUE",
-            description = "What the key holds while this candidate leads.")
+            description = "Value of the key while this candidate leads.")
     private @Nullable String value;
 
     @Parameters(index = "2..*", paramLabel = "COMMAND", description = "Program to run as the leader.")
@@ -45,7 +45,7 @@ public final class ElectCommand extends KvSubcommand {
     @Option(
             names = "--ttl",
             paramLabel = "10s",
-            description = "How long a term outlives a crashed leader. Default: 10s.")
+            description = "Time until the term of a crashed leader expires. Default: 10s.")
     private String ttl = "10s";
 
     @Option(

@@ -14,9 +14,9 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Prints keys and values as JSON Lines, for 'minos kv import'.",
-            "Keys are read in pages, so concurrent writes may be included in part; 'minos kv backup' copies one moment."
-                    + " Keys that are attached to a lease are left out."
+            "Print keys and values as JSON Lines, for 'minos kv import'.",
+            "Keys are read in batches, so concurrent writes may be included in part; 'minos"
+                    + " kv backup' takes a snapshot. Keys that are attached to a lease are skipped."
         })
 public final class ExportCommand extends KvSubcommand {
     private static final int KEYS_BETWEEN_CHECKS = 500;
@@ -39,7 +39,7 @@ public final class ExportCommand extends KvSubcommand {
             }
         }
         if (leased > 0) {
-            note("Keys left out because they are attached to a lease: " + leased + ".");
+            note("Keys skipped because they are attached to a lease: " + leased + ".");
         }
         return ExitCode.AS_EXPECTED;
     }

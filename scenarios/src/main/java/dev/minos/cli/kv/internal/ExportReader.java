@@ -84,7 +84,7 @@ final class ExportReader implements Closeable {
             begun = true;
             line = json.currentTokenLocation().getLineNr();
             if (first != JsonToken.START_OBJECT) {
-                throw wrong("expected one object a line, such as {\"key\":\"a\",\"value\":\"1\"}");
+                throw wrong("expected one object per line, such as {\"key\":\"a\",\"value\":\"1\"}");
             }
             Map<String, String> fields = fields();
             Bytes key = bytes(fields, "key");

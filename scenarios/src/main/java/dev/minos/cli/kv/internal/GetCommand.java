@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code minos kv get}. */
-@Command(name = "get", mixinStandardHelpOptions = true, sortOptions = false, description = "Prints what a key holds.")
+@Command(name = "get", mixinStandardHelpOptions = true, sortOptions = false, description = "Print the value of a key.")
 public final class GetCommand extends KvSubcommand {
     @Parameters(paramLabel = "KEY", description = "The key.")
     private String key = "";
@@ -21,10 +21,10 @@ public final class GetCommand extends KvSubcommand {
             names = "--level",
             paramLabel = "consistent|default|stale",
             defaultValue = "consistent",
-            description = "How fresh (${DEFAULT-VALUE}).")
+            description = "Read mode. Default: ${DEFAULT-VALUE}.")
     private String level = "consistent";
 
-    @Option(names = "--raw", description = "The bytes of the value and nothing else, not even a line's end.")
+    @Option(names = "--raw", description = "Print the raw bytes of the value, without a trailing newline.")
     private boolean raw;
 
     @Override

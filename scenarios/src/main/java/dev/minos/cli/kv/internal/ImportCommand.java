@@ -28,9 +28,9 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Writes the keys of a file from 'minos kv export'. Keys keep their expiry time and get new versions.",
-            "The whole file is checked before the first write. The writes are not one atomic step; after a failure, run"
-                    + " the command again."
+            "Import the keys of a file from 'minos kv export'. Keys keep their expiry time" + " and get new versions.",
+            "The whole file is validated before the first write. The import is not atomic;"
+                    + " after a failure, run the command again."
         })
 public final class ImportCommand extends KvSubcommand {
     private static final int WRITES_IN_FLIGHT = 32;
@@ -38,7 +38,7 @@ public final class ImportCommand extends KvSubcommand {
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "JSON Lines. Default: standard input.")
     private String file = "-";
 
-    @Option(names = "--if-absent", description = "Keep keys that exist already. Default: overwrite them.")
+    @Option(names = "--if-absent", description = "Keep existing keys. Default: overwrite them.")
     private boolean ifAbsent;
 
     private final Deque<Pending> inFlight = new ArrayDeque<>();

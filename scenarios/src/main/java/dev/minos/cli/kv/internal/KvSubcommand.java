@@ -32,7 +32,7 @@ abstract class KvSubcommand implements Callable<Integer> {
     @Mixin
     private Connection connection = new Connection();
 
-    @Option(names = "--json", description = "Answer in JSON, one object a line.")
+    @Option(names = "--json", description = "Print JSON, one object per line.")
     private boolean json;
 
     @Spec
@@ -47,13 +47,13 @@ abstract class KvSubcommand implements Callable<Integer> {
         // meant.
         if (words().stream().anyMatch(word -> word.indexOf(NO_TEXT) >= 0)) {
             throw new UsageException(
-                    "An argument is no UTF-8 text; values of any bytes come by --file or standard input.");
+                    "An argument is not valid UTF-8; pass binary values with --file or on standard input.");
         }
         try (KvClient client = connection.open()) {
             int code = with(client);
             // What was asked for has happened: to say that it has not would make people ask again.
             return outputFailed()
-                    ? fail(new IOException("The output could not be written to its end."), ExitCode.UNKNOWN)
+                    ? fail(new IOException("The output could not be written completely."), ExitCode.UNKNOWN)
                     : code;
         } catch (RequestRefusedException e) {
             if (e.error().equals("lease_not_found")) {
@@ -166,11 +166,12 @@ abstract class KvSubcommand implements Callable<Integer> {
             return NO;
         }
         if (refused.repeated()) {
-            return no("Not done: the condition did not hold.");
+            return no("Not applied: the condition did not hold.");
         }
         return no(
                 actual == null
-                        ? "Not done: the key is absent."
-                        : "Not done: the key holds '" + shown(actual.value()) + "', version " + actual.version() + ".");
+                        ? "Not applied: the key is absent."
+                        : "Not applied: the key holds '" + shown(actual.value()) + "', version " + actual.version()
+                                + ".");
     }
 }

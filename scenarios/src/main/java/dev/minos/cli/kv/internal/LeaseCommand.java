@@ -22,7 +22,8 @@ import picocli.CommandLine.Spec;
         name = "lease",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        description = "Manages leases. Keys attached with 'put --lease' are removed together when their lease ends.",
+        description =
+                "Manage leases. Keys attached with 'put --lease' are removed together when their" + " lease ends.",
         subcommands = {
             LeaseCommand.Grant.class,
             LeaseCommand.KeepAlive.class,
@@ -46,7 +47,7 @@ public final class LeaseCommand implements Runnable {
             name = "grant",
             mixinStandardHelpOptions = true,
             sortOptions = false,
-            description = "Grants a lease and prints its id.")
+            description = "Grant a lease and print its id.")
     static final class Grant extends KvSubcommand {
         @Parameters(paramLabel = "TTL", description = "Time to live without a keep-alive, such as 10s.")
         private String ttl = "";
@@ -69,7 +70,7 @@ public final class LeaseCommand implements Runnable {
             name = "keep-alive",
             mixinStandardHelpOptions = true,
             sortOptions = false,
-            description = "Extends a lease at every third of its time to live, until stopped or the lease has ended.")
+            description = "Extend a lease at every third of its time to live, until stopped or the lease has ended.")
     static final class KeepAlive extends KvSubcommand {
         @Parameters(paramLabel = "ID", description = "The lease.")
         private long lease;
@@ -101,7 +102,7 @@ public final class LeaseCommand implements Runnable {
             name = "show",
             mixinStandardHelpOptions = true,
             sortOptions = false,
-            description = "Prints when a lease expires, and its keys.")
+            description = "Print a lease's expiry time and keys.")
     static final class Show extends KvSubcommand {
         @Parameters(paramLabel = "ID", description = "The lease.")
         private long lease;
@@ -134,7 +135,7 @@ public final class LeaseCommand implements Runnable {
             name = "revoke",
             mixinStandardHelpOptions = true,
             sortOptions = false,
-            description = "Ends a lease and removes its keys.")
+            description = "Revoke a lease and remove its keys.")
     static final class Revoke extends KvSubcommand {
         @Parameters(paramLabel = "ID", description = "The lease.")
         private long lease;
@@ -142,7 +143,7 @@ public final class LeaseCommand implements Runnable {
         @Override
         int with(KvClient client) {
             boolean revoked = client.revokeLease(lease);
-            out().println(json() ? object().put("revoked", revoked) : revoked ? "revoked" : "had ended");
+            out().println(json() ? object().put("revoked", revoked) : revoked ? "revoked" : "already ended");
             return ExitCode.AS_EXPECTED;
         }
     }

@@ -14,22 +14,22 @@ import picocli.CommandLine.Parameters;
         name = "list",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Prints keys in their order, each with its value behind a tab; what is no text as base64:…")
+        description = "Print KEY, a tab and VALUE, sorted by key; binary data as base64:…")
 public final class ListCommand extends KvSubcommand {
-    @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "Only keys that begin so.")
+    @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "List only keys with this prefix.")
     private String prefix = "";
 
     @Option(
             names = "--level",
             paramLabel = "consistent|default|stale",
             defaultValue = "consistent",
-            description = "How fresh each page of 500 keys is (${DEFAULT-VALUE}).")
+            description = "Read mode of each range scan of 500 keys. Default: ${DEFAULT-VALUE}.")
     private String level = "consistent";
 
-    @Option(names = "--keys", description = "Keys without their values.")
+    @Option(names = "--keys", description = "Print keys without their values.")
     private boolean keysAlone;
 
-    @Option(names = "--limit", paramLabel = "N", description = "At most so many keys.")
+    @Option(names = "--limit", paramLabel = "N", description = "Maximum number of keys.")
     private long limit = Long.MAX_VALUE;
 
     @Override

@@ -18,28 +18,27 @@ import picocli.CommandLine.Parameters;
         sortOptions = false,
         synopsisHeading = "%nUsage: ",
         customSynopsis = "minos kv lock [OPTIONS] NAME -- COMMAND [ARGUMENTS]",
-        description =
-                "Runs a command while it has a lock. The command finds the fencing token in MINOS_LOCK_TOKEN, and is"
-                        + " ended when the lock is lost. Its exit code is this one's.")
+        description = "Run a command while holding a lock, and exit with its exit code. The command"
+                + " finds the fencing token in MINOS_LOCK_TOKEN and is terminated when the lock is lost.")
 public final class LockCommand extends KvSubcommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "The lock: a key that must not be used otherwise.")
     private String name = "";
 
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", description = "What to run.")
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", description = "Command to run.")
     private List<String> command = new ArrayList<>();
 
     @Option(
             names = "--ttl",
             paramLabel = "10s",
             defaultValue = "10s",
-            description = "How long the lock outlives its owner (${DEFAULT-VALUE}).")
+            description = "Time until the lock of a crashed owner expires. Default: ${DEFAULT-VALUE}.")
     private String ttl = "10s";
 
     @Option(
             names = "--wait",
             paramLabel = "1m",
             defaultValue = "1m",
-            description = "How long to wait for it (${DEFAULT-VALUE}).")
+            description = "Maximum time to wait for the lock. Default: ${DEFAULT-VALUE}.")
     private String wait = "1m";
 
     @Override
@@ -48,7 +47,7 @@ public final class LockCommand extends KvSubcommand {
         Optional<Lease> lock =
                 client.lock(name, owner, Connection.duration("--ttl", ttl), Connection.duration("--wait", wait));
         if (lock.isEmpty()) {
-            return no("Somebody else has the lock '" + name + "'.");
+            return no("Another client holds the lock '" + name + "'.");
         }
         try (Lease held = lock.get()) {
             return new Holder(held.lost(), held::isHeld, held::close)

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code minos kv put}. */
-@Command(name = "put", mixinStandardHelpOptions = true, sortOptions = false, description = "Sets a key.")
+@Command(name = "put", mixinStandardHelpOptions = true, sortOptions = false, description = "Set a key.")
 public final class PutCommand extends KvSubcommand {
     @Parameters(index = "0", paramLabel = "KEY", description = "The key.")
     private String key = "";
@@ -24,13 +24,13 @@ public final class PutCommand extends KvSubcommand {
             index = "1",
             arity = "0..1",
             paramLabel = "VALUE",
-            description = "The value; without it, or as '-', what comes on standard input, byte for byte.")
+            description = "The value. If omitted or '-', it is read from standard input, byte for byte.")
     private @Nullable String value;
 
-    @Option(names = "--file", paramLabel = "FILE", description = "The value is what this file holds, byte for byte.")
+    @Option(names = "--file", paramLabel = "FILE", description = "Read the value from this file, byte for byte.")
     private @Nullable Path file;
 
-    @Option(names = "--ttl", paramLabel = "30s", description = "The key goes by itself after this time.")
+    @Option(names = "--ttl", paramLabel = "30s", description = "Time to live: the key expires after this time.")
     private @Nullable String ttl;
 
     @Option(
@@ -39,7 +39,7 @@ public final class PutCommand extends KvSubcommand {
             description = "Attach the key to this lease: it is removed when the lease ends.")
     private @Nullable Long lease;
 
-    @Option(names = "--if-absent", description = "Only if the key is absent.")
+    @Option(names = "--if-absent", description = "Write only if the key is absent.")
     private boolean absent;
 
     @Mixin
@@ -56,7 +56,7 @@ public final class PutCommand extends KvSubcommand {
         }
         if (lease != null) {
             if (ttl != null) {
-                throw new UsageException("--ttl and --lease exclude each other.");
+                throw new UsageException("Give either --ttl or --lease.");
             }
             write = write.withLease(lease);
         }
@@ -66,7 +66,7 @@ public final class PutCommand extends KvSubcommand {
     private Bytes value() throws IOException {
         if (file != null) {
             if (value != null) {
-                throw new UsageException("VALUE and --file are two values: give one of them.");
+                throw new UsageException("Give either VALUE or --file.");
             }
             try {
                 return Bytes.of(Files.readAllBytes(file));

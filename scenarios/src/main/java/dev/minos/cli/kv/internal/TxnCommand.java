@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         name = "txn",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Runs a transaction: compares, then the success or the failure list, in one atomic step.",
+        description = "Run an atomic transaction: the compares, then the success or the failure list.",
         footer = {
             "",
             "FILE holds the body of POST /txn, for example:",
@@ -63,7 +63,7 @@ public final class TxnCommand extends KvSubcommand {
         try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
             byte[] body = in.readNBytes(MAX_BYTES + 1);
             if (body.length > MAX_BYTES) {
-                throw new UnreadableInputException(name + ": a transaction is at most a few MiB, and this is larger.");
+                throw new UnreadableInputException(name + ": the transaction is too large; the limit is a few MiB.");
             }
             return client.txnFromJson(Bytes.of(body));
         } catch (IOException e) {

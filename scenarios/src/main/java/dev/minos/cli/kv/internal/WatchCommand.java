@@ -20,18 +20,18 @@ import picocli.CommandLine.Parameters;
         name = "watch",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Prints changes as they happen, until it is stopped.")
+        description = "Print changes as they happen, until stopped.")
 public final class WatchCommand extends KvSubcommand {
-    @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "Only keys that begin so.")
+    @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "Watch only keys with this prefix.")
     private String prefix = "";
 
     @Option(
             names = "--after",
             paramLabel = "CURSOR",
-            description = "Go on behind this change: a 'cursor' that --json has printed.")
+            description = "Resume after this change: a 'cursor' printed by --json.")
     private @Nullable String after;
 
-    @Option(names = "--count", paramLabel = "N", description = "End after so many changes.")
+    @Option(names = "--count", paramLabel = "N", description = "Exit after this number of changes.")
     private long count = Long.MAX_VALUE;
 
     @Override

@@ -6,10 +6,10 @@ import picocli.CommandLine.Option;
 
 /** On what condition a write is to happen. */
 final class WriteConditions {
-    @Option(names = "--if-version", paramLabel = "N", description = "Only if the key has this version still.")
+    @Option(names = "--if-version", paramLabel = "N", description = "Apply only if the key has this version.")
     private @Nullable Long version;
 
-    @Option(names = "--if-value", paramLabel = "TEXT", description = "Only if the key holds exactly this.")
+    @Option(names = "--if-value", paramLabel = "TEXT", description = "Apply only if the key has exactly this value.")
     private @Nullable String value;
 
     boolean isGiven() {

@@ -48,7 +48,7 @@ public record Expectations(ModeMapping mapping, boolean knowsViolations, Consume
             if (knowsViolations) {
                 return written;
             }
-            leftOut.accept("the expectation that " + mode.name() + " reads are wrong");
+            leftOut.accept("the expected violation in " + mode.name() + " reads");
             return claimed(mode);
         }
         // Nothing says how the guarantee of a user's own workload relates to the claim.

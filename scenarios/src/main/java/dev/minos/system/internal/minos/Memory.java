@@ -15,8 +15,8 @@ public final class Memory {
         long available = availableMegabytes();
         long needed = (long) nodes * megabytesEach;
         if (available < needed) {
-            throw new IOException("Too little memory: " + nodes + " nodes need about " + needed + " MB, and "
-                    + available + " MB are free. Fewer nodes (--nodes 3) need less.");
+            throw new IOException("Not enough memory: " + nodes + " nodes need about " + needed + " MB, and "
+                    + available + " MB are free. Use fewer nodes (--nodes 3).");
         }
     }
 

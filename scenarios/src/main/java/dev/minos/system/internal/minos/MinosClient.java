@@ -121,7 +121,7 @@ public final class MinosClient implements SystemClient {
     private static Reply page(HttpExchange.Answer answer, @Nullable String node) {
         JsonNode json = json(answer);
         if (json == null || !json.path("keys").isArray() || !json.path("more").isBoolean()) {
-            return Reply.fail("unreadable page", node);
+            return Reply.fail("unreadable range scan", node);
         }
         List<Reply.Item> items = new ArrayList<>();
         for (JsonNode key : json.path("keys")) {

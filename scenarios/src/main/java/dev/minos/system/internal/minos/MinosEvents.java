@@ -69,14 +69,14 @@ public final class MinosEvents implements EventStream {
         if (answer.statusCode() != HttpURLConnection.HTTP_OK) {
             answer.body().close();
             throw answer.statusCode() == HttpURLConnection.HTTP_GONE
-                    ? new ForgottenException("410: changes behind " + cursor + " are forgotten")
+                    ? new ForgottenException("410: changes after " + cursor + " were compacted")
                     : new IOException("HTTP " + answer.statusCode());
         }
         Optional<String> unavailable = answer.headers().firstValue("Minos-Unavailable");
         if (unavailable.isPresent()) {
             // The node's form of 503 for an event stream.
             answer.body().close();
-            throw new IOException("the node declined the watch: " + unavailable.get());
+            throw new IOException("the node rejected the watch: " + unavailable.get());
         }
         MinosEvents events = new MinosEvents(answer.body());
         Thread thread = new Thread(events::read, "events-" + address.getPort());
@@ -94,7 +94,7 @@ public final class MinosEvents implements EventStream {
             throw new IOException(String.valueOf(e.getCause()), e);
         } catch (TimeoutException e) {
             asked.cancel(true);
-            throw new IOException("no answer in time", e);
+            throw new IOException("no response in time", e);
         } catch (InterruptedException e) {
             asked.cancel(true);
             Thread.currentThread().interrupt();
@@ -107,7 +107,7 @@ public final class MinosEvents implements EventStream {
         Said said = waiting.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
         if (said == null) {
             if (System.nanoTime() - heardNanos > SILENCE.toNanos()) {
-                throw new IOException("nothing was heard for " + SILENCE.toSeconds() + " s");
+                throw new IOException("no data for " + SILENCE.toSeconds() + " s");
             }
             return null;
         }

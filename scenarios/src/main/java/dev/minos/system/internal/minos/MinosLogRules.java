@@ -34,40 +34,40 @@ public final class MinosLogRules {
                                         Pattern.compile("\\blevel=error\\b"),
                                         DAMAGE,
                                         true,
-                                        "a node whose disk or memory is taken away has to say so"),
+                                        "a node is expected to report a disk or memory fault"),
                                 new Allowed(
                                         Pattern.compile("this member's Raft division has closed"),
                                         Set.of("remove", "replace"),
                                         false,
-                                        "who is removed from one group after the other may not hear of all"),
+                                        "a node that is removed from the groups one by one may miss some removals"),
                                 new Allowed(
                                         Pattern.compile("the leader \\S+ is not in the conf"),
                                         Set.of("remove", "replace"),
                                         false,
-                                        "a leader that removes itself leads until the others know"),
+                                        "a leader that removes itself keeps leading until the change is committed"),
                                 new Allowed(
                                         Pattern.compile("ServerNotReadyException: .*current state is CLOS"),
                                         Set.of(),
                                         false,
-                                        "Ratis calls it an error when it refuses a message while it is being stopped"),
+                                        "Ratis logs an error when it rejects a message during shutdown"),
                                 new Allowed(
                                         Pattern.compile("ServerNotReadyException: .*(current state is NEW|"
                                                 + "role is not yet initialized)"),
                                         Set.of(),
                                         false,
-                                        "Ratis calls it an error when it refuses a message of a group that it is still starting"),
+                                        "Ratis logs an error when it rejects a message for a group that is still starting"),
                                 new Allowed(
                                         Pattern.compile("IllegalStateException: available = -\\d+ < 0.*"
                                                 + "PendingRequests\\$RequestMap\\.remove\\("),
                                         Set.of(),
                                         false,
-                                        "Ratis drops the answer to a write that it applies while it steps down;"
-                                                + " the node says at its deadline that the outcome is unknown"),
+                                        "Ratis drops the response to a write that it applies while it steps down; the"
+                                                + " node reports the write as indeterminate at its deadline"),
                                 new Allowed(
                                         Pattern.compile(
                                                 "XNIO0.*\\b(ClosedChannelException|RejectedExecutionException)\\b"),
                                         Set.of(),
                                         false,
-                                        "XNIO calls it an error when somebody connects while its listener is closed")));
+                                        "XNIO logs an error when a client connects while its listener is closing")));
     }
 }

@@ -73,7 +73,7 @@ public final class MinosRaft implements RaftControl {
     /** Asks whoever leads, again and again: between two leaders, and while another change is made, nothing goes. */
     private void change(String path, ObjectNode body) throws IOException {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
-        String answer = "nobody leads";
+        String answer = "there is no leader";
         while (System.nanoTime() < deadline) {
             String node = leader.get();
             if (node != null) {
@@ -81,19 +81,19 @@ public final class MinosRaft implements RaftControl {
                     JsonNode ignored = exchange(httpOf(node), "POST", path, body);
                     return;
                 } catch (IOException e) {
-                    answer = node + " says: " + e.getMessage();
+                    answer = node + " reports: " + e.getMessage();
                 }
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         }
-        throw new IOException(path + " " + body + " was not done within " + PATIENCE.toSeconds() + " s: " + answer);
+        throw new IOException(path + " " + body + " did not complete within " + PATIENCE.toSeconds() + " s: " + answer);
     }
 
     @Override
     public List<String> members() throws IOException {
         String node = leader.get();
         if (node == null) {
-            throw new IOException("nobody leads");
+            throw new IOException("there is no leader");
         }
         List<String> members = new ArrayList<>();
         exchange(httpOf(node), "GET", "/status", null)
@@ -132,7 +132,7 @@ public final class MinosRaft implements RaftControl {
 
     @Override
     public @Nullable String failpointsObstacle() {
-        return failpoints == null ? "the nodes have no failpoints: node-options: {failpoints: true}" : null;
+        return failpoints == null ? "failpoints are not enabled; add node-options: {failpoints: true}" : null;
     }
 
     @Override

@@ -10,7 +10,7 @@ workload:
   keys: 10
   # A write without a response after this time is indeterminate: it may or may not have happened.
   timeout: 1s
-  # Each entry is `count` clients, spread over the nodes. Each client aims at `rate` operations a second,
+  # Each entry is `count` clients, spread over the nodes. Each client targets `rate` operations per second,
   # chosen at random with the weights in `mix`.
   clients:
     - count: 3

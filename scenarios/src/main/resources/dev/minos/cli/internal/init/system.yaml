@@ -12,7 +12,7 @@ description: My key-value store.
 command: [TODO-your-program, '--id={id}', '--data={data}', '--listen={http}', '--raft={raft}', '--peers={peers}']
 # TODO: the format of one member in {peers}. Members are separated by commas.
 peers: {each: '{id}={raft}'}
-# If the nodes tell each other their addresses, only network namespaces can cut their links:
+# If the nodes advertise their addresses to each other, only network namespaces can cut their links:
 # network: namespace
 
 # To send traffic to a running cluster, without faults, replace `command` and `peers` by:

@@ -17,7 +17,7 @@ class ViolationTextTest {
         assertEquals(
                 List.of(
                         "",
-                        "  in scan:",
+                        "  unexpected violation in scan:",
                         "  read-skew: The total was 97.",
                         "    - it saw 47 (#4)",
                         "  refuted: serializable",

@@ -82,7 +82,7 @@ final class NodeFailuresTest {
     void aCrashInTheLogCountsWhenASignalComesFirst() throws Exception {
         log.add("panic: no");
         assertFalse(endsAt(1));
-        assertEquals(List.of("the log of n1 tells of a crash, line 2: panic: no"), stopped());
+        assertEquals(List.of("the log of n1 reports a crash, line 2: panic: no"), stopped());
     }
 
     @Test
@@ -91,7 +91,7 @@ final class NodeFailuresTest {
         assertFalse(endsAt(1));
         log.add("panic: no");
         assertFalse(endsAt(4));
-        assertEquals(List.of("the log of n1 tells of a crash, line 2: panic: no"), stopped());
+        assertEquals(List.of("the log of n1 reports a crash, line 2: panic: no"), stopped());
     }
 
     @Test
@@ -120,7 +120,7 @@ final class NodeFailuresTest {
         log.add("farewell");
         exits.add(new NodeProcess.Exit("n1", 4711, 1, false));
         assertTrue(endsAt(1));
-        assertEquals(List.of("node n1 ended by itself with exit code 1 (the end of its log: farewell)"), stopped());
+        assertEquals(List.of("node n1 crashed with exit code 1 (the end of its log: farewell)"), stopped());
     }
 
     private boolean endsAt(int second) {

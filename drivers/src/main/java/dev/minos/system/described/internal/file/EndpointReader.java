@@ -26,7 +26,7 @@ public final class EndpointReader {
         Map<String, InetSocketAddress> endpoints =
                 named(yaml, "endpoints", key -> endpoint(yaml.map("endpoints"), key));
         if (endpoints.isEmpty()) {
-            throw yaml.mistake("endpoints", "There is no endpoint.");
+            throw yaml.mistake("endpoints", "List at least one endpoint.");
         }
         return endpoints;
     }
@@ -36,7 +36,7 @@ public final class EndpointReader {
         int colon = text.lastIndexOf(':');
         String port = text.substring(colon + 1);
         if (colon < 1 || text.contains("/") || !port.matches("\\d{1,5}") || Integer.parseInt(port) > 65535) {
-            throw map.mistake(node, "'" + text + "' is no address: write host:port.");
+            throw map.mistake(node, "'" + text + "' is not a valid address: write host:port.");
         }
         return new InetSocketAddress(text.substring(0, colon), Integer.parseInt(port));
     }
@@ -44,7 +44,7 @@ public final class EndpointReader {
     /** HTTPS is for clusters that are there: nodes that are started here are asked on this machine. */
     public static SSLContext tls(YamlMap yaml) {
         if (!yaml.has("endpoints")) {
-            throw yaml.mistake("tls", "'tls' is for clusters that run already, at 'endpoints'.");
+            throw yaml.mistake("tls", "'tls' applies only to an external cluster ('endpoints').");
         }
         YamlMap files = yaml.map("tls").allowing(List.of("ca", "cert", "key"));
         try {

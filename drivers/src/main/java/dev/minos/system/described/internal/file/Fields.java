@@ -43,8 +43,7 @@ final class Fields {
             checked(yaml, key, place, List.of("key"));
             return JsonPointer.compile(place).toString();
         } catch (IllegalArgumentException e) {
-            throw yaml.mistake(
-                    key, "'" + place + "' is no place in an answer: write a JSON pointer such as /kvs/0/value.");
+            throw yaml.mistake(key, "'" + place + "' is not a JSON pointer, such as /kvs/0/value.");
         }
     }
 
@@ -60,7 +59,7 @@ final class Fields {
         }
         throw yaml.mistake(
                 key,
-                "'" + word + "' is not known here."
+                "'" + word + "' is not a valid value here."
                         + Suggestion.of(word, Arrays.stream(values).map(text).toList()));
     }
 
@@ -95,12 +94,15 @@ final class Fields {
         Template template = new Template(text);
         for (String name : template.names()) {
             if (!names.contains(name)) {
-                throw yaml.mistake(key, "'{" + name + "}' has no meaning here." + Suggestion.of(name, names));
+                throw yaml.mistake(
+                        key, "The placeholder '{" + name + "}' is not available here." + Suggestion.of(name, names));
             }
         }
         for (String form : template.forms()) {
             if (!Template.FORM_NAMES.contains(form)) {
-                throw yaml.mistake(key, "There is no form '" + form + "'." + Suggestion.of(form, Template.FORM_NAMES));
+                throw yaml.mistake(
+                        key,
+                        "There is no placeholder format '" + form + "'." + Suggestion.of(form, Template.FORM_NAMES));
             }
         }
         return template;

@@ -74,8 +74,8 @@ public final class LaunchReader {
         if (program.startsWith(".")) {
             throw yaml.mistake(
                     yaml.has("program") ? "program" : "command",
-                    "Nodes run in directories of their own, where there is no '" + program
-                            + "'; '{here}' is the directory in which minos was started.");
+                    "Each node runs in its own directory, which has no '" + program
+                            + "'; use '{here}' for the directory in which minos was started.");
         }
         return program.replace("{here}", Placeholders.HERE);
     }

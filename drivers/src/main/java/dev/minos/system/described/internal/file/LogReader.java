@@ -34,7 +34,7 @@ public final class LogReader {
         try {
             return Pattern.compile(text);
         } catch (PatternSyntaxException e) {
-            throw yaml.mistake(key, "'" + text + "' is no regular expression: " + e.getDescription() + ".");
+            throw yaml.mistake(key, "'" + text + "' is not a valid regular expression: " + e.getDescription() + ".");
         }
     }
 }

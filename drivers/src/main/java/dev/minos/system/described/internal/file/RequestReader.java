@@ -102,7 +102,7 @@ public final class RequestReader {
         }
         String method = methods.get(0);
         if (!yaml.text(method).startsWith("/")) {
-            throw yaml.mistake(method, "A path begins with '/'.");
+            throw yaml.mistake(method, "A path must begin with '/'.");
         }
         if (yaml.text(method).chars().anyMatch(Character::isWhitespace)) {
             throw yaml.mistake(method, "A path cannot contain spaces: write %20.");
@@ -122,7 +122,7 @@ public final class RequestReader {
                 yaml.location(method));
         for (String name : needsAnswers ? names : List.<String>of()) {
             if (!ask.names().contains(name)) {
-                throw yaml.mistake(method, "This request does not say its " + name + ": write {" + name + "} in it.");
+                throw yaml.mistake(method, "This request does not include its " + name + ": add {" + name + "} to it.");
             }
         }
         return ask;
@@ -145,7 +145,7 @@ public final class RequestReader {
                     rule.location("means")));
         }
         if (rules.isEmpty()) {
-            throw yaml.mistake(key, "There is no rule: say what an answer means.");
+            throw yaml.mistake(key, "Add at least one rule that says what a response means.");
         }
         return rules;
     }
@@ -154,7 +154,7 @@ public final class RequestReader {
         List<String> statuses = rule.has("status") ? rule.texts("status") : List.of();
         for (String status : statuses) {
             if (!status.matches("[1-5](\\d\\d|xx)")) {
-                throw rule.mistake("status", "'" + status + "' is no status: write 200 or 4xx.");
+                throw rule.mistake("status", "'" + status + "' is not a valid status: write 200 or 4xx.");
             }
         }
         return statuses;

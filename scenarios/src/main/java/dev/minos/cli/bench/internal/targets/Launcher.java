@@ -61,14 +61,14 @@ public record Launcher(List<String> command) {
         String name = "'minos " + String.join(" ", arguments) + "'";
         try {
             if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-                throw new IOException(name + " did not end within " + TIMEOUT.toMinutes() + " minutes.");
+                throw new IOException(name + " did not finish within " + TIMEOUT.toMinutes() + " minutes.");
             }
         } finally {
             stop(process);
             remove(hook);
         }
         if (process.exitValue() > LAST_VERDICT) {
-            throw new IOException(name + " ended with exit code " + process.exitValue() + ":\n" + tail(log));
+            throw new IOException(name + " exited with code " + process.exitValue() + ":\n" + tail(log));
         }
         return new Exit(process.exitValue(), Duration.ofNanos(System.nanoTime() - began));
     }

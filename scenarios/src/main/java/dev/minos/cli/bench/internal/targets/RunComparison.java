@@ -83,7 +83,7 @@ public final class RunComparison {
                 "kill-leader: slowest restart",
                 "%.2f s",
                 slowest,
-                "start of a lone node",
+                "start of a single node",
                 median(loneSeconds),
                 Target.atMost(3)));
     }

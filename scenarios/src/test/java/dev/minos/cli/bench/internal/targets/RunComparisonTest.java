@@ -64,7 +64,7 @@ final class RunComparisonTest {
         assertEquals(
                 List.of(
                         "| quick: acknowledged writes | 2 | other build: 2 | 1.00 | at least 3.0: missed |",
-                        "| kill-leader: slowest restart | 1.50 s | start of a lone node: 0.75 s | 2.00 | at most 3.0: met |",
+                        "| kill-leader: slowest restart | 1.50 s | start of a single node: 0.75 s | 2.00 | at most 3.0: met |",
                         "'quick' with the other build did not end as expected (exit code 1)."),
                 lines.subList(3, lines.size()));
     }
@@ -77,7 +77,7 @@ final class RunComparisonTest {
         assertEquals(
                 List.of(
                         "| quick: acknowledged writes | 2 | other build: not measured |  | at least 3.0 |",
-                        "| kill-leader: slowest restart | not within the run | start of a lone node: 1.00 s |  | at most 3.0: missed |"),
+                        "| kill-leader: slowest restart | not within the run | start of a single node: 1.00 s |  | at most 3.0: missed |"),
                 comparison.lines().subList(3, 5));
     }
 

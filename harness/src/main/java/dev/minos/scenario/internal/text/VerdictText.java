@@ -1,0 +1,42 @@
+package dev.minos.scenario.internal.text;
+
+import dev.minos.scenario.Expectation;
+import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.ModeResult;
+
+/** The verdict of a mode in the terms that the terminal and JUnit XML share. JSON files keep their own values. */
+public final class VerdictText {
+    private VerdictText() {}
+
+    /** Such as {@code linearizable}, {@code holds} or {@code stale reads (allowed)}. */
+    public static String of(ModeResult mode, LostWrites lost) {
+        return mode.verdict() == ModeResult.Word.VIOLATED
+                ? violation(mode, lost) + " (" + label(mode.expectation()) + ")"
+                : of(mode.verdict());
+    }
+
+    public static String of(ModeResult.Word verdict) {
+        return verdict == ModeResult.Word.KEPT ? "holds" : verdict.text();
+    }
+
+    /** What a violation is under this expectation: {@code unexpected}, {@code expected} or {@code allowed}. */
+    public static String label(Expectation expectation) {
+        return switch (expectation) {
+            case LINEARIZABLE, KEPT -> "unexpected";
+            case VIOLATION -> "expected";
+            case ANY -> "allowed";
+        };
+    }
+
+    /** The kind of violation of a violated mode: {@code lost writes}, {@code stale reads} or {@code violated}. */
+    public static String violation(ModeResult mode, LostWrites lost) {
+        if (!lost.isEmpty()) {
+            return "lost writes";
+        }
+        boolean hasOtherAnomaly =
+                mode.violations().isEmpty() && !mode.anomalies().isEmpty();
+        return hasOtherAnomaly || mode.staleness() == null || mode.staleness().stale() == 0
+                ? "violated"
+                : "stale reads";
+    }
+}
