@@ -1,0 +1,84 @@
+package dev.minos.packaging.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.scenario.Catalogue;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Suite;
+import dev.minos.scenario.WorkloadKind;
+import dev.minos.system.described.ShippedSystems;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Holds the tables of the scenario and system references to the schemas and to what is built in. */
+final class ReferencePagesTest {
+    private static final Path SCENARIOS = Path.of("../docs/reference/scenario.md");
+    private static final Path SYSTEMS = Path.of("../docs/reference/system.md");
+
+    @Test
+    void theScenarioPageHasExactlyTheKeysOfTheSchema() throws IOException {
+        assertListed(
+                keys("../scenarios/src/main/resources/dev/minos/scenarios/scenario.schema.json"), SCENARIOS, "key");
+    }
+
+    @Test
+    void theSystemPageHasExactlyTheKeysOfTheSchema() throws IOException {
+        assertListed(keys("../systems/system.schema.json"), SYSTEMS, "key");
+    }
+
+    @Test
+    void thePagesListWhatIsBuiltIn() throws IOException {
+        assertListed(ShippedSystems.names(), SYSTEMS, "shipped system");
+        assertListed(WorkloadKind.all().stream().map(WorkloadKind::word).toList(), SCENARIOS, "kind");
+        assertListed(Catalogue.suites().stream().map(Suite::name).toList(), SCENARIOS, "suite");
+        String page = Files.readString(SCENARIOS);
+        assertEquals(
+                List.of(),
+                Catalogue.scenarios().stream()
+                        .map(Scenario::name)
+                        .filter(name -> !page.contains("`" + name + "`"))
+                        .toList(),
+                "scenarios missing from " + SCENARIOS);
+    }
+
+    private static void assertListed(List<String> expected, Path page, String heading) throws IOException {
+        assertFalse(expected.isEmpty());
+        List<String> missing = new ArrayList<>(expected);
+        List<String> unknown = new ArrayList<>();
+        for (String name : Markdown.read(page).firstColumn(heading)) {
+            if (!missing.remove(name)) {
+                unknown.add(name);
+            }
+        }
+        assertEquals(List.of(), missing, "missing from the '" + heading + "' tables of " + page);
+        assertEquals(List.of(), unknown, "unknown or repeated in the '" + heading + "' tables of " + page);
+    }
+
+    /** Nested keys as {@code outer.inner}. Keys of shared definitions occur in many places, and have no prefix. */
+    private static List<String> keys(String file) throws IOException {
+        JsonNode schema = new ObjectMapper().readTree(Path.of(file).toFile());
+        Set<String> shared = new HashSet<>();
+        schema.path("$defs").forEach(definition -> shared.addAll(keys(definition, "")));
+        List<String> keys = keys(schema, "");
+        keys.addAll(shared);
+        return keys;
+    }
+
+    private static List<String> keys(JsonNode schema, String prefix) {
+        List<String> keys = schema.has("items") ? keys(schema.path("items"), prefix) : new ArrayList<>();
+        for (var property : schema.path("properties").properties()) {
+            keys.add(prefix + property.getKey());
+            keys.addAll(keys(property.getValue(), prefix + property.getKey() + "."));
+        }
+        return keys;
+    }
+}
