@@ -281,7 +281,7 @@ class CheckCommandTest {
     void emptyFileProvesNothing() throws IOException {
         Files.createFile(history);
         assertEquals(2, check(history.toString()));
-        assertTrue(out.toString().contains("nothing to check"), out.toString());
+        assertTrue(out.toString().contains("nothing to judge"), out.toString());
     }
 
     @Test
@@ -338,7 +338,7 @@ class CheckCommandTest {
     void aPeerWithoutAnswerIsNotWaitedForForever() throws IOException {
         Histories.writeJsonl(healthy().build(), history);
         assertEquals(0, check("--bench", "1", "--timeout", "200ms", "--peer", "tail -f {file}", history.toString()));
-        assertTrue(out.toString().contains("no answer"), out.toString());
+        assertTrue(out.toString().contains("no result"), out.toString());
     }
 
     @Test

@@ -86,7 +86,7 @@ final class RunComparisonTest {
         RunComparison comparison = new RunComparison(build(prepare("n2"), 3), directory, step -> {});
         String message =
                 assertThrows(IOException.class, () -> comparison.quick(null)).getMessage();
-        assertTrue(String.valueOf(message).endsWith("exit code 3:\nlast words"), message);
+        assertTrue(String.valueOf(message).endsWith("exited with code 3:\nlast words"), message);
         assertThrows(UsageException.class, () -> Launcher.in(directory));
     }
 }

@@ -1,0 +1,29 @@
+package dev.minos.scenario.internal.text;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.minos.scenario.Expectation;
+import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.ModeResult;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class VerdictTextTest {
+    @ParameterizedTest
+    @CsvSource({
+        "LINEARIZABLE, ANY, 0, linearizable",
+        "KEPT, KEPT, 0, holds",
+        "UNKNOWN, LINEARIZABLE, 0, unknown",
+        "VIOLATED, LINEARIZABLE, 0, violated (unexpected)",
+        "VIOLATED, KEPT, 0, violated (unexpected)",
+        "VIOLATED, VIOLATION, 3, stale reads (expected)",
+        "VIOLATED, ANY, 3, stale reads (allowed)"
+    })
+    void aViolationIsLabelledByItsExpectation(ModeResult.Word word, Expectation expected, long stale, String text) {
+        ModeResult.Size size = new ModeResult.Size(10, 1, 0, 0, "");
+        ModeResult.StaleReads reads = new ModeResult.StaleReads(10, stale, 0, 0, 0, 0);
+        ModeResult mode = new ModeResult("default", word, expected, size, null, List.of(), reads, null);
+        assertEquals(text, VerdictText.of(mode, LostWrites.NONE));
+    }
+}
