@@ -309,7 +309,7 @@ public final class LocalProcess implements NodeProcess {
         if (!last.isAlive()) {
             return "pid " + last.pid() + " has exited, exit code " + last.exitValue();
         }
-        return "pid " + last.pid() + (Proc.isStopped(last.pid()) ? " is stopped" : " is running");
+        return "pid " + last.pid() + (Proc.isStopped(last.pid()) ? " is stopped" : " runs");
     }
 
     @Override

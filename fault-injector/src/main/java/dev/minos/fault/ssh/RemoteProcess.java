@@ -339,7 +339,7 @@ public final class RemoteProcess implements NodeProcess {
         if (!isAlive()) {
             return where + " has exited, exit code " + exitCode().orElse(KILLED);
         }
-        return where + (isStopped() ? " is stopped" : " is running");
+        return where + (isStopped() ? " is stopped" : " runs");
     }
 
     @Override

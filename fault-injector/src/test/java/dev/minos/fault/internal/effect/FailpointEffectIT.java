@@ -59,7 +59,7 @@ class FailpointEffectIT {
     void whereAllDieTheFaultIsSkippedWithTheReason() throws IOException {
         Injection delayed = inject("delay appends all 20ms", List.of("n1", "n2"));
         assertEquals(FaultLog.Phase.SKIPPED, delayed.outcome(), entries.toString());
-        assertTrue(String.valueOf(delayed.entry().reason()).contains("runs"), entries.toString());
+        assertTrue(String.valueOf(delayed.entry().reason()).contains("is running"), entries.toString());
     }
 
     @Test
