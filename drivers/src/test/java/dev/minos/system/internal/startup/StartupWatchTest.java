@@ -36,8 +36,8 @@ final class StartupWatchTest {
             200 | {"me":"n#","leader":"n2"} | /leader | /leader | - | Several nodes have the id
             200 | fine | - | /leader | - | not JSON
             200 | {"ready":true} | - | - | /raedy=true | Did you mean /ready?
-            200 | {"ready":true} | - | - | /ready=yes | wants 'yes'
-            200 | {"state":"UP"} | - | - | /state=up | wants 'up'
+            200 | {"ready":true} | - | - | /ready=yes | expects 'yes'
+            200 | {"state":"UP"} | - | - | /state=up | expects 'up'
             404 | Cannot GET /leader | - | - | - | HTTP 404 Cannot GET
             401 | token missing | - | - | - | method, path and headers
             204 | `` | - | - | - | HTTP 204
