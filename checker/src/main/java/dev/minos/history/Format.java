@@ -1,5 +1,6 @@
 package dev.minos.history;
 
+import dev.minos.history.internal.block.BlockOptions;
 import dev.minos.history.internal.format.EdnHistoryReader;
 import dev.minos.history.internal.format.FormatDetection;
 import dev.minos.history.internal.format.JepsenLineReader;
@@ -50,7 +51,8 @@ public enum Format {
                 return format;
             }
         }
-        throw new IllegalArgumentException("there is no format " + label + ", only " + FormatDetection.labels());
+        throw new IllegalArgumentException(
+                "unknown format '" + label + "'; expected one of " + FormatDetection.labels());
     }
 
     /**
@@ -59,14 +61,16 @@ public enum Format {
      * @param file its name in error messages
      * @throws HistoryFormatException naming file, line and what was expected there
      */
-    History read(BufferedInputStream in, String file, ReadOptions.Keys keys) throws IOException {
+    History read(BufferedInputStream in, String file, ReadOptions.Keys keys, BlockOptions blocks) throws IOException {
         try {
             return History.of(
                     switch (this) {
-                        case JSONL -> new JsonlReader(in, file, keys).read();
-                        case PORCUPINE_KV -> new EdnHistoryReader(in, keys, EdnHistoryReader.Dialect.PORCUPINE).read();
-                        case JEPSEN_EDN -> new EdnHistoryReader(in, keys, EdnHistoryReader.Dialect.JEPSEN).read();
-                        case JEPSEN_TXT, JEPSEN_LOG -> new JepsenLineReader(in, file, keys, this).read();
+                        case JSONL -> new JsonlReader(in, file, keys, blocks).read();
+                        case PORCUPINE_KV ->
+                            new EdnHistoryReader(in, keys, EdnHistoryReader.Dialect.PORCUPINE, blocks).read();
+                        case JEPSEN_EDN ->
+                            new EdnHistoryReader(in, keys, EdnHistoryReader.Dialect.JEPSEN, blocks).read();
+                        case JEPSEN_TXT, JEPSEN_LOG -> new JepsenLineReader(in, keys, this, blocks).read();
                         case JSON -> new JsonHistoryReader(in, keys).read();
                         case CSV -> RowHistory.of(CsvTable.read(in), RowHistory.Cells.CSV, keys);
                     });

@@ -1,5 +1,6 @@
 package dev.minos.history;
 
+import dev.minos.history.internal.block.BlockOptions;
 import dev.minos.history.internal.format.EdnWriter;
 import dev.minos.history.internal.format.FormatDetection;
 import dev.minos.history.internal.format.JsonlWriter;
@@ -52,7 +53,7 @@ public final class Histories {
             if (format == Format.JSONL && keys == ReadOptions.Keys.INDEPENDENT && content.hasKeysInValues()) {
                 format = Format.JSON;
             }
-            return format.read(in, file.toString(), keys);
+            return format.read(in, file.toString(), keys, BlockOptions.DEFAULT);
         } catch (ZipException | EOFException e) {
             throw damaged(file, e);
         }

@@ -2,6 +2,7 @@ package dev.minos.history;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param keys where the keys of a Jepsen history are
  */
 public record ReadOptions(@Nullable Format format, Keys keys) {
+    private static final Pattern OF_RUN = Pattern.compile("(history\\.(edn|txt|json)|jepsen\\.log)(\\.gz)?");
+
     /** Where the keys of a Jepsen history are. */
     public enum Keys {
         /** Not in the values: in a field {@code key}, or there is one object. */
@@ -47,7 +50,7 @@ public record ReadOptions(@Nullable Format format, Keys keys) {
      */
     public ReadOptions forFile(Path file) {
         String name = String.valueOf(file.getFileName());
-        boolean ofRun = name.matches("(history\\.(edn|txt|json)|jepsen\\.log)(\\.gz)?");
+        boolean ofRun = OF_RUN.matcher(name).matches();
         return keys == Keys.NONE && ofRun && Files.isDirectory(file.resolveSibling("independent"))
                 ? independent()
                 : this;

@@ -251,8 +251,7 @@ public final class Recorder implements AutoCloseable {
             throw new IOException("cannot write the history to " + file, failure);
         }
         if (stuck) {
-            throw new IOException(
-                    "the disk did not take the end of the history " + file + " in " + CLOSE_SECONDS + " s");
+            throw new IOException("timed out after " + CLOSE_SECONDS + " s while flushing the history to " + file);
         }
     }
 

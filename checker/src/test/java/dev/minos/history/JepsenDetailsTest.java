@@ -151,4 +151,9 @@ class JepsenDetailsTest extends HistoryFileFixture {
         return "{:process 0, :type :invoke, :f " + f + " " + request + "}\n{:process 0, :type " + type + ", :f " + f
                 + " " + response + "}\n";
     }
+
+    @Test
+    void aFunctionThatLooksLikeACommentIsQuotedAsWritten() {
+        assertRefused("0\t:invoke\t:read\tnil\n0\t:ok\t;read\t1\n", 2, "a completion of :;read by process 0");
+    }
 }

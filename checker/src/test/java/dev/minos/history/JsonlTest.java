@@ -92,7 +92,7 @@ class JsonlTest {
             {"process":1,"type":"invoke","f":"write","key":"k","value":"a"}
             {"process":2,"type":"invoke","f":"cas","key":"k","value":["a","b"]}
             """;
-        refused(invoked + "{\"process\":1,\"type\":\"ok\",\"f\":\"write\",\"key\":\"other\"}", ":3: ", "the key other");
+        refused(invoked + "{\"process\":1,\"type\":\"ok\",\"f\":\"write\",\"key\":\"other\"}", ":3: ", "for key other");
         refused(
                 invoked + "{\"process\":1,\"type\":\"ok\",\"f\":\"write\",\"key\":\"k\",\"value\":\"b\"}",
                 ":3: ",
@@ -262,13 +262,13 @@ class JsonlTest {
                 "{\"process\":1,\"type\":\"invoke\"}                    | expected a field \"f\"",
                 "{\"type\":\"invoke\",\"f\":\"read\"}                   | expected a field \"process\"",
                 "{\"process\":1.5,\"type\":\"invoke\",\"f\":\"read\"}   | expected a field \"process\"",
-                "{\"process\":\"2\",\"type\":\"invoke\",\"f\":\"read\"} | clients have numbers",
+                "{\"process\":\"2\",\"type\":\"invoke\",\"f\":\"read\"} | process must be a number",
                 "{\"process\":-1,\"type\":\"invoke\",\"f\":\"read\"}    | expected \"process\" between 0",
                 "{\"process\":1,\"type\":\"invoke\",\"f\":\"cas\",\"value\":\"a\"} | [expected, new]",
                 "{\"process\":1,\"type\":\"invoke\",\"f\":\"read\",\"time\":\"soon\"} | whole number",
                 "{\"process\":1,\"type\":\"ok\",\"f\":\"read\"}         | no open invocation",
                 "{\"process\":9,\"type\":\"invoke\",\"f\":\"read\"}     | a second invocation by process 9",
-                "{\"process\":8,\"type\":\"invoke\",\"f\":\"read\"}     | may not come back",
+                "{\"process\":8,\"type\":\"invoke\",\"f\":\"read\"}     | continue with a new process number",
                 "{\"process\":9,\"type\":\"ok\",\"f\":\"write\"}        | whose open operation is a \"read\"",
             })
     void malformedLineIsNamed(String line, String expected) throws IOException {

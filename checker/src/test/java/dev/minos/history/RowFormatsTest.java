@@ -216,7 +216,7 @@ class RowFormatsTest extends HistoryFileFixture {
                 "1,write,k,a,8,9,error               | expected ok, fail",
                 "1,write,k,a,8,9,?                   | expected ok, fail",
                 "1,write,k,a,8,9,\u2717              | expected ok, fail",
-                "1,,k,a,8,9,ok                       | expected what was done",
+                "1,,k,a,8,9,ok                       | expected a function",
                 "1,write,,a,8,9,ok                   | other rows have a key",
                 "1,cas,k,a,8,9,ok                    | a cas needs [expected, new]",
                 "1,cas,k,[1,2],8,9,ok                | 8 cells and the header 7",

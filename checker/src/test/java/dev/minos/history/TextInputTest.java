@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.history.internal.block.BlockOptions;
 import dev.minos.history.internal.format.HistoryFileFixture;
 import dev.minos.history.internal.text.Limits;
 import java.io.BufferedInputStream;
@@ -147,7 +148,8 @@ class TextInputTest extends HistoryFileFixture {
         };
         HistoryFormatException e = assertThrows(
                 HistoryFormatException.class,
-                () -> format.read(new BufferedInputStream(endless), "endless", ReadOptions.Keys.NONE));
+                () -> format.read(
+                        new BufferedInputStream(endless), "endless", ReadOptions.Keys.NONE, BlockOptions.DEFAULT));
         assertEquals("endless:" + lineOfValue(format) + ": " + Limits.TOO_LONG, e.getMessage());
     }
 
@@ -162,7 +164,7 @@ class TextInputTest extends HistoryFileFixture {
         assertRefused("{:stats {},\n :valid? true}", 1, "results.edn");
         assertRefused("JEPSEN\0\0\0\1", 1, "test.jepsen");
         assertRefused("```json\n" + text(Format.JSONL, "1") + "```\n", 1, "code fence");
-        assertRefused("[10:00:00] server started\n", 1, "none of the known formats");
+        assertRefused("[10:00:00] server started\n", 1, "unrecognized history format");
         assertTrue(Histories.isHistory(file(text(Format.JSON, "1"))));
     }
 }

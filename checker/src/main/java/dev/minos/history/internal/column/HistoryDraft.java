@@ -171,7 +171,7 @@ public final class HistoryDraft {
         int state = processes.get(process);
         if (state == RETIRED) {
             throw new IllegalArgumentException("an invocation by process " + process
-                    + ", which has ended with an unknown outcome (info) and may not come back");
+                    + " after its indeterminate operation (info); continue with a new process number");
         }
         if (state >= 0) {
             throw new IllegalArgumentException("a second invocation by process " + process

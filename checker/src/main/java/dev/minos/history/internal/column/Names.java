@@ -25,7 +25,8 @@ public final class Names {
         Short id = ids.get(name);
         if (id == null) {
             if (names.size() == Short.MAX_VALUE) {
-                throw new IllegalArgumentException("more than " + Short.MAX_VALUE + " different names: " + name);
+                throw new IllegalArgumentException(
+                        "more than " + Short.MAX_VALUE + " distinct function, mode or node names, at " + name);
             }
             id = (short) names.size();
             names.add(name.intern());
@@ -38,7 +39,7 @@ public final class Names {
     public short id(byte[] buffer, int from, int to) {
         for (int i = 0; i < known.length; i++) {
             byte[] name = known[i];
-            if (name.length == to - from && Arrays.equals(name, 0, name.length, buffer, from, to)) {
+            if (name.length == to - from && startsWith(buffer, from, name)) {
                 return knownIds[i];
             }
         }
@@ -51,6 +52,16 @@ public final class Names {
             knownIds[known.length - 1] = id;
         }
         return id;
+    }
+
+    /** For a few bytes a loop is faster than {@link Arrays#equals}. */
+    private static boolean startsWith(byte[] buffer, int from, byte[] name) {
+        for (int i = name.length - 1; i >= 0; i--) {
+            if (buffer[from + i] != name[i]) {
+                return false;
+            }
+        }
+        return true;
     }
 
     public List<String> all() {

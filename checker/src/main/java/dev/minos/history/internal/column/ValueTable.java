@@ -6,6 +6,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,11 @@ public final class ValueTable {
 
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
+    /** The tag of a string in {@link LongStrings}; its buffer's number and its length follow. */
+    private static final byte SHARED = '*';
+
+    private final LongStrings longStrings;
+    private final byte[] scratch = new byte[24];
     private byte[] arena;
     /** Value {@code i} lies in {@code arena[starts[i], starts[i+1])}. */
     private int[] starts;
@@ -25,6 +31,7 @@ public final class ValueTable {
     private long[] slots;
 
     public ValueTable() {
+        longStrings = new LongStrings();
         arena = new byte[256];
         starts = new int[32];
         slots = new long[64];
@@ -32,6 +39,7 @@ public final class ValueTable {
     }
 
     private ValueTable(ValueTable from) {
+        longStrings = from.longStrings.frozen();
         arena = from.arena;
         starts = from.starts;
         size = from.size;
@@ -48,6 +56,10 @@ public final class ValueTable {
         if (id < 0 || id >= size) {
             throw new IllegalArgumentException("no value has the number " + id + ", there are " + size);
         }
+        if (arena[starts[id]] == SHARED) {
+            long place = place(id);
+            return new String(longStrings.buffer((int) (place >>> 32)), 0, (int) place, StandardCharsets.UTF_8);
+        }
         return ValueCodec.decode(arena, starts[id], starts[id + 1]);
     }
 
@@ -55,11 +67,22 @@ public final class ValueTable {
     public int find(@Nullable Object value) {
         byte[] encoded = ValueCodec.encode(value);
         for (int id = 0; id < size; id++) {
-            if (Arrays.equals(arena, starts[id], starts[id + 1], encoded, 0, encoded.length)) {
+            if (holds(id, encoded[0], encoded, 1, encoded.length)) {
                 return id;
             }
         }
         return -1;
+    }
+
+    /** Whether {@code id} is the number of this value. For the writer only. */
+    public boolean holds(int id, @Nullable Object value) {
+        if (value instanceof Long number) {
+            return arena[starts[id]] == ValueCodec.LONG && (long) LONGS.get(arena, starts[id] + 1) == number;
+        }
+        if (value instanceof String s && copyIfShortAscii(s)) {
+            return holds(id, ValueCodec.STRING, scratch, 0, s.length());
+        }
+        return Objects.equals(Values.canonical(value), get(id));
     }
 
     /** What is in the table now, for other threads, while the writer goes on. */
@@ -71,9 +94,15 @@ public final class ValueTable {
         if (value == null) {
             return Values.NULL;
         }
+        if (value instanceof String s && copyIfShortAscii(s)) {
+            return intern(ValueCodec.STRING, scratch, 0, s.length());
+        }
         if (value instanceof String s && ValueCodec.isWellFormed(s)) {
             byte[] utf8 = s.getBytes(StandardCharsets.UTF_8);
             return intern(ValueCodec.STRING, utf8, 0, utf8.length);
+        }
+        if (value instanceof Long number) {
+            return internLong(number);
         }
         byte[] encoded = ValueCodec.encode(value);
         return internEncoded(encoded, 0, encoded.length);
@@ -85,9 +114,21 @@ public final class ValueTable {
     }
 
     public int internLong(long value) {
-        byte[] bytes = new byte[8];
-        LONGS.set(bytes, 0, value);
-        return intern(ValueCodec.LONG, bytes, 0, 8);
+        LONGS.set(scratch, 0, value);
+        return intern(ValueCodec.LONG, scratch, 0, 8);
+    }
+
+    /** Puts the usual key or value into the scratch array, which saves encoding it into a new one. */
+    private boolean copyIfShortAscii(String text) {
+        if (text.length() > scratch.length) {
+            return false;
+        }
+        int all = 0;
+        for (int i = 0; i < text.length(); i++) {
+            all |= text.charAt(i);
+            scratch[i] = (byte) text.charAt(i);
+        }
+        return all < 0x80;
     }
 
     private int internEncoded(byte[] encoded, int from, int to) {
@@ -104,7 +145,8 @@ public final class ValueTable {
                 return id;
             }
         }
-        int id = append(tag, buffer, from, to);
+        boolean shared = tag == ValueCodec.STRING && to - from >= LongStrings.SHORTEST;
+        int id = shared ? appendShared(buffer, from, to) : append(tag, buffer, from, to);
         slots[at] = ((long) hash << 32) | (id + 1);
         if (size * 10L > slots.length * 7L) {
             rehash();
@@ -114,14 +156,28 @@ public final class ValueTable {
 
     private boolean holds(int id, byte tag, byte[] buffer, int from, int to) {
         int start = starts[id];
+        if (arena[start] == SHARED) {
+            long place = place(id);
+            return tag == ValueCodec.STRING
+                    && Arrays.equals(longStrings.buffer((int) (place >>> 32)), 0, (int) place, buffer, from, to);
+        }
         return arena[start] == tag && Arrays.equals(arena, start + 1, starts[id + 1], buffer, from, to);
+    }
+
+    private long place(int id) {
+        return (long) LONGS.get(arena, starts[id] + 1);
+    }
+
+    private int appendShared(byte[] buffer, int from, int to) {
+        LONGS.set(scratch, 0, (long) longStrings.add(buffer, from, to) << 32 | (to - from));
+        return append(SHARED, scratch, 0, 8);
     }
 
     private int append(byte tag, byte[] buffer, int from, int to) {
         int start = starts[size];
         long end = (long) start + 1 + (to - from);
         if (end > Integer.MAX_VALUE - 8) {
-            throw new IllegalStateException("the different values of the history take more than 2 GB");
+            throw new IllegalStateException("the distinct values of the history exceed the limit of 2 GiB");
         }
         if (end > arena.length) {
             arena = Arrays.copyOf(arena, Columns.capacity((int) end));
@@ -150,9 +206,16 @@ public final class ValueTable {
         }
     }
 
-    private static int hash(byte tag, byte[] buffer, int from, int to) {
+    static int hash(byte tag, byte[] buffer, int from, int to) {
         long h = tag * 0x9E3779B97F4A7C15L + (to - from);
         int i = from;
+        // Two lanes, because each step of one waits for the step before.
+        long other = 0;
+        for (; i + 16 <= to; i += 16) {
+            h = mix(h ^ (long) LONGS.get(buffer, i));
+            other = mix(other + 1 + (long) LONGS.get(buffer, i + 8));
+        }
+        h += other;
         for (; i + 8 <= to; i += 8) {
             h = mix(h ^ (long) LONGS.get(buffer, i));
         }

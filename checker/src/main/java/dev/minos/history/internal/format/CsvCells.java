@@ -1,5 +1,6 @@
 package dev.minos.history.internal.format;
 
+import dev.minos.history.internal.edn.EdnReader;
 import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.Row;
 import dev.minos.history.internal.text.Limits;

@@ -3,7 +3,11 @@ package dev.minos.history.internal.format;
 import dev.minos.history.EdnText;
 import dev.minos.history.Operation;
 import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.block.BlockOptions;
+import dev.minos.history.internal.block.ScannedInput;
 import dev.minos.history.internal.column.HistoryDraft;
+import dev.minos.history.internal.edn.Edn;
+import dev.minos.history.internal.edn.EdnReader;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.RecordReader;
 import java.io.IOException;
@@ -17,6 +21,7 @@ public final class EdnHistoryReader {
     private static final EdnText VALID = new EdnText(":valid?");
     private static final EdnText TYPE = new EdnText(":type");
 
+    private final ScannedInput<EdnEventScanner.Scanned> input;
     private final RecordReader text;
     private final EdnReader edn;
     private final JepsenEvents events;
@@ -29,9 +34,10 @@ public final class EdnHistoryReader {
         PORCUPINE
     }
 
-    public EdnHistoryReader(InputStream in, ReadOptions.Keys keys, Dialect dialect) {
+    public EdnHistoryReader(InputStream in, ReadOptions.Keys keys, Dialect dialect, BlockOptions options) {
         this.dialect = dialect;
-        text = new RecordReader(in);
+        input = new ScannedInput<>(in, '}', options, EdnEventScanner::new);
+        text = new RecordReader(input);
         edn = new EdnReader(text);
         events = new JepsenEvents(
                 keys,
@@ -45,6 +51,15 @@ public final class EdnHistoryReader {
         try {
             int closer = enterOuter();
             while (true) {
+                EdnEventScanner.Scanned scanned = edn.isDrained() && text.isDrained() ? input.take() : null;
+                if (scanned != null) {
+                    line = edn.line() + scanned.lineEndsBefore();
+                    text.startRecord(line);
+                    edn.addLines(scanned.lineEndsBefore() + scanned.lineEndsWithin());
+                    scanned.raw().line = line;
+                    add(scanned.raw());
+                    continue;
+                }
                 int c = edn.skipToForm();
                 line = edn.line();
                 text.startRecord(line);
@@ -96,6 +111,10 @@ public final class EdnHistoryReader {
                 raw.put(field.text().substring(1), entry.getValue());
             }
         }
+        add(raw);
+    }
+
+    private void add(JepsenEvents.Raw raw) {
         if (dialect == Dialect.PORCUPINE) {
             raw.f = translated(raw.f);
         }

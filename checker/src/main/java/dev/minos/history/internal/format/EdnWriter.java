@@ -3,6 +3,7 @@ package dev.minos.history.internal.format;
 import dev.minos.history.Event;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
+import dev.minos.history.internal.edn.Edn;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.Arrays;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.minos.history.EdnText;
 import dev.minos.history.Format;
+import dev.minos.history.internal.edn.EdnReader;
 import dev.minos.history.internal.rows.CsvTable;
 import dev.minos.history.internal.text.Lookalikes;
 import java.io.IOException;
@@ -141,7 +142,7 @@ public final class FormatDetection {
         if (sample.startsWith("```")) {
             return "the file starts with a Markdown code fence (```); remove both fences";
         }
-        String unknown = "this is none of the known formats of histories: " + labels();
+        String unknown = "unrecognized history format; expected one of " + labels();
         if (sample.indexOf('\0') >= 0) {
             return unknown + " (it is binary, or UTF-16 without a byte order mark)";
         }

@@ -1,6 +1,7 @@
 package dev.minos.history.internal.format;
 
 import dev.minos.history.Operation;
+import dev.minos.history.internal.edn.Edn;
 import dev.minos.history.internal.text.BadInput;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ record IndependentValue(@Nullable Object key, @Nullable Object value) {
         IndependentValue pair = of(f, value);
         if (pair == null) {
             throw new IllegalArgumentException("expected the :value of independent keys to be [key value], not "
-                    + BadInput.brief(Edn.print(value)) + " in :f :" + f);
+                    + BadInput.brief(Edn.print(value)) + " (function :" + f + ")");
         }
         return pair;
     }

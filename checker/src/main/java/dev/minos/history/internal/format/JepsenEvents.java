@@ -6,6 +6,7 @@ import dev.minos.history.Operation;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.Values;
 import dev.minos.history.internal.column.HistoryDraft;
+import dev.minos.history.internal.edn.Edn;
 import dev.minos.history.internal.rows.IsoTime;
 import dev.minos.history.internal.text.BadInput;
 import java.util.Arrays;
@@ -14,7 +15,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class JepsenEvents {
     private static final String TIMED_OUT = "timed-out";
-    private static final Set<String> TYPES = Set.of("invoke", "ok", "fail", "info");
 
     private final HistoryDraft to = new HistoryDraft();
     private final ReadOptions.Keys keys;
@@ -82,7 +81,7 @@ final class JepsenEvents {
         long timeNanos = -1;
         long version = -1;
         int index = -1;
-        final long line;
+        long line;
 
         Raw(long line) {
             this.line = line;
@@ -97,8 +96,8 @@ final class JepsenEvents {
                 case "value" -> value = content;
                 case "key" -> key = content;
                 case "error" -> error = content;
-                case "node" -> node = content instanceof Map || content instanceof Collection ? null : content;
-                case "mode" -> mode = content instanceof Map || content instanceof Collection ? null : content;
+                case "node" -> node = scalar(content);
+                case "mode" -> mode = scalar(content);
                 case "time" -> timeNanos = nanos(content, "a number as :time");
                 case "index" -> index = content instanceof Long n && n == n.intValue() ? n.intValue() : -1;
                 case "version" -> version = content instanceof Long n ? n : -1;
@@ -108,6 +107,13 @@ final class JepsenEvents {
                 }
                 default -> {}
             }
+        }
+
+        private static @Nullable Object scalar(@Nullable Object content) {
+            // A test for a class is much faster than a failing one for an interface.
+            return content instanceof String || !(content instanceof Map || content instanceof Collection)
+                    ? content
+                    : null;
         }
     }
 
@@ -142,10 +148,14 @@ final class JepsenEvents {
         return parsed.nanos();
     }
 
+    static boolean isType(String name) {
+        return name.equals("invoke") || name.equals("ok") || name.equals("fail") || name.equals("info");
+    }
+
     void add(Raw raw) {
         String type = name(raw.type);
         String f = raw.f == null ? null : name(raw.f);
-        if (!TYPES.contains(type)) {
+        if (!isType(type)) {
             throw new IllegalArgumentException(
                     "expected :type to be :invoke, :ok, :fail or :info, not " + brief(raw.type));
         }
@@ -155,7 +165,7 @@ final class JepsenEvents {
         if (!(raw.process instanceof Long process)) {
             if (f != null && Functions.isOfClient(f, type)) {
                 throw new IllegalArgumentException(
-                        "a :" + f + " by the process " + brief(raw.process) + "; clients have numbers");
+                        "a :" + f + " by process " + brief(raw.process) + "; a client's process must be a number");
             }
             int index = raw.index < 0 ? to.events() : raw.index;
             to.at(raw.timeNanos).event(index, name(raw.process), type, f == null ? "" : f, raw.value);
@@ -165,7 +175,7 @@ final class JepsenEvents {
             throw new IllegalArgumentException("expected :process between 0 and 2^31-1, not " + process);
         }
         if (f == null) {
-            throw new IllegalArgumentException("expected an :f that says what was done");
+            throw new IllegalArgumentException("expected an :f with the function, such as :read or :write");
         }
         if (type.equals("invoke")) {
             invoke(process.intValue(), f, raw);
@@ -234,7 +244,7 @@ final class JepsenEvents {
         if (pair == null) {
             return raw.value;
         }
-        if (Objects.equals(Values.canonical(pair.key()), key(open))) {
+        if (hasKey(open, pair.key())) {
             return pair.value();
         }
         Object argument = argument(open);
@@ -249,7 +259,7 @@ final class JepsenEvents {
     }
 
     private void compareKeyField(int open, Raw raw) {
-        if (Objects.equals(Values.canonical(raw.key), key(open))) {
+        if (hasKey(open, raw.key)) {
             return;
         }
         BadInput error = new BadInput(raw.line, otherKey(open, raw.key));
@@ -262,6 +272,11 @@ final class JepsenEvents {
     private String otherKey(int open, @Nullable Object key) {
         return "a response for key " + brief(key) + ", but process " + to.columns.process.get(open) + " requested key "
                 + brief(key(open));
+    }
+
+    private boolean hasKey(int row, @Nullable Object key) {
+        int id = to.columns.key.get(row);
+        return id == History.NONE ? key == null : to.keys.holds(id, key);
     }
 
     private @Nullable Object key(int row) {
@@ -291,7 +306,7 @@ final class JepsenEvents {
         if (value instanceof String text) {
             return text;
         }
-        String printed = Edn.print(value);
+        String printed = value instanceof EdnText edn ? edn.text() : Edn.print(value);
         return value instanceof EdnText && printed.startsWith(":") ? printed.substring(1) : printed;
     }
 }

@@ -3,7 +3,10 @@ package dev.minos.history.internal.format;
 import dev.minos.history.EdnText;
 import dev.minos.history.Format;
 import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.block.BlockOptions;
+import dev.minos.history.internal.block.LineSource;
 import dev.minos.history.internal.column.HistoryDraft;
+import dev.minos.history.internal.edn.EdnReader;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.Limits;
 import dev.minos.history.internal.text.Lookalikes;
@@ -35,9 +38,9 @@ public final class JepsenLineReader {
     /** Not EDN, but plainly one value: {@code 3-41}, {@code 10.0.0.1}. */
     private static final Pattern WORD = Pattern.compile("[\\w.:+-]++");
 
-    private static final int LONGEST_PREFIX = 4096;
+    static final int LONGEST_PREFIX = 4096;
 
-    private final LineSource lines;
+    private final LineSource<JepsenEvents.Raw> lines;
     private final JepsenEvents events;
     private final Format format;
     /** Whether the last operation ended in free text, which the next lines may continue. */
@@ -46,10 +49,10 @@ public final class JepsenLineReader {
     private boolean sawLogger;
 
     /** The format is {@link Format#JEPSEN_TXT} or {@link Format#JEPSEN_LOG}. */
-    public JepsenLineReader(InputStream in, String file, ReadOptions.Keys keys, Format format) {
+    public JepsenLineReader(InputStream in, ReadOptions.Keys keys, Format format, BlockOptions options) {
         this.format = format;
         events = new JepsenEvents(keys, JepsenEvents.KeyField.ALWAYS_THE_KEY);
-        lines = new LineSource(in, file);
+        lines = new LineSource<>(in, options, () -> new JepsenLineScanner(format));
     }
 
     static boolean isText(String sample) {
@@ -62,12 +65,14 @@ public final class JepsenLineReader {
 
     public HistoryDraft read() throws IOException {
         while (lines.next()) {
-            String line = RecordReader.decode(lines.buffer(), lines.from(), lines.to());
+            JepsenEvents.Raw scanned = lines.scanned();
             try {
-                if (format == Format.JEPSEN_LOG) {
-                    addLogLine(line);
+                if (scanned != null) {
+                    addScanned(scanned);
+                } else if (format == Format.JEPSEN_LOG) {
+                    addLogLine(text());
                 } else {
-                    addTextLine(line);
+                    addTextLine(text());
                 }
             } catch (IllegalArgumentException e) {
                 throw new BadInput(lines.line(), String.valueOf(e.getMessage()));
@@ -76,7 +81,21 @@ public final class JepsenLineReader {
         return events.build();
     }
 
+    private String text() throws IOException {
+        return RecordReader.decode(lines.buffer(), lines.from(), lines.to());
+    }
+
+    private void addScanned(JepsenEvents.Raw raw) {
+        raw.line = lines.line();
+        continues = false;
+        sawLogger |= format == Format.JEPSEN_LOG;
+        events.add(raw);
+    }
+
     private static @Nullable Matcher operation(String line) {
+        if (!line.contains(":in") && !line.contains(":ok") && !line.contains(":fail")) {
+            return null; // most lines of a log, at a fraction of the pattern's cost
+        }
         Matcher match = OPERATION.matcher(line).region(0, Math.min(line.length(), LONGEST_PREFIX));
         return match.find() ? match : null;
     }
@@ -128,7 +147,8 @@ public final class JepsenLineReader {
         raw.error = tab < 0 ? null : error(rest.substring(tab + 1).strip());
         raw.f = new EdnText(match.group(3));
         try {
-            raw.f = new EdnReader(match.group(3)).next();
+            Object f = new EdnReader(match.group(3)).next();
+            raw.f = f == EdnReader.END ? raw.f : f;
             readValue(raw, value);
             continues = raw.error != null || line.endsWith("\t");
         } catch (IllegalArgumentException e) {

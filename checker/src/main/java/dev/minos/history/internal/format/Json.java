@@ -63,7 +63,7 @@ public final class Json {
         } catch (StreamConstraintsException e) {
             throw new IllegalArgumentException(JsonErrors.describe(e), e);
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("no JSON: " + text + " (" + JsonErrors.describe(e) + ")", e);
+            throw new IllegalArgumentException("invalid JSON: " + text + " (" + JsonErrors.describe(e) + ")", e);
         } catch (IOException e) {
             throw new IllegalStateException(e); // the text is in memory
         }
@@ -75,7 +75,7 @@ public final class Json {
         count();
         JsonToken token = parser.currentToken();
         if (token == null) {
-            throw new IllegalArgumentException("no JSON value");
+            throw new IllegalArgumentException("expected a JSON value");
         }
         return switch (token) {
             case VALUE_NULL -> null;

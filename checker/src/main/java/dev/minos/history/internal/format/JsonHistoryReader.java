@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.column.HistoryDraft;
+import dev.minos.history.internal.edn.EdnReader;
 import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.Header;
 import dev.minos.history.internal.rows.Row;

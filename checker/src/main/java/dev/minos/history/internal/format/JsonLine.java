@@ -5,20 +5,23 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.async.ByteArrayFeeder;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import dev.minos.history.internal.block.ByteSearch;
+import dev.minos.history.internal.block.LineSource;
 import dev.minos.history.internal.text.JsonErrors;
 import dev.minos.history.internal.text.RecordReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of {@code history.jsonl}, taken apart. Reused for every line; one thread.
+ * One line of {@code history.jsonl}, taken apart. Reused for other lines; one thread at a time.
  *
  * <p>A file of 10⁷ operations has 2 GB. Lines in the shape that recorders write (flat, ASCII, no escapes) are scanned in
  * place, a few ns a field and without objects; any other line goes to Jackson, which also says what is wrong with it.
- * Both fill the same fields; {@code JsonlProperties} holds that they agree.
+ * Both fill the same fields; {@code FastPathProperties} holds that they agree.
  */
 final class JsonLine {
     static final int INDEX = 0;
@@ -37,7 +40,10 @@ final class JsonLine {
     static final int FIRST = 12;
 
     static final int SECOND = 13;
-    private static final int FIELDS = 14;
+    /** Takes the value of any field that has no meaning here. */
+    private static final int IGNORED = 14;
+
+    private static final int FIELDS = 15;
 
     static final byte ABSENT = 0;
     static final byte NULL = 1;
@@ -52,19 +58,35 @@ final class JsonLine {
     private static final List<String> NAMES = List.of(
             "index", "time", "process", "type", "f", "key", "value", "mode", "node", "version", "error", "actual");
 
-    private static final byte[][] NAME_BYTES =
-            NAMES.stream().map(name -> name.getBytes(StandardCharsets.US_ASCII)).toArray(byte[][]::new);
+    /** Each name and its closing quote as a word of at most eight bytes. */
+    private static final long[] NAME_WORDS = NAMES.stream()
+            .mapToLong(name -> ByteSearch.word(Arrays.copyOf((name + '"').getBytes(StandardCharsets.US_ASCII), 8), 0))
+            .toArray();
+    /** No event is shorter, and scanning shorter lines would take many times their size in memory. */
+    private static final int SHORTEST_EVENT = 24;
+
+    private static final @Nullable Object[] NO_OBJECTS = {};
 
     private final byte[] kinds = new byte[FIELDS];
-    private final int[] froms = new int[FIELDS];
-    private final int[] tos = new int[FIELDS];
+    /** A number, or the two ends of a slice. */
     private final long[] longs = new long[FIELDS];
-    private final @Nullable Object[] objects = new Object[FIELDS];
+
+    private @Nullable Object[] objects = NO_OBJECTS;
     private byte[] buffer = new byte[0];
     private int at;
     private int end;
-    /** The field after the last one, in the order of the line before: lines of one recorder resemble each other. */
-    private int guess;
+
+    /** Scans the lines of one block after another into the same objects. */
+    static LineSource.LineScanner<JsonLine> scanner() {
+        List<JsonLine> lines = new ArrayList<>();
+        return (bytes, from, to, slot) -> {
+            if (slot == lines.size()) {
+                lines.add(new JsonLine());
+            }
+            JsonLine line = lines.get(slot);
+            return to - from >= SHORTEST_EVENT && line.scan(bytes, from, to) ? line : null;
+        };
+    }
 
     byte kind(int field) {
         return kinds[field];
@@ -75,11 +97,11 @@ final class JsonLine {
     }
 
     int from(int field) {
-        return froms[field];
+        return (int) (longs[field] >>> 32);
     }
 
     int to(int field) {
-        return tos[field];
+        return (int) longs[field];
     }
 
     long number(int field) {
@@ -90,31 +112,22 @@ final class JsonLine {
     Object object(int field) {
         return switch (kinds[field]) {
             case LONG -> longs[field];
-            case SLICE -> new String(buffer, froms[field], tos[field] - froms[field], StandardCharsets.UTF_8);
+            case SLICE -> new String(buffer, from(field), to(field) - from(field), StandardCharsets.UTF_8);
             case PAIR -> Arrays.asList(object(FIRST), object(SECOND));
             case OBJECT -> objects[field];
             default -> null;
         };
     }
 
-    /** Takes {@code line[from, to)} apart. */
-    void parse(byte[] line, int from, int to) throws IOException {
+    /** The fast way; false when the line is not in the usual shape. */
+    boolean scan(byte[] line, int from, int to) {
         buffer = line;
         at = from;
         end = to;
         Arrays.fill(kinds, ABSENT);
-        if (!scan()) {
-            Arrays.fill(kinds, ABSENT);
-            parseWithJackson(line, from, to);
-        }
-    }
-
-    /** The fast way; false when the line is not in the usual shape. */
-    private boolean scan() {
         if (!take('{')) {
             return false;
         }
-        guess = 0;
         while (true) {
             int field = fieldName();
             if (field < 0 || !take(':') || !scanValue(field)) {
@@ -129,26 +142,26 @@ final class JsonLine {
         }
     }
 
-    /** The field whose name stands here; negative for an unknown one, which the slow way passes over. */
+    /** The field whose name stands here; negative if that is not a plain string. */
     private int fieldName() {
-        if (at + 3 > end || buffer[at] != '"') {
+        if (at == end || buffer[at] != '"') {
             return -1;
         }
         int from = at + 1;
-        for (int tried = 0; tried < NAME_BYTES.length; tried++) {
-            int field = guess;
-            guess = guess + 1 == NAME_BYTES.length ? 0 : guess + 1;
-            byte[] name = NAME_BYTES[field];
-            int close = from + name.length;
-            if (close < end
-                    && buffer[close] == '"'
-                    && buffer[from] == name[0]
-                    && Arrays.equals(buffer, from, close, name, 0, name.length)) {
-                at = close + 1;
-                return field;
+        int close = ByteSearch.endOfPlainText(buffer, from, end);
+        if (close == end || buffer[close] != '"' || from + 8 > buffer.length) {
+            return -1;
+        }
+        at = close + 1;
+        if (at - from <= 8) {
+            long word = ByteSearch.word(buffer, from) & (-1L >>> (64 - 8 * (at - from)));
+            for (int field = 0; field < NAME_WORDS.length; field++) {
+                if (NAME_WORDS[field] == word) {
+                    return field;
+                }
             }
         }
-        return -1;
+        return IGNORED;
     }
 
     private boolean scanValue(int field) {
@@ -175,23 +188,15 @@ final class JsonLine {
     }
 
     private boolean string(int field) {
-        byte[] b = buffer;
-        int limit = end;
         int from = at + 1;
-        for (int i = from; i < limit; i++) {
-            byte c = b[i];
-            if (c == '"') {
-                kinds[field] = SLICE;
-                froms[field] = from;
-                tos[field] = i;
-                at = i + 1;
-                return true;
-            }
-            if (c == '\\' || c < 0x20) { // bytes of other scripts are negative
-                return false;
-            }
+        int close = ByteSearch.endOfPlainText(buffer, from, end);
+        if (close == end || buffer[close] != '"') {
+            return false;
         }
-        return false;
+        kinds[field] = SLICE;
+        longs[field] = (long) from << 32 | close;
+        at = close + 1;
+        return true;
     }
 
     private boolean nothing(int field) {
@@ -240,12 +245,15 @@ final class JsonLine {
         }
     }
 
-    private void parseWithJackson(byte[] line, int from, int to) throws IOException {
+    /** The general way, for any line. */
+    JsonLine parse(byte[] line, int from, int to) throws IOException {
+        Arrays.fill(kinds, ABSENT);
+        objects = new Object[FIELDS];
         // Characters, not bytes: then an error names the whole character, and any encoding is read.
         try (JsonParser parser = Json.FACTORY.createParser(RecordReader.decode(line, from, to))) {
             Json values = new Json(parser);
             if (parser.nextToken() != JsonToken.START_OBJECT) {
-                throw new IllegalArgumentException("expected a JSON object, one a line");
+                throw new IllegalArgumentException("expected a JSON object on each line");
             }
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
                 int field = NAMES.indexOf(parser.currentName());
@@ -259,10 +267,11 @@ final class JsonLine {
             if (parser.nextToken() != null) {
                 throw new IllegalArgumentException("expected the end of the line after one JSON object");
             }
+            return this;
         } catch (JsonProcessingException e) {
             String cause = JsonErrors.describe(e);
             throw new IllegalArgumentException(
-                    e instanceof StreamConstraintsException ? cause : "expected a JSON object, one a line: " + cause,
+                    e instanceof StreamConstraintsException ? cause : "expected a JSON object on each line: " + cause,
                     e);
         }
     }

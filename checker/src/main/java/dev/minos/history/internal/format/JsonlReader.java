@@ -6,6 +6,8 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.Values;
+import dev.minos.history.internal.block.BlockOptions;
+import dev.minos.history.internal.block.LineSource;
 import dev.minos.history.internal.column.Columns;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.column.Names;
@@ -18,8 +20,8 @@ import java.util.Arrays;
 public final class JsonlReader {
     private final String file;
     private final ReadOptions.Keys keys;
-    private final LineSource lines;
-    private final JsonLine line = new JsonLine();
+    private final LineSource<JsonLine> lines;
+    private final JsonLine parsed = new JsonLine();
     private final HistoryDraft to = new HistoryDraft();
     private final Columns columns = to.columns;
     private final Names types = new Names();
@@ -28,20 +30,22 @@ public final class JsonlReader {
     private final short ok = types.id("ok");
     private final short fail = types.id("fail");
     private final short info = types.id("info");
+    private JsonLine line = parsed;
 
-    public JsonlReader(InputStream in, String file, ReadOptions.Keys keys) {
+    public JsonlReader(InputStream in, String file, ReadOptions.Keys keys, BlockOptions options) {
         this.file = file;
         this.keys = keys;
-        lines = new LineSource(in, file);
+        lines = new LineSource<>(in, options, JsonLine::scanner);
     }
 
     public HistoryDraft read() throws IOException {
         while (lines.next()) {
-            if (lines.blank()) {
+            JsonLine scanned = lines.scanned();
+            if (scanned == null && lines.blank()) {
                 continue;
             }
             try {
-                line.parse(lines.buffer(), lines.from(), lines.to());
+                line = scanned != null ? scanned : parsed.parse(lines.buffer(), lines.from(), lines.to());
             } catch (IllegalArgumentException e) {
                 if (lines.terminated()
                         || Limits.isExceeded(e)
@@ -49,7 +53,7 @@ public final class JsonlReader {
                     throw malformed(e);
                 }
                 to.note("the last line (" + lines.line()
-                        + ") is torn, as a killed recorder leaves it; it was left out");
+                        + ") is torn (incomplete, as after a crash of the recorder) and was ignored");
                 break;
             }
             try {
@@ -60,7 +64,7 @@ public final class JsonlReader {
         }
         Indexes.repair(to);
         if (keys == ReadOptions.Keys.INDEPENDENT) {
-            to.note("--independent says nothing of this format, whose operations name their keys");
+            to.note("--independent has no effect on this format, whose operations have a key field");
         }
         return to;
     }
@@ -76,8 +80,7 @@ public final class JsonlReader {
         }
         short f = name(JsonLine.F, to.functions);
         if (f < 0) {
-            throw new IllegalArgumentException(
-                    "expected a field \"f\" that says what was done: \"read\", \"write\", …");
+            throw new IllegalArgumentException("expected a field \"f\" with the function: \"read\", \"write\", …");
         }
         byte process = line.kind(JsonLine.PROCESS);
         if (process == JsonLine.LONG) {
@@ -106,7 +109,7 @@ public final class JsonlReader {
         String what = to.functions.all().get(f);
         if (Functions.isOfClient(what, types.all().get(type))) {
             throw new IllegalArgumentException(
-                    "a \"" + what + "\" by the process \"" + process + "\"; clients have numbers");
+                    "a \"" + what + "\" by process \"" + process + "\"; a client's process must be a number");
         }
         to.at(time());
         to.event(index(to.events()), process, types.all().get(type), what, line.object(JsonLine.VALUE));
@@ -165,9 +168,9 @@ public final class JsonlReader {
     /** A completion repeats the key of its invocation, and what was to be written, or leaves them out. */
     private void refuseOther(int row, int process) {
         if (said(JsonLine.KEY) && key() != columns.key.get(row)) {
-            throw new IllegalArgumentException("a completion of the key " + line.object(JsonLine.KEY) + " by process "
+            throw new IllegalArgumentException("a completion for key " + line.object(JsonLine.KEY) + " by process "
                     + process + ", whose open operation is on "
-                    + (columns.key.get(row) == History.NONE ? "none" : to.keys.get(columns.key.get(row))));
+                    + (columns.key.get(row) == History.NONE ? "no key" : "key " + to.keys.get(columns.key.get(row))));
         }
         if (!said(JsonLine.VALUE) || to.returnsResult(row)) {
             return;
@@ -206,6 +209,7 @@ public final class JsonlReader {
         }
         return switch (line.kind(JsonLine.KEY)) {
             case JsonLine.SLICE -> to.keys.internString(line.buffer(), line.from(JsonLine.KEY), line.to(JsonLine.KEY));
+            case JsonLine.LONG -> to.keys.internLong(line.number(JsonLine.KEY));
             case JsonLine.ABSENT, JsonLine.NULL -> History.NONE;
             default -> to.keys.intern(line.object(JsonLine.KEY));
         };

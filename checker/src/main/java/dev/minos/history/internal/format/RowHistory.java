@@ -161,7 +161,7 @@ public final class RowHistory {
     private static String f(Row row) {
         String text = row.text(Column.F);
         if (text == null) {
-            throw row.bad(Column.F, "expected what was done: read, write, cas, …");
+            throw row.bad(Column.F, "expected a function: read, write, cas, …");
         }
         String f = text.toLowerCase(Locale.ROOT).substring(text.startsWith(":") ? 1 : 0);
         return switch (f) {
@@ -180,7 +180,7 @@ public final class RowHistory {
         }
         Outcome outcome = OutcomeWords.of(word);
         if (outcome == null) {
-            throw row.bad(Column.OUTCOME, "expected ok, fail (certainly no effect) or info (may have an effect)");
+            throw row.bad(Column.OUTCOME, "expected ok, fail (definitely no effect) or info (indeterminate)");
         }
         return outcome;
     }

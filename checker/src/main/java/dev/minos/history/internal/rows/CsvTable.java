@@ -180,7 +180,8 @@ public final class CsvTable {
         Row row = new Row(line, names, new ArrayList<>(cells));
         if (cells.get(0).startsWith("#")) {
             if (hasDigit(row.text(Column.START))) {
-                throw new BadInput(line, "a row starts with #; delete the row if it is commented out, or else the #");
+                throw new BadInput(
+                        line, "a row starts with #; delete the row if it is commented out, otherwise remove the #");
             }
         } else if (table.rows().isEmpty() && isUnits(row)) {
             table.unit(row.word(Column.START));

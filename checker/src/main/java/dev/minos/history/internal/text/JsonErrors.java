@@ -65,10 +65,10 @@ public final class JsonErrors {
 
     private static String advice(int c, String message) {
         if (c == '\'') {
-            return "; JSON has double quotes";
+            return "; JSON requires double quotes";
         }
         if (c == '/' || c == '#') {
-            return "; JSON has no comments";
+            return "; JSON does not allow comments";
         }
         if (message.contains("expecting comma")) {
             return "; a comma or closing bracket is missing before it";

@@ -53,10 +53,17 @@ public final class RecordReader extends Reader {
         recordLine = line;
     }
 
+    /** Whether every byte taken from the stream has been passed on. */
+    public boolean isDrained() {
+        return !bytes.hasRemaining() && !chars.hasRemaining();
+    }
+
     @Override
     public int read(char[] to, int offset, int length) throws IOException {
-        if (!chars.hasRemaining() && !fill()) {
-            return -1;
+        while (!chars.hasRemaining()) {
+            if (!fill() && ended) {
+                return -1;
+            }
         }
         int count = Math.min(length, chars.remaining());
         chars.get(to, offset, count);
@@ -70,10 +77,9 @@ public final class RecordReader extends Reader {
     private boolean fill() throws IOException {
         if (!ended) {
             bytes.compact();
-            int wanted = bytes.remaining();
-            int count = in.readNBytes(bytes.array(), bytes.position(), wanted);
-            ended = count < wanted;
-            bytes.position(bytes.position() + count).flip();
+            int count = in.read(bytes.array(), bytes.position(), bytes.remaining());
+            ended = count < 0;
+            bytes.position(bytes.position() + Math.max(0, count)).flip();
         }
         // No byte becomes more than one character, so the block always fits.
         chars.clear();

@@ -12,6 +12,7 @@ import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.edn.Edn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -15,6 +15,7 @@ import dev.minos.history.HistoryFormatException;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.edn.EdnReader;
 import java.io.IOException;
 import java.io.StringReader;
 import java.math.BigDecimal;
@@ -227,7 +228,7 @@ class JepsenFormatsTest {
                 "{:process 1, :type :begin, :f :read}       | expected :type",
                 "{:process 1, :type :invoke}                | expected an :f",
                 "{:type :invoke, :f :read}                  | expected a :process",
-                "{:process \"2\", :type :ok, :f :read}      | clients have numbers",
+                "{:process \"2\", :type :ok, :f :read}      | process must be a number",
                 "{:process 1, :type :invoke, :f :cas, :value 1} | cas needs the list",
                 "{:process 1, :type :ok, :f :read}          | no open invocation",
                 "{:process 1, :type :invoke, :f :read, :time x} | expected a number as :time",
@@ -244,7 +245,7 @@ class JepsenFormatsTest {
     @Test
     void whatIsNoHistoryIsRefused() {
         HistoryFormatException e = assertThrows(HistoryFormatException.class, () -> read("once upon a time\n"));
-        assertTrue(String.valueOf(e.getMessage()).contains("none of the known formats"), e.getMessage());
+        assertTrue(String.valueOf(e.getMessage()).contains("unrecognized history format"), e.getMessage());
     }
 
     private static @Nullable Object edn(String text) throws IOException {

@@ -1,6 +1,7 @@
 package dev.minos.history.internal.format;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.Format;
 import dev.minos.history.Histories;
@@ -23,11 +24,16 @@ import net.jqwik.api.Provide;
 import org.jspecify.annotations.Nullable;
 
 class JsonlProperties {
-    /** The fast scanner must see in a line what Jackson sees in it: a leading tab forbids the fast way. */
+    /** The fast scanner must see in a line what Jackson sees in it, and must take the plain lines. */
     @Property(tries = 200)
     void fastScannerAgreesWithJackson(@ForAll("lines") String text) throws IOException {
-        JsonLine fast = parse(text);
-        JsonLine slow = parse("\t" + text);
+        byte[] bytes = (text + "\n".repeat(8)).getBytes(StandardCharsets.UTF_8);
+        JsonLine slow = new JsonLine().parse(bytes, 0, bytes.length - 8);
+        JsonLine fast = new JsonLine();
+        if (!fast.scan(bytes, 0, bytes.length - 8)) {
+            assertTrue(text.matches(".*([.ä\\\\]|1e3|true|7890|\\[|.\\{| : ).*"), text);
+            return;
+        }
         for (int field = 0; field <= JsonLine.SECOND; field++) {
             assertEquals(slow.object(field), fast.object(field), text + " field " + field);
             assertEquals(slow.kind(field) == JsonLine.ABSENT, fast.kind(field) == JsonLine.ABSENT, text);
@@ -85,13 +91,6 @@ class JsonlProperties {
                         Arbitraries.of(":", ": ", " : "))
                 .as((name, value, colon) -> "\"" + name + "\"" + colon + value);
         return field.list().ofMinSize(1).ofMaxSize(6).map(fields -> "{" + String.join(", ", fields) + "}");
-    }
-
-    private static JsonLine parse(String text) throws IOException {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        JsonLine line = new JsonLine();
-        line.parse(bytes, 0, bytes.length);
-        return line;
     }
 
     /** A random history with every kind of operation, outcome and value. */

@@ -1,4 +1,4 @@
-package dev.minos.history.internal.format;
+package dev.minos.history.internal.edn;
 
 import dev.minos.history.EdnText;
 import dev.minos.history.internal.text.BadInput;
@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  * maps, and what has no counterpart (keywords, symbols, characters, ratios, tagged elements) is {@link EdnText}.
  * Malformed input is an {@link IllegalArgumentException}; {@link #line} says where.
  */
-final class EdnReader {
+public final class EdnReader {
     /** What {@link #next} gives at the end of the stream. */
-    static final Object END = new Object();
+    public static final Object END = new Object();
 
     /** What {@code #_ form} reads as. */
     private static final Object NOTHING = new Object();
@@ -47,19 +47,19 @@ final class EdnReader {
     private long line = 1;
     private final StringBuilder token = new StringBuilder();
 
-    EdnReader(Reader in) {
+    public EdnReader(Reader in) {
         this.in = in;
-        buffer = new char[1 << 15];
+        buffer = new char[1 << 13];
     }
 
     /** Reads a text that is in memory. */
-    EdnReader(String text) {
+    public EdnReader(String text) {
         in = new StringReader(text);
         buffer = new char[Math.min(1 << 15, text.length() + 1)];
     }
 
     /** The text that has not been read yet. */
-    String rest() throws IOException {
+    public String rest() throws IOException {
         StringBuilder rest = new StringBuilder();
         for (int c = read(); c >= 0; c = read()) {
             rest.append((char) c);
@@ -68,13 +68,22 @@ final class EdnReader {
     }
 
     /** The line at which the reader stands, from 1. */
-    long line() {
+    public long line() {
         return line;
     }
 
+    /** Whether every character taken from the stream has been parsed. */
+    public boolean isDrained() {
+        return at == filled;
+    }
+
+    /** Counts the line ends of text that was taken from the stream by other means. */
+    public void addLines(int count) {
+        line += count;
+    }
+
     /** The next form, {@link #END} at the end. */
-    @Nullable
-    Object next() throws IOException {
+    public @Nullable Object next() throws IOException {
         values = 0;
         while (true) {
             int c = skipToForm();
@@ -86,7 +95,7 @@ final class EdnReader {
     }
 
     /** Skips to the next form and gives its first character; -1 at the end. Stands before it. */
-    int skipToForm() throws IOException {
+    public int skipToForm() throws IOException {
         while (true) {
             int c = peek();
             if (c == ';') {
@@ -100,7 +109,7 @@ final class EdnReader {
     }
 
     /** Takes the opening bracket of an outer vector or list, whose elements are then read with {@link #next}. */
-    void enter() throws IOException {
+    public void enter() throws IOException {
         read();
     }
 
@@ -148,8 +157,8 @@ final class EdnReader {
     private Map<@Nullable Object, @Nullable Object> map(int depth) throws IOException {
         List<@Nullable Object> entries = many('}', depth);
         if (entries.size() % 2 != 0) {
-            throw new IllegalArgumentException("a map with a key but no value for it: "
-                    + BadInput.brief(Edn.print(entries.get(entries.size() - 1))));
+            throw new IllegalArgumentException(
+                    "a map key has no value: " + BadInput.brief(Edn.print(entries.get(entries.size() - 1))));
         }
         // Small collections stay small, so that the limit on values is reached before the end of a small heap.
         if (entries.size() == 2) {
@@ -250,7 +259,7 @@ final class EdnReader {
                     }
                     yield (char) octal;
                 }
-                throw new IllegalArgumentException("a string with the unknown escape \\" + (char) c);
+                throw new IllegalArgumentException("unknown escape in a string: \\" + (char) c);
             }
         };
     }
@@ -309,7 +318,7 @@ final class EdnReader {
         }
     }
 
-    static Object whole(String text) {
+    public static Object whole(String text) {
         if (text.length() <= 18) {
             return Long.valueOf(text);
         }
@@ -330,7 +339,7 @@ final class EdnReader {
         return token.toString();
     }
 
-    private static boolean delimits(int c) {
+    static boolean delimits(int c) {
         return c <= ' '
                 || c == ','
                 || c == '"'

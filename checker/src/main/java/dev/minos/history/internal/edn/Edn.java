@@ -1,4 +1,4 @@
-package dev.minos.history.internal.format;
+package dev.minos.history.internal.edn;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -9,16 +9,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Values as EDN. */
-final class Edn {
+public final class Edn {
     private Edn() {}
 
-    static String print(@Nullable Object value) {
+    public static String print(@Nullable Object value) {
         StringBuilder out = new StringBuilder();
         print(value, out);
         return out.toString();
     }
 
-    static void print(@Nullable Object value, StringBuilder out) {
+    public static void print(@Nullable Object value, StringBuilder out) {
         if (value == null) {
             out.append("nil");
         } else if (value instanceof String text) {
@@ -40,7 +40,7 @@ final class Edn {
     }
 
     /** A keyword where {@code name} can be one, else a string. */
-    static void keyword(String name, StringBuilder out) {
+    public static void keyword(String name, StringBuilder out) {
         boolean fits = !name.isEmpty()
                 && name.chars().allMatch(c -> Character.isLetterOrDigit(c) || "-_.*+!?<>=/".indexOf(c) >= 0);
         if (fits) {

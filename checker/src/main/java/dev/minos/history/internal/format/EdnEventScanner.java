@@ -1,0 +1,74 @@
+package dev.minos.history.internal.format;
+
+import dev.minos.history.internal.block.Block;
+import dev.minos.history.internal.block.ByteSearch;
+import dev.minos.history.internal.edn.EdnScanner;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fast path of {@link EdnHistoryReader}: finds the maps of a block that have keywords as keys and common forms as values.
+ * {@code FastPathProperties} holds it to the general path. One thread at a time.
+ */
+final class EdnEventScanner implements Block.Scanner<EdnEventScanner.Scanned> {
+    /** An event, with the line ends in the white space before its map and within it. */
+    record Scanned(JepsenEvents.Raw raw, int lineEndsBefore, int lineEndsWithin) {}
+
+    private final EdnScanner edn = new EdnScanner();
+
+    @Override
+    public void scan(byte[] bytes, int length, Block<Scanned> found) {
+        for (int from = 0; from < length; ) {
+            edn.reset(bytes, from, length);
+            Scanned event = event();
+            if (event == null) {
+                from = ByteSearch.indexOf(bytes, edn.position(), length, '}') + 1;
+            } else {
+                found.add(from, edn.position(), event);
+                from = edn.position();
+            }
+        }
+    }
+
+    private @Nullable Scanned event() {
+        if (edn.skipToForm() != '{') {
+            return null;
+        }
+        edn.skipBracket();
+        int before = edn.lineEnds();
+        JepsenEvents.Raw raw = new JepsenEvents.Raw(0);
+        int next = edn.skipToForm();
+        for (; next == ':'; next = edn.skipToForm()) {
+            if (!field(edn.keyword().name(), raw)) {
+                return null;
+            }
+        }
+        // The message for a wrong type quotes it as it was written.
+        if (next != '}' || !(raw.type instanceof String type) || !JepsenEvents.isType(type)) {
+            return null;
+        }
+        edn.skipBracket();
+        return new Scanned(raw, before, edn.lineEnds() - before);
+    }
+
+    /** False if the content is unusual. That includes a time that is no number, which the general path may refuse. */
+    private boolean field(String field, JepsenEvents.Raw raw) {
+        return switch (field) {
+            case "time" -> {
+                raw.timeNanos = edn.whole();
+                yield raw.timeNanos != EdnScanner.NO_NUMBER;
+            }
+            case "index" -> {
+                long index = edn.whole();
+                raw.index = (int) index;
+                yield raw.index == index;
+            }
+            case "type", "f", "mode", "node" -> put(field, edn.name(), raw);
+            default -> put(field, edn.form(), raw);
+        };
+    }
+
+    private static boolean put(String field, @Nullable Object content, JepsenEvents.Raw raw) {
+        raw.put(field, content);
+        return content != EdnScanner.UNUSUAL;
+    }
+}

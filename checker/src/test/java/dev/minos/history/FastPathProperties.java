@@ -1,0 +1,81 @@
+package dev.minos.history;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.history.internal.block.BlockOptions;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.IntRange;
+
+/** The scanners, block boundaries and other threads change neither a history nor an error. */
+class FastPathProperties {
+    private static final BlockOptions GENERAL = new BlockOptions(1 << 14, false);
+    private static final List<Format> FORMATS =
+            List.of(Format.JSONL, Format.JEPSEN_EDN, Format.PORCUPINE_KV, Format.JEPSEN_TXT, Format.JEPSEN_LOG);
+
+    @Property(tries = 2500)
+    void scannedBlocksGiveWhatTheGeneralParsersGive(
+            @ForAll("seeds") long seed,
+            @ForAll("formats") Format format,
+            @ForAll ReadOptions.Keys keys,
+            @ForAll @IntRange(min = 1, max = 2000) int blockBytes)
+            throws IOException {
+        byte[] file = new HistoryTexts(seed, format, keys).file();
+        List<Object> general = read(file, format, keys, GENERAL);
+        assertEquals(
+                general,
+                read(file, format, keys, new BlockOptions(blockBytes, true)),
+                () -> new String(file, StandardCharsets.UTF_8));
+    }
+
+    @Example
+    void theRandomFilesAreOftenReadAndOftenRefused() throws IOException {
+        for (Format format : FORMATS) {
+            int refused = 0;
+            for (int seed = 0; seed < 100; seed++) {
+                ReadOptions.Keys keys = ReadOptions.Keys.values()[seed % 3];
+                byte[] file = new HistoryTexts(seed * 0x9E3779B97F4A7C15L, format, keys).file();
+                refused += read(file, format, keys, GENERAL).size() == 1 ? 1 : 0;
+            }
+            assertTrue(refused >= 10 && refused <= 75, format + ": " + refused + " % refused");
+        }
+    }
+
+    @Provide
+    Arbitrary<Long> seeds() {
+        return Arbitraries.randomValue(random -> random.nextLong());
+    }
+
+    @Provide
+    Arbitrary<Format> formats() {
+        return Arbitraries.of(FORMATS);
+    }
+
+    /** Everything that the history holds, or the error alone. */
+    private static List<Object> read(byte[] file, Format format, ReadOptions.Keys keys, BlockOptions blocks)
+            throws IOException {
+        History history;
+        try {
+            history = format.read(new BufferedInputStream(new ByteArrayInputStream(file)), "file", keys, blocks);
+        } catch (HistoryFormatException e) {
+            return List.of(String.valueOf(e.getMessage()));
+        }
+        List<Object> all = new ArrayList<>(List.of(history.notes(), history.events(), history.functions()));
+        for (int i = 0; i < history.size(); i++) {
+            all.add(history.operation(i));
+            all.add(List.of(history.ended(i), history.key(i), history.argument(i), history.result(i)));
+        }
+        return all;
+    }
+}
