@@ -1,5 +1,6 @@
 package dev.minos.report;
 
+import dev.minos.report.internal.data.ModeFinding;
 import dev.minos.report.internal.data.ModeVerdict;
 import dev.minos.report.internal.data.RunDirectories;
 import dev.minos.report.internal.data.VerdictFile;
@@ -71,7 +72,7 @@ public final class ComparisonPage {
     private String html(Path beforePath, Path afterPath) {
         List<String> changes = changes();
         String heading = changes.isEmpty()
-                ? "Both runs came to the same verdicts."
+                ? "Both runs have the same verdicts."
                 : Formats.count(changes.size(), "verdict") + " changed.";
         List<Markup> sections = scenarios.stream()
                 .map(scenario -> section(scenario, digest(before, scenario), digest(after, scenario)))
@@ -114,21 +115,26 @@ public final class ComparisonPage {
             changes.addAll(changes(Formats.visible(scenario, 60) + ": ", then, now));
             // Perhaps because a node crashed, or the run was never judged.
             if (!then.outcome().equals(now.outcome())) {
-                changes.add(Formats.visible(scenario, 60) + ": the run was '" + VerdictText.outcome(then.outcome())
-                        + "', and is '" + VerdictText.outcome(now.outcome()) + "' now.");
+                changes.add(Formats.visible(scenario, 60) + ": the outcome changed from “" + outcome(then) + "” to “"
+                        + outcome(now) + "”.");
             }
         }
         return changes;
+    }
+
+    private static String outcome(VerdictFile run) {
+        return VerdictText.outcome(run.outcome()).toLowerCase(Locale.ROOT);
     }
 
     private static List<String> changes(String scenario, VerdictFile before, VerdictFile after) {
         List<String> changes = new ArrayList<>();
         for (ModeVerdict now : after.modes()) {
             ModeVerdict then = before.mode(now.mode());
-            if (then != null && !then.verdict().equals(now.verdict())) {
-                boolean reads = !then.isOfItsOwn() && !now.isOfItsOwn();
-                changes.add(scenario + Formats.visible(now.mode(), 40) + (reads ? " reads were " : " was ")
-                        + then.verdict() + (reads ? ", and are " : ", and is ") + now.verdict() + " now.");
+            String old = then == null ? "" : ModeFinding.of(then, before).label();
+            String label = ModeFinding.of(now, after).label();
+            if (then != null && !old.equals(label)) {
+                changes.add(scenario + "the verdict of " + Formats.visible(now.mode(), 40) + " changed from “" + old
+                        + "” to “" + label + "”.");
             }
         }
         return changes;
@@ -146,9 +152,9 @@ public final class ComparisonPage {
                 """
                 <article class="run"><h2>{}</h2>
                 <div class="scroll" tabindex="0" role="group" aria-label="Before and after"><table class="tallies">
-                <thead><tr><th scope="col">kind</th><th scope="col" class="n">before</th><th scope="col" class="n">after</th>
+                <thead><tr><th scope="col">operation</th><th scope="col" class="n">before</th><th scope="col" class="n">after</th>
                 <th scope="col" class="n">change</th></tr></thead>{}</table></div>{}{}
-                <h3>Answers a second, over the run</h3>{}</article>
+                <h3>Throughput (ops/s)</h3>{}</article>
                 """,
                 Formats.visible(scenario, 80),
                 rows,
@@ -178,7 +184,7 @@ public final class ComparisonPage {
 
         String verdict() {
             @Nullable ModeVerdict mode = digest.judgement().mode(cost.kind());
-            return mode == null ? "" : mode.verdict();
+            return mode == null ? "" : ModeFinding.of(mode, digest.judgement()).label();
         }
 
         String anomalies() {
@@ -193,7 +199,7 @@ public final class ComparisonPage {
 
     private static Markup rows(Side then, Side now) {
         List<Markup> rows = new ArrayList<>();
-        rows.add(words("claims", then.guarantee(), now.guarantee()));
+        rows.add(words("claimed guarantee", then.guarantee(), now.guarantee()));
         rows.add(words("verdict", then.verdict(), now.verdict()));
         rows.add(words("anomalies", then.anomalies(), now.anomalies()));
         if (then.cost().stale() >= 0 && now.cost().stale() >= 0) {
@@ -203,13 +209,13 @@ public final class ComparisonPage {
                     Formats.count(now.cost().stale()),
                     change(then.cost().stale(), now.cost().stale())));
         }
-        rows.add(row("answers a second", decimal(then.rate()), decimal(now.rate()), change(then.rate(), now.rate())));
-        rows.add(row("answered", percent(then), percent(now), points(now.answered() - then.answered())));
+        rows.add(row("throughput (ops/s)", decimal(then.rate()), decimal(now.rate()), change(then.rate(), now.rate())));
+        rows.add(row("availability", percent(then), percent(now), points(now.answered() - then.answered())));
         if (then.cost().tally().ok() > 0 && now.cost().tally().ok() > 0) {
-            rows.add(millis("median latency", then.millis(50), now.millis(50)));
-            rows.add(millis("99th percentile", then.millis(99), now.millis(99)));
+            rows.add(millis("p50 latency", then.millis(50), now.millis(50)));
+            rows.add(millis("p99 latency", then.millis(99), now.millis(99)));
         }
-        rows.add(millis("longest silence", then.silence(), now.silence()));
+        rows.add(millis("longest outage", then.silence(), now.silence()));
         return Markup.of(
                 "<tbody><tr class=\"part\"><th colspan=\"4\" scope=\"rowgroup\"><span>{}</span></th></tr>{}</tbody>",
                 Formats.visible(now.cost().label(), 60),
@@ -273,7 +279,7 @@ public final class ComparisonPage {
         double longest = Math.max(then.seconds(), now.seconds());
         return Markup.of(
                 """
-                <svg class="curve" viewBox="0 0 900 200" role="img" aria-label="Answers a second before and after">
+                <svg class="curve" viewBox="0 0 900 200" role="img" aria-label="Throughput before and after">
                 <line class="axis" x1="50" y1="170" x2="890" y2="170"/>
                 <text x="44" y="20" class="end">{}</text><text x="44" y="172" class="end">0</text>
                 <text x="50" y="188">0 s</text><text x="890" y="188" class="end">{}</text>

@@ -67,9 +67,9 @@ public final class LiveServer implements AutoCloseable {
         server = Loopback.start(port, exchange -> {
             Loopback.guard(exchange);
             if (!Loopback.isFromHere(exchange)) {
-                Loopback.send(exchange, 403, "This server answers only this machine, and no page of another site.");
+                Loopback.send(exchange, 403, "Only same-origin requests from this machine are accepted.");
             } else if (!loopback.isToken(Loopback.query(exchange, "token"))) {
-                Loopback.send(exchange, 403, "The address of this page has a token; minos run --live has printed it.");
+                Loopback.send(exchange, 403, "Missing or wrong token. Use the address that minos run --live printed.");
             } else if (exchange.getRelativePath().equals("/events")) {
                 events.handleRequest(exchange);
             } else {
@@ -131,20 +131,20 @@ public final class LiveServer implements AutoCloseable {
             case "GET /report" -> report(exchange);
             case "POST /stop" -> {
                 source.stop();
-                Loopback.send(exchange, 200, "The run ends.");
+                Loopback.send(exchange, 200, "Stopping the run.");
             }
             case "POST /heal" -> {
                 source.heal();
-                Loopback.send(exchange, 200, "Everything is healed.");
+                Loopback.send(exchange, 200, "All faults are healed.");
             }
-            default -> Loopback.send(exchange, what.startsWith("GET ") ? 404 : 405, "There is nothing here.");
+            default -> Loopback.send(exchange, what.startsWith("GET ") ? 404 : 405, "Not found.");
         }
     }
 
     private void report(HttpServerExchange exchange) throws IOException {
         End its = end;
         if (its == null) {
-            Loopback.send(exchange, 404, "The run goes on; there is no report yet.");
+            Loopback.send(exchange, 404, "The run is in progress; there is no report yet.");
             return;
         }
         exchange.getResponseHeaders().put(Headers.CONTENT_TYPE, "text/html; charset=utf-8");
@@ -164,11 +164,11 @@ public final class LiveServer implements AutoCloseable {
                 <header class="top"><span class="brand">Minos</span> <span id="title"></span> <span class="meta" id="meta"></span></header>
                 <main id="now"><section class="verdict verdict-unknown" id="verdict" aria-live="polite">
                 <p class="badge" id="badge"></p><h1 id="heading"></h1><p id="progress"></p>
-                <p class="controls"><button type="button" id="heal">Heal what is broken</button>
+                <p class="controls"><button type="button" id="heal">Heal all faults</button>
                 <button type="button" id="stop">Stop the run</button> <span id="told" role="status"></span></p></section>
-                <div class="columns"><section><h2>The cluster</h2><div id="graph"></div></section>
-                <section><h2>Verdict so far</h2><div id="verdicts"></div>
-                <h2>What clients see now</h2><div id="kinds"></div></section></div>
+                <div class="columns"><section><h2>Cluster</h2><div id="graph"></div></section>
+                <section><h2>Verdicts so far</h2><div id="verdicts"></div>
+                <h2>Current throughput and latency</h2><div id="kinds"></div></section></div>
                 <section class="charts" id="charts"></section>
                 <section><h2>Faults</h2><ol id="faults" role="log" aria-label="Faults"></ol></section>
                 <section id="done"></section></main>

@@ -12,10 +12,13 @@ import dev.minos.report.internal.data.Traffic;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
+import dev.minos.report.internal.overview.ScenarioIndex;
+import dev.minos.report.internal.overview.Summary;
+import dev.minos.report.internal.overview.TopCounterexample;
 import dev.minos.report.internal.section.ChartData;
+import dev.minos.report.internal.section.RunOverview;
 import dev.minos.report.internal.section.RunSection;
 import dev.minos.report.internal.section.StalenessSection;
-import dev.minos.report.internal.section.Summary;
 import dev.minos.report.internal.section.VerdictText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,13 +38,14 @@ public final class ReportPage {
     public static final String FILE = "report.html";
 
     /** What the whole page may come to, beside style sheets and scripts. */
-    private static final int ROOM_BYTES = 4_600_000;
+    private static final int ROOM_BYTES = 4_500_000;
     /** Below this nothing can be shown of a run; a suite of so many runs is more than one page. */
     private static final int LEAST_ROOM_BYTES = 40_000;
 
     private final Path directory;
-    private final List<Summary.Row> rows = new ArrayList<>();
+    private final List<RunOverview> rows = new ArrayList<>();
     private final List<Markup> sections = new ArrayList<>();
+    private final TopCounterexample top = new TopCounterexample();
     private final StringBuilder data = new StringBuilder("{");
 
     private ReportPage(Path directory) {
@@ -72,16 +76,25 @@ public final class ReportPage {
             add(run, runs.size());
         }
         Summary summary = new Summary(rows);
+        ScenarioIndex index = new ScenarioIndex(rows);
+        boolean isSuite = runs.size() > 1;
         RunInfo first = rows.get(0).info();
         String name = runs.size() == 1 ? first.scenario() : suiteName(first);
-        Markup main = Markup.of("""
+        Markup main = Markup.of(
+                """
                 <a class="skip" href="#verdict">Skip to the verdict</a>
                 <header class="top"><span class="brand">Minos</span> <span>{}</span> <span class="meta">{}</span></header>
-                <main>{}{}</main>
-                <footer><p>Everything here is computed from the files beside this page: <code>history.jsonl</code>,
+                {}<main>{}{}{}</main>
+                <footer><p>This page is computed from the files of the run: <code>history.jsonl</code>,
                 <code>faults.jsonl</code>, <code>status.jsonl</code>, <code>links.jsonl</code>, <code>verdict.json</code>, <code>nodes/</code>.
-                <code>minos check</code> judges the history again, <code>minos replay</code> runs the faults again.</p></footer>
-                """, Formats.visible(name, 80), meta(first), summary.markup(), sections);
+                <code>minos check</code> checks the history again; <code>minos replay</code> repeats the faults.</p></footer>
+                """,
+                Formats.visible(name, 80),
+                meta(first),
+                Markup.when(isSuite, index.navigation(top)),
+                summary.markup(),
+                Markup.when(isSuite, Markup.of("{}{}", top.markup(), index.matrix())),
+                sections);
         String title = VerdictText.outcome(summary.outcome()) + ": " + Formats.visible(name, 80) + " – Minos";
         return Page.of(title, main, data.append('}').toString(), "common.js", "operations.js", "report.js");
     }
@@ -90,10 +103,14 @@ public final class ReportPage {
         Run run = Run.read(runDirectory);
         OperationGroups kinds = OperationGroups.of(run);
         writeSummary(runDirectory, run, kinds);
-        rows.add(new Summary.Row(run.anchor(), run.info(), run.judgement()));
+
         List<ReadStaleness> staleness = StalenessSection.measure(run);
         RunSection section = new RunSection(run, kinds, staleness);
-        Markup markup = section.markup(runs == 1 ? Markup.NONE : section.verdict());
+        rows.add(section.overview());
+        if (runs > 1) {
+            top.offer(run);
+        }
+        Markup markup = runs == 1 ? section.alone() : section.inSuite();
         sections.add(markup);
         if (run.history().size() > 0) {
             data.append(data.length() == 1 ? "\"" : ",\"")

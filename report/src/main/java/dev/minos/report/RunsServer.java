@@ -76,13 +76,13 @@ public final class RunsServer implements AutoCloseable {
     private void handle(HttpServerExchange exchange) {
         Loopback.guard(exchange);
         if (!Loopback.isFromHere(exchange)) {
-            Loopback.send(exchange, 403, "This server answers only under the name of this machine itself.");
+            Loopback.send(exchange, 403, "Only same-origin requests to localhost are accepted.");
             return;
         }
         try {
             route(exchange);
         } catch (NoSuchFileException e) {
-            Loopback.send(exchange, 404, "There is no such run or file.");
+            Loopback.send(exchange, 404, "No such run or file.");
         } catch (IOException | UncheckedIOException e) {
             Loopback.send(exchange, 500, String.valueOf(e.getMessage()));
         }
@@ -94,7 +94,7 @@ public final class RunsServer implements AutoCloseable {
         if (method.equals("POST") && path.equals("/delete")) {
             delete(exchange);
         } else if (!method.equals("GET")) {
-            Loopback.send(exchange, 405, "Only GET is answered here.");
+            Loopback.send(exchange, 405, "Only GET is allowed.");
         } else if (path.equals("/")) {
             RunsIndex.Filter filter = new RunsIndex.Filter(
                     query(exchange, "scenario"),
@@ -105,7 +105,7 @@ public final class RunsServer implements AutoCloseable {
         } else if (path.startsWith("/run/")) {
             run(exchange, path.substring("/run/".length()));
         } else {
-            Loopback.send(exchange, 404, "There is nothing here.");
+            Loopback.send(exchange, 404, "Not found.");
         }
     }
 
@@ -203,7 +203,7 @@ public final class RunsServer implements AutoCloseable {
         Markup main = Markup.of(
                 """
                 <header class="top"><span class="brand">Minos</span> <a href="/">all runs</a></header>
-                <main><h1>{}</h1><p><a href="/run/{}.zip" download>All of it as one zip file</a></p>
+                <main><h1>{}</h1><p><a href="/run/{}.zip" download>Download as a zip file</a></p>
                 <div class="scroll" tabindex="0" role="group" aria-label="Files"><table>
                 <thead><tr><th scope="col">file</th><th scope="col" class="n">bytes</th><th scope="col"></th></tr></thead><tbody>{}</tbody></table></div></main>
                 """,
@@ -236,16 +236,17 @@ public final class RunsServer implements AutoCloseable {
         FormData form = parser == null ? new FormData(0) : parser.parseBlocking();
         String run = first(form, "run");
         if (!loopback.isToken(first(form, "token"))) {
-            Loopback.send(exchange, 403, "Only the list of runs itself can delete a run; open it again.");
+            Loopback.send(exchange, 403, "Missing or wrong token. Reload the list of runs and try again.");
             return;
         }
         if (run == null || index.entry(run) == null) {
-            Loopback.send(exchange, 404, "There is no such run.");
+            Loopback.send(exchange, 404, "No such run.");
             return;
         }
         Path directory = inside(run);
         if (isWritten(directory)) {
-            Loopback.send(exchange, 409, "The run still goes on, or ended without a verdict a few minutes ago.");
+            Loopback.send(
+                    exchange, 409, "The run is in progress, or ended without a verdict in the last five minutes.");
             return;
         }
         Trees.remove(directory);

@@ -11,7 +11,7 @@
   const token = new URLSearchParams(location.search).get("token");
   const find = id => document.getElementById(id);
   const states = JSON.parse(find("minos-data").textContent).states;
-  const MARK = { expected: "✓ ", violated: "✗ ", failed: "! ", unknown: "? ", linearizable: "✓ ", kept: "✓ " };
+  const MARK = { expected: "✓ ", violated: "✗ ", failed: "! ", unknown: "? " };
   const TITLE = { expected: "As expected", violated: "Violated", failed: "Testbed failed", unknown: "Unknown" };
 
   // ---- what is said in words ----
@@ -22,13 +22,13 @@
     const verdict = find("verdict");
     verdict.className = "verdict verdict-" + (state.over ? state.outcome : state.verdicts.some(v => v.verdict === "violated" && !v.met) ? "violated" : "unknown");
     find("badge").textContent = state.over ? (MARK[state.outcome] || "") + TITLE[state.outcome] : state.phase;
-    find("heading").textContent = state.over ? state.sentence : (state.scenario || "A cluster") + " is being run";
+    find("heading").textContent = state.over ? state.sentence : (state.scenario || "The scenario") + " is running";
     document.title = (state.over ? TITLE[state.outcome] + ": " : "Live: ") + (state.scenario || state.suite) + " – Minos";
     const left = Math.max(0, state.expected - state.elapsed);
     find("progress").textContent = state.over
       ? "The run has ended; its files are in " + state.directory + "."
       : state.elapsed > 0
-        ? Math.round(state.elapsed) + " s" + (state.endless ? "" : ", about " + Math.round(left) + " s left") + (state.broken ? " · in force: " + state.broken : "")
+        ? Math.round(state.elapsed) + " s" + (state.endless ? "" : ", about " + Math.round(left) + " s left") + (state.broken ? " · active faults: " + state.broken : "")
         : "";
     for (const id of ["stop", "heal"]) find(id).disabled = !!state.over;
     find("heal").disabled = !!state.over || !state.broken;
@@ -40,17 +40,27 @@
     host.replaceChildren(element("div", { class: "scroll", tabindex: "0", role: "group", "aria-label": host.id }, table));
   }
 
+  const EXPECTATION = { any: "violations allowed", violation: "violation expected", kept: "holds" };
+
+  // The marks and classes of ModeFinding.java.
+  function finding(v) {
+    const shown = (look, text) => element("b", { class: "finding " + look }, text);
+    if (v.verdict === "violated") return v.met ? shown("tolerated", "◇ violated (" + (v.expectation === "violation" ? "expected" : "allowed") + ")") : shown("unmet", "✗ violated (unexpected)");
+    if (v.verdict === "linearizable" || v.verdict === "kept") return shown("holds", v.verdict === "kept" ? "✓ holds" : "✓ linearizable");
+    return shown("undecided", "? " + v.verdict);
+  }
+
   function verdicts(state) {
     rows(
       find("verdicts"),
-      [["reads"], ["so far"], ["expected"]],
+      [["mode"], ["verdict"], ["expectation"]],
       state.verdicts.map(v =>
         element(
           "tr",
           { "data-mode": v.mode },
           element("th", { scope: "row" }, v.mode, ...(v.guarantee ? [element("small", {}, "claims " + (v.guarantee === "none" ? "no guarantee" : v.guarantee))] : [])),
-          element("td", { class: "cell-" + v.verdict + (v.met ? "" : " unmet") }, element("span", {}, (MARK[v.verdict] || "? ") + v.verdict), ...(v.sentence ? [element("small", {}, v.sentence)] : [])),
-          element("td", {}, v.expectation === "any" ? "anything goes" : v.expectation),
+          element("td", {}, finding(v), ...(v.sentence ? [element("small", {}, v.sentence)] : [])),
+          element("td", {}, EXPECTATION[v.expectation] || v.expectation),
         ),
       ),
     );
@@ -59,7 +69,7 @@
   function kinds(state) {
     rows(
       find("kinds"),
-      [["kind"], ["answers a second", 1], ["failed", 1], ["unknown", 1], ["median", 1], ["p99", 1], ["in all", 1]],
+      [["operation"], ["ok/s", 1], ["failed/s", 1], ["indeterminate/s", 1], ["p50", 1], ["p99", 1], ["total", 1]],
       state.kinds.map(kind =>
         element(
           "tr",
@@ -73,7 +83,7 @@
 
   let told = "";
   function faults(state) {
-    const lines = state.faults.map(f => [f.from.toFixed(1) + " s", f.fault, f.to == null ? "in force" : "healed after " + (f.to - f.from).toFixed(1) + " s"]);
+    const lines = state.faults.map(f => [f.from.toFixed(1) + " s", f.fault, f.to == null ? "active" : "healed after " + (f.to - f.from).toFixed(1) + " s"]);
     const now = JSON.stringify([lines, state.troubles]);
     if (now === told) return; // A log that is written anew is read out anew.
     told = now;
@@ -81,14 +91,14 @@
       ...lines.map(([when, fault, how]) => element("li", {}, when + ": ", element("b", {}, fault), ", " + how)),
       ...state.troubles.map(text => element("li", { class: "outcome-failed" }, text)),
     );
-    if (!lines.length && !state.troubles.length) find("faults").append(element("li", {}, state.endless ? "None in force." : "None so far."));
+    if (!lines.length && !state.troubles.length) find("faults").append(element("li", {}, state.endless ? "None active." : "None so far."));
   }
 
   function done(state) {
     const host = find("done");
     if (!state.done.length || state.of < 2) return host.replaceChildren();
     const list = element("ul", { class: "sentences" }, ...state.done.map(d => element("li", { class: "outcome-" + d.outcome }, (MARK[d.outcome] || "") + d.scenario + ": " + d.sentence)));
-    host.replaceChildren(element("h2", {}, "Done"), list);
+    host.replaceChildren(element("h2", {}, "Finished scenarios"), list);
   }
 
   // ---- nodes and links as a graph ----
@@ -112,7 +122,7 @@
       const to = [x2 - ux * 27 - uy * side, y2 - uy * 27 + ux * side];
       const line = drawing("line", { x1: from[0], y1: from[1], x2: to[0], y2: to[1], class: "link " + (link.trouble || "open") });
       line.style.strokeWidth = 1 + 3 * Math.sqrt((link.rate || 0) / most);
-      line.append(drawing("title", {}, link.from + " to " + link.to + ": " + (link.trouble || "open") + ", " + bytes(link.rate) + " a second"));
+      line.append(drawing("title", {}, link.from + " to " + link.to + ": " + (link.trouble || "open") + ", " + bytes(link.rate) + "/s"));
       svg.append(line);
       if (link.trouble === "cut") {
         const [mx, my] = [from[0] + (to[0] - from[0]) * 0.62, from[1] + (to[1] - from[1]) * 0.62];
@@ -125,14 +135,14 @@
       const group = drawing("g", { class: "node node-" + role, "data-node": node.name });
       group.append(drawing("circle", { cx: x, cy: y, r: 25 }), drawing("text", { x, y: y + 1 }, node.name));
       group.append(drawing("text", { x, y: y + 13, class: "term" }, node.role && node.term > 0 ? "term " + node.term : ""));
-      group.append(drawing("text", { x, y: y + (y < middle ? -31 : 40), class: "said" }, node.role ? role : "no answer"));
+      group.append(drawing("text", { x, y: y + (y < middle ? -31 : 40), class: "said" }, node.role ? role : "no response"));
       svg.append(group);
     }
-    find("graph").replaceChildren(svg, element("p", { class: "hint" }, "Thicker: more bytes. Dashed with ✕: cut. Filled: takes itself for the leader."));
+    find("graph").replaceChildren(svg, element("p", { class: "hint" }, "Thicker link: more traffic. Dashed with ✕: link cut. Filled node: believes it is the leader."));
   }
 
   function words(state) {
-    const nodes = state.nodes.map(node => node.name + " " + (node.role ? node.role + (node.term > 0 ? " of term " + node.term : "") : "does not answer"));
+    const nodes = state.nodes.map(node => node.name + " " + (node.role ? node.role + (node.term > 0 ? " of term " + node.term : "") : "does not respond"));
     const cut = state.links.filter(link => link.trouble === "cut").map(link => link.from + " to " + link.to);
     return nodes.join(", ") + (cut.length ? "; cut: " + cut.join(", ") : "; no link is cut");
   }
@@ -181,8 +191,8 @@
     const last = states[states.length - 1];
     const names = last.kinds.map(kind => kind.name);
     if (!names.length || states.length < 2) return;
-    chart("answers", "Answers a second, over the last minute", names, kind => kind?.answers ?? null, false);
-    chart("latency", "Median latency, over the last minute", names, kind => kind?.median ?? null, true);
+    chart("answers", "Throughput (ops/s), last minute", names, kind => kind?.answers ?? null, false);
+    chart("latency", "p50 latency, last minute", names, kind => kind?.median ?? null, true);
   }
 
   // ---- following ----
@@ -212,10 +222,10 @@
       const answer = await fetch(id + "?token=" + encodeURIComponent(token), { method: "POST" });
       find("told").textContent = answer.ok ? asked : await answer.text();
     } catch {
-      find("told").textContent = "The run does not answer any more.";
+      find("told").textContent = "The run no longer responds.";
     }
   }
-  find("stop").addEventListener("click", () => step("stop", "Asked to stop: it heals, stops its nodes and judges what it has."));
+  find("stop").addEventListener("click", () => step("stop", "Stopping: healing faults, stopping nodes and checking the history."));
   find("heal").addEventListener("click", () => step("heal", "Healed."));
 
   /** The server goes when the command ends; the report stays in this page. */
@@ -238,7 +248,7 @@
     keepReport().catch(() => {});
   });
   events.onerror = () => {
-    if (events.readyState !== EventSource.CLOSED) find("told").textContent = "The run does not answer at the moment.";
+    if (events.readyState !== EventSource.CLOSED) find("told").textContent = "Connection lost; reconnecting.";
   };
   events.onopen = () => (find("told").textContent = "");
 

@@ -52,15 +52,15 @@
     };
     const own = book.byClient.get(row[CLIENT]);
     const at = place(own, row);
-    add(own[at - 1], "same client, before");
-    add(own[at + 1], "same client, after");
+    add(own[at - 1], "same process, before");
+    add(own[at + 1], "same process, after");
     const its = book.byKey.get(row[KEY]);
     const here = place(its, row);
     let last = null;
     let overlapping = 0;
     for (let i = here - 1; i >= Math.max(0, here - LOOKED_BACK); i--) {
       if (ended(its[i]) < row[INDEX]) last = !last || ended(its[i]) > ended(last) ? its[i] : last;
-      else if (overlapping++ < OVERLAPPING) add(its[i], its[i][SPAN] == null ? "same key, still open" : "same key, overlaps");
+      else if (overlapping++ < OVERLAPPING) add(its[i], its[i][SPAN] == null ? "same key, indeterminate" : "same key, overlaps");
     }
     add(last, "same key, just before");
     overlapping = 0;
@@ -86,7 +86,7 @@
   minos.roleAt = (node, time) => {
     const at = node.spans.find(([from, to]) => from <= time && time < to);
     if (!at) return "–";
-    if (at[2] === "down") return "no answer";
+    if (at[2] === "down") return "no response";
     return at[2] + (at[4] && at[2] !== "leader" ? " of " + at[4] : "") + (at[3] > 0 ? " (term " + at[3] + ")" : "");
   };
 
@@ -97,7 +97,7 @@
     const close = element("button", { type: "button", class: "close" }, "Close");
     const card = element("div", { class: "op-card", role: "region", tabindex: "-1", "aria-label": "Operation " + index }, close);
     if (row) card.append(...content(book, row, host, opener));
-    else card.append(element("p", {}, "This page does not carry operation " + index + "; the history file has it."));
+    else card.append(element("p", {}, "Operation " + index + " is not included in this page; see the history file."));
     const shut = () => {
       card.remove();
       opener?.focus?.({ preventScroll: true });
@@ -114,17 +114,17 @@
   function content(book, row, host, opener) {
     const { data } = book;
     const node = nodeOf(book, row);
-    const took = row[MS] == null ? "never answered" : (row[SPAN] == null ? "given up after " : "took ") + millis(row[MS]);
-    const facts = [data.kinds[row[KIND]], node && "asked of " + node, "invoked at " + row[TIME].toFixed(3) + " s", took];
+    const took = row[MS] == null ? "no response" : (row[SPAN] == null ? "indeterminate after " : "took ") + millis(row[MS]);
+    const facts = [data.kinds[row[KIND]], node && "sent to " + node, "invoked at " + row[TIME].toFixed(3) + " s", took];
     const parts = [
       element("p", { class: "what" }, element("b", {}, "operation " + row[INDEX]), " by process " + row[CLIENT] + ": ", element("bdi", {}, row[LABEL]), keyOf(book, row) && " on ", element("bdi", {}, keyOf(book, row))),
       element("p", {}, facts.filter(Boolean).join(", ") + minos.faultsAt(data, row[TIME])),
     ];
     const said = data.nodes.filter(n => n.spans.length).map(n => n.name + " " + minos.roleAt(n, endTime(row)));
-    if (said.length) parts.push(element("p", {}, (row[MS] == null ? "When it was asked, " : "When it ended, ") + "the nodes said of themselves: " + said.join(", ") + "."));
+    if (said.length) parts.push(element("p", {}, "Roles that the nodes reported at its " + (row[MS] == null ? "invocation: " : "completion: ") + said.join(", ") + "."));
     parts.push(table(book, row, host, opener));
     if (!(flags(row) & WHOLE)) {
-      parts.push(element("p", { class: "hint" }, "Of this operation's neighbours only those are shown that this page carries: it has " + book.rows.length.toLocaleString("en") + " of the run's " + data.ops.total.toLocaleString("en") + " operations."));
+      parts.push(element("p", { class: "hint" }, "Some neighbouring operations may be missing: this page includes " + book.rows.length.toLocaleString("en") + " of the run's " + data.ops.total.toLocaleString("en") + " operations."));
     }
     return parts.concat(logs(book, row, node));
   }
@@ -158,7 +158,7 @@
         ),
       );
     }
-    const heads = ["index", "", "operation", "key", "process", "node", "invoked", "took", "when"];
+    const heads = ["index", "", "operation", "key", "process", "node", "invoked", "latency", "timeline"];
     const head = element("thead", {}, element("tr", {}, ...heads.map(name => element("th", { scope: "col" }, name))));
     return element("div", { class: "scroll", tabindex: "0", role: "group", "aria-label": "Neighbours" }, element("table", { class: "neighbours" }, head, body));
   }
@@ -170,10 +170,10 @@
   function logs(book, row, node) {
     const all = book.data.logs || {};
     if (!node || !all[node]) return [];
-    const parts = [element("h5", {}, "What " + node + " logged around then, by its own clock"), lines(all[node], row, node)];
+    const parts = [element("h5", {}, "Log of " + node + " (times by its own clock)"), lines(all[node], row, node)];
     const others = Object.keys(all).filter(name => name !== node && near(all[name], row).length);
     if (others.length) {
-      const details = element("details", {}, element("summary", {}, "What the other nodes logged"));
+      const details = element("details", {}, element("summary", {}, "Logs of the other nodes"));
       for (const name of others) details.append(element("h5", {}, name), lines(all[name], row, name));
       parts.push(details);
     }
@@ -189,14 +189,14 @@
       const before = log.lines.filter(([time]) => time < row[TIME]).slice(-2);
       const after = log.lines.filter(([time]) => time > endTime(row)).slice(0, 2);
       some = [...before, ...after];
-      note = some.length ? "Nothing within a second of it; the lines next to it:" : node + " logged nothing that has a time.";
+      note = some.length ? "No lines within one second. The nearest lines:" : node + " has no log lines with a timestamp.";
     }
     const list = element("ol", { class: "log" });
     for (const [time, text] of some.slice(0, 40)) {
       list.append(element("li", {}, element("span", {}, apart(time - row[TIME])), " ", element("bdi", {}, text)));
     }
     if (some.length > 40) note = "The first 40 of " + some.length + " lines:";
-    const hint = [note, log.left > 0 ? log.left.toLocaleString("en") + " lines of this log are not on this page; node.log has them all." : ""].filter(Boolean).join(" ");
+    const hint = [note, log.left > 0 ? log.left.toLocaleString("en") + " more lines are in node.log." : ""].filter(Boolean).join(" ");
     return element("div", {}, ...(hint ? [element("p", { class: "hint" }, hint)] : []), list);
   }
 })();

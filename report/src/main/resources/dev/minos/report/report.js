@@ -19,20 +19,21 @@
     const kinds = data.kinds.map((label, k) => ({ k, label }));
 
     chart(host, group, data, {
-      title: "Answers a second",
+      title: "Throughput (ops/s)",
       x: times,
       lines: [
         ...kinds.map(({ k, label }) => ({ label, kind: k, values: data.answered[k] })),
-        { label: "failed or unknown", kind: -1, dashed: true, values: sum(data.unanswered) },
+        { label: "failed or indeterminate", kind: -1, dashed: true, values: sum(data.unanswered) },
       ],
       format: figures,
     });
     latencies(host, group, book(host.dataset.run), kinds);
     chart(host, group, data, {
-      title: "Answered, of what was asked (%)",
+      title: "Availability (%)",
+      note: "Share of requests that succeeded, by start time. Dotted: no request started, as when all clients wait for a response.",
       x: times,
       lines: kinds.map(({ k, label }) => ({ label, kind: k, values: data.availability[k] })),
-      range: [0, 100],
+      range: [-3, 103],
       format: value => (value == null ? "–" : figures(value) + " %"),
     });
     if (data.stale.length) staleness(host, group, data, kinds);
@@ -46,10 +47,10 @@
   function carried(data) {
     const { total, rows } = data.ops;
     const count = n => n.toLocaleString("en");
-    if (rows.length === total) return "Curves are of all operations, and each of the " + count(total) + " operations can be clicked.";
+    if (rows.length === total) return "The curves cover all " + count(total) + " operations, and each can be inspected.";
     return (
-      "Curves are of all " + count(total) + " operations. Of single ones this page carries " + count(rows.length) +
-      ": those of violations and of the same key meanwhile, failed and unknown ones, the slowest of each moment, a random sample of the others, and the neighbours of these. The history file has all."
+      "The curves cover all " + count(total) + " operations. The page includes " + count(rows.length) +
+      " for inspection: those around violations, failed and indeterminate ones, the slowest of each interval, and a random sample. The history file has all of them."
     );
   }
 
@@ -59,11 +60,12 @@
 
   // ---- the common part of every chart ----
 
-  function frame(host, title) {
+  function frame(host, title, note) {
     const legend = element("ul", { class: "legend" });
     const canvas = element("div", { class: "canvas" });
     const now = element("p", { class: "now", "aria-live": "off" });
     const box = element("section", { class: "chart", "aria-label": title }, element("h4", {}, title), legend, canvas, now);
+    if (note) legend.after(element("p", { class: "note" }, note));
     host.append(box);
     return { box, legend, canvas, now };
   }
@@ -73,7 +75,7 @@
     const lines = { stroke: () => style("--line"), width: 1 };
     return [
       { ...common, grid: { ...lines, show: false }, ticks: lines, size: 28, values: (_, splits) => splits.map(s => +s.toFixed(3) + " s") },
-      { ...common, grid: lines, ticks: { show: false }, size: 62, ...extra },
+      { ...common, grid: lines, ticks: { show: false }, size: 74, ...extra },
     ];
   }
 
@@ -91,23 +93,92 @@
             const x = u.valToPos(from, "x", true);
             u.ctx.fillRect(x, top, Math.max(2, u.valToPos(to, "x", true) - x), height);
           }
+          for (const [from, to] of data.phases) hatch(u, u.valToPos(from, "x", true), u.valToPos(to, "x", true));
           u.ctx.restore();
         },
       ],
     },
   });
 
+  function hatch(u, from, to) {
+    const { left, top, width, height } = u.bbox;
+    const [start, end] = [Math.max(left, from), Math.min(left + width, to)];
+    if (end <= start) return;
+    u.ctx.save();
+    u.ctx.beginPath();
+    u.ctx.rect(start, top, end - start, height);
+    u.ctx.clip();
+    u.ctx.strokeStyle = style("--line");
+    u.ctx.lineWidth = devicePixelRatio;
+    u.ctx.setLineDash([]);
+    for (let x = start - height; x < end; x += 7 * devicePixelRatio) {
+      u.ctx.moveTo(x, top + height);
+      u.ctx.lineTo(x + height, top);
+    }
+    u.ctx.stroke();
+    u.ctx.restore();
+  }
+
+  /** Names the phases and faults above the chart. A name that would overlap an earlier one is left out. */
+  function bandLabels(u, data) {
+    const { left, top, width } = u.bbox;
+    const taken = [];
+    u.ctx.save();
+    u.ctx.font = 11 * devicePixelRatio + "px system-ui, sans-serif";
+    u.ctx.textAlign = "left";
+    u.ctx.textBaseline = "bottom";
+    u.ctx.fillStyle = style("--quiet");
+    for (const [from, to, name] of [...data.phases, ...data.faults]) {
+      if (to <= u.scales.x.min || from >= u.scales.x.max) continue;
+      const length = u.ctx.measureText(name).width;
+      const x = Math.max(left, Math.min(u.valToPos(from, "x", true), left + width - length));
+      const end = x + length + 6 * devicePixelRatio;
+      if (taken.some(([a, b]) => x < b && a < end)) continue;
+      taken.push([x, end]);
+      u.ctx.fillText(name, x, top - 3 * devicePixelRatio);
+    }
+    u.ctx.restore();
+  }
+
+  /** Joins the parts of each curve with a dotted line across the intervals that have no value. */
+  function bridges(u) {
+    const { left, top, width, height } = u.bbox;
+    u.ctx.save();
+    u.ctx.beginPath();
+    u.ctx.rect(left, top, width, height);
+    u.ctx.clip();
+    u.ctx.lineWidth = devicePixelRatio;
+    u.ctx.setLineDash([devicePixelRatio, 3 * devicePixelRatio]);
+    u.series.forEach((series, s) => {
+      if (s === 0 || !series.show || series.spanGaps) return;
+      const at = i => [u.valToPos(u.data[0][i], "x", true), u.valToPos(u.data[s][i], "y", true)];
+      u.ctx.strokeStyle = series.stroke(u, s);
+      u.ctx.beginPath();
+      let last = -1;
+      u.data[s].forEach((value, i) => {
+        if (value == null) return;
+        if (last >= 0 && last < i - 1) {
+          u.ctx.moveTo(...at(last));
+          u.ctx.lineTo(...at(i));
+        }
+        last = i;
+      });
+      u.ctx.stroke();
+    });
+    u.ctx.restore();
+  }
+
   function plot(parts, group, data, options, values) {
     const made = new uPlot(
       {
         width: Math.max(260, parts.canvas.clientWidth),
-        height: 170,
+        height: 180,
         legend: { show: false },
-        padding: [8, 12, 0, 0],
+        padding: [20, 12, 0, 0],
         ...options,
         cursor: { sync: { key: group.key }, drag: { x: true, y: false }, points: { show: false }, ...options.cursor },
         scales: { ...options.scales, x: { time: false, range: (_, min, max) => group.zoomed || [data.start, data.end] } },
-        plugins: [bands(data), ...(options.plugins || [])],
+        plugins: [bands(data), { hooks: { draw: [bridges, u => bandLabels(u, data)] } }, ...(options.plugins || [])],
         hooks: {
           ...options.hooks,
           setSelect: [
@@ -176,8 +247,8 @@
     });
   }
 
-  function chart(host, group, data, { title, x, lines, range, format }) {
-    const parts = frame(host, title);
+  function chart(host, group, data, { title, note, x, lines, range, format }) {
+    const parts = frame(host, title, note);
     const made = plot(
       parts,
       group,
@@ -206,7 +277,7 @@
   function latencies(host, group, its, kinds) {
     const { data } = its;
     const dots = its.drawn;
-    const parts = frame(host, "Latency: points are single operations, lines the median, dashed the 99th percentile");
+    const parts = frame(host, "Latency", "Points: operations (✕ failed or indeterminate). Solid: p50. Dashed: p99. Dotted: no successful request started in the interval.");
     const times = Array.from({ length: data.slices }, (_, i) => data.start + (i + 0.5) * data.slice);
     const shown = kinds.map(() => true);
     const lines = kinds.map(({ k, label }) => ({ label, kind: k }));
@@ -223,7 +294,7 @@
       group,
       data,
       {
-        height: 260,
+        height: 270,
         scales: { y: { distr: 3, range: (_, min, max) => logRange(dots) } },
         axes: logAxes(),
         series,
@@ -234,7 +305,7 @@
               const i = u.cursor.idx;
               parts.now.textContent =
                 i == null
-                  ? "✕ marks an operation that failed or whose outcome is unknown."
+                  ? ""
                   : times[i].toFixed(2) + " s: " + kinds.map(({ k, label }) => label + " " + millis(data.median[k][i]) + " / " + millis(data.p99[k][i])).join(", ") + faultsAt(data, times[i]);
             },
           ],
@@ -242,7 +313,6 @@
       },
       values,
     );
-    parts.now.textContent = "✕ marks an operation that failed or whose outcome is unknown.";
     legend(parts, lines, (i, on) => {
       shown[i] = on;
       made.setSeries(2 * i + 1, { show: on });
@@ -305,7 +375,7 @@
   }
 
   function staleness(host, group, data, kinds) {
-    const parts = frame(host, "Stale reads: how long a newer value had been there");
+    const parts = frame(host, "Age of stale reads", "Points: how long a newer value had existed when the read began. Blank: no stale reads.");
     const shown = kinds.map(() => true);
     const made = plot(
       parts,
@@ -368,7 +438,7 @@
   const ROLE = { leader: "--accent", follower: "--line", candidate: "--unsure", down: null };
 
   function roles(host, group, data) {
-    const parts = frame(host, "Role and term of each node");
+    const parts = frame(host, "Role and term of each node", "As each node reported it. Blank: not sampled.");
     const names = data.nodes.map(node => node.name);
     const lane = 22;
     const lanes = {
@@ -397,7 +467,7 @@
       group,
       data,
       {
-        height: lane * names.length + 40,
+        height: lane * names.length + 52,
         scales: { y: { range: [0, names.length] } },
         axes: axes({ splits: () => names.map((_, i) => names.length - i - 0.5), values: () => names, grid: { show: false } }),
         series: [{}, { show: false }],
@@ -414,8 +484,8 @@
       },
       [[data.start, data.end], [null, null]],
     );
-    for (const [name, colour] of [["leader", "--accent"], ["follower", "--line"], ["candidate", "--unsure"], ["no answer", "--quiet"]]) {
-      const mark = element("i", name === "no answer" ? { class: "dashed" } : {});
+    for (const [name, colour] of [["leader", "--accent"], ["follower", "--line"], ["candidate", "--unsure"], ["no response", "--quiet"]]) {
+      const mark = element("i", name === "no response" ? { class: "dashed" } : {});
       mark.style.color = `var(${colour})`;
       parts.legend.append(element("li", {}, mark, name));
     }
@@ -475,7 +545,7 @@
 
   function links(host, group, data) {
     const { slice, lanes } = data.links;
-    const parts = frame(host, "Bytes a second between the nodes");
+    const parts = frame(host, "Traffic between nodes (bytes/s)", "Blank: no traffic, or not sampled at the start and end of the run.");
     const most = Math.max(1, ...lanes.flatMap(lane => lane.rates));
     const height = 15;
     const paint = u => {
@@ -518,9 +588,9 @@
       group,
       data,
       {
-        height: height * lanes.length + 40,
+        height: height * lanes.length + 52,
         scales: { y: { range: [0, lanes.length] } },
-        axes: axes({ splits: () => lanes.map((_, i) => lanes.length - i - 0.5), values: () => lanes.map(lane => lane.name), grid: { show: false }, size: 74 }),
+        axes: axes({ splits: () => lanes.map((_, i) => lanes.length - i - 0.5), values: () => lanes.map(lane => lane.name), grid: { show: false } }),
         series: [{}, { show: false }],
         plugins: [{ hooks: { draw: [paint] } }],
         cursor: { y: false },
@@ -530,7 +600,7 @@
               const time = u.cursor.left < 0 ? null : u.posToVal(u.cursor.left, "x");
               const k = time == null ? -1 : Math.floor((time - data.start) / slice);
               const i = Math.min(lanes.length - 1, Math.max(0, Math.floor((u.cursor.top / u.over.clientHeight) * lanes.length)));
-              parts.now.textContent = k < 0 ? "" : time.toFixed(2) + " s: " + lanes[i].name + " " + bytes(lanes[i].rates[k]) + " a second, all links " + bytes(lanes.reduce((sum, lane) => sum + (lane.rates[k] || 0), 0)) + faultsAt(data, time);
+              parts.now.textContent = k < 0 ? "" : time.toFixed(2) + " s: " + lanes[i].name + " " + bytes(lanes[i].rates[k]) + "/s, all links " + bytes(lanes.reduce((sum, lane) => sum + (lane.rates[k] || 0), 0)) + "/s" + faultsAt(data, time);
             },
           ],
         },
@@ -543,15 +613,15 @@
       return made;
     };
     parts.legend.append(
-      element("li", {}, mark("--kind-0"), "bytes a second, the tallest " + bytes(most) + " (heights by their square root)"),
-      element("li", {}, mark("--bad"), "a fault was on the link"),
+      element("li", {}, mark("--kind-0"), "traffic (square-root scale, up to " + bytes(most) + "/s)"),
+      element("li", {}, mark("--bad"), "fault on the link"),
     );
   }
 
   // ---- the operations in the pictures of violations ----
 
   document.querySelectorAll(".why-figure").forEach(figure => {
-    const run = figure.closest("article.run")?.id;
+    const run = figure.closest("[data-run]")?.dataset.run ?? figure.closest("article.run")?.id;
     if (!all[run]) return;
     figure.querySelectorAll("svg [data-op]").forEach(operation => {
       operation.setAttribute("tabindex", "0");
@@ -566,7 +636,7 @@
     });
   });
 
-  // ---- start: one run after the other, so that the page can be read meanwhile; all of them before printing ----
+  // ---- start: visible runs one after the other, so that the page can be read meanwhile; others when opened or printed ----
 
   const waiting = new Map();
   document.querySelectorAll(".charts").forEach((host, i) => {
@@ -582,25 +652,57 @@
     }
   }
 
+  const isOpen = node => !node.closest("details:not([open])");
+
   function drawNext() {
-    const [host] = waiting.keys();
+    const host = [...waiting.keys()].find(isOpen);
     if (!host) return;
     draw(host);
     setTimeout(drawNext, 0);
   }
 
+  /** Opens the scenario that a link leads to, or into, and scrolls there. */
+  function reveal(hash) {
+    const target = document.getElementById(hash.slice(1));
+    const scenario = target?.closest("article.run")?.querySelector(":scope > details");
+    if (!target) return;
+    if (scenario) scenario.open = true;
+    // Charts that appeared later would push the target away.
+    [...waiting.keys()].filter(isOpen).forEach(draw);
+    target.scrollIntoView({ behavior: "instant" });
+  }
+
+  reveal(location.hash);
   drawNext();
+  addEventListener("hashchange", () => reveal(location.hash));
+  // A click on the link that the address already names changes no hash.
+  document.addEventListener("click", event => {
+    const link = event.target.closest("a[href^='#']");
+    if (link?.hash === location.hash) reveal(link.hash);
+  });
+  document.querySelectorAll("details.scenario").forEach(scenario =>
+    scenario.addEventListener("toggle", () => {
+      if (!scenario.open) return;
+      fit();
+      drawNext();
+    }),
+  );
+
   // A sheet of paper between its margins is about so wide; a canvas does not shrink by itself.
   const PAPER = 680;
   let printing = false;
+  const openedForPrint = [];
   addEventListener("beforeprint", () => {
     printing = true;
+    openedForPrint.push(...document.querySelectorAll("details:not([open])"));
+    for (const details of openedForPrint) details.open = true;
     [...waiting.keys()].forEach(draw);
     for (const { plot: made } of drawn) made.setSize({ width: PAPER, height: made.height });
   });
   addEventListener("afterprint", () => {
     printing = false;
     fit();
+    for (const details of openedForPrint.splice(0)) details.open = false;
   });
 
   let resizing = 0;
@@ -610,7 +712,9 @@
   });
   function fit() {
     if (printing) return;
-    for (const { plot: made, canvas } of drawn) made.setSize({ width: Math.max(260, canvas.clientWidth), height: made.height });
+    for (const { plot: made, canvas } of drawn) {
+      if (isOpen(canvas)) made.setSize({ width: Math.max(260, canvas.clientWidth), height: made.height });
+    }
   }
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => {
     for (const { plot: made } of drawn) made.redraw(false, true);

@@ -56,15 +56,17 @@ class AnomaliesPageTest {
         String page = page(Fixtures.bank(directory));
         assertEquals(
                 List.of("serializable", "read-committed", "m3", "m4", "m5", "m6", "m7", "any-replica"),
-                all("<th scope=\"col\"><code>(.*?)</code>", page));
-        assertTrue(page.contains("<code>serializable</code><small>claims serializable</small>"), page);
-        assertTrue(page.contains("<code>any-replica</code><small>claims no guarantee</small>"), page);
+                all("<th scope=\"row\"><code>(.*?)</code>", page));
+        assertTrue(
+                page.contains("<dd>The strongest read that the system offers. Claimed guarantee: serializable.</dd>"),
+                page);
+        assertTrue(page.contains("<code>any-replica</code></dt><dd>Claims no guarantee.</dd>"), page);
     }
 
     @Test
     void onlyTheLatenciesOfASaturatedMachineHaveAWarning() throws IOException {
         Path run = Fixtures.bank(directory);
-        String warning = "(CPU 97 % busy, scheduling delay 12 ms). These latencies are the machine's, not the store's.";
+        String warning = "(CPU 97 % busy, scheduling delay 12 ms). These latencies partly measure the machine.";
         assertTrue(page(run).contains(warning));
         assertTrue(Files.readString(ComparisonPage.write(run, run)).contains("the run after " + warning));
         Path verdict = run.resolve("verdict.json");

@@ -142,24 +142,15 @@ final class Browser implements AutoCloseable {
                 () -> Boolean.TRUE.equals(run("return !!(" + expression + ")")));
     }
 
-    /** A picture for the documentation, too: smaller, and only where {@code -Dminos.images=DIR} names a directory. */
-    void documented(String name) throws IOException {
-        String images = System.getProperty("minos.images");
-        if (images != null) {
-            Files.write(Files.createDirectories(Path.of(images)).resolve(name + ".png"), picture(2_400, 0.6));
-        }
-        picture(name);
-    }
-
     /** The whole page as a picture, where {@code -Dminos.screenshots=DIR} names a directory. */
     void picture(String name) throws IOException {
         String screenshots = System.getProperty("minos.screenshots");
         if (screenshots != null) {
-            Files.write(Files.createDirectories(Path.of(screenshots)).resolve(name + ".png"), picture(9_000, 1));
+            Files.write(Files.createDirectories(Path.of(screenshots)).resolve(name + ".png"), screenshot());
         }
     }
 
-    private byte[] picture(int mostHeight, double scale) {
+    private byte[] screenshot() {
         long height =
                 ((Number) run("return Math.ceil(document.documentElement.getBoundingClientRect().height)")).longValue();
         long width = ((Number) run("return innerWidth")).longValue();
@@ -171,17 +162,7 @@ final class Browser implements AutoCloseable {
                         "captureBeyondViewport",
                         true,
                         "clip",
-                        Map.of(
-                                "x",
-                                0,
-                                "y",
-                                0,
-                                "width",
-                                width,
-                                "height",
-                                Math.min(height, mostHeight),
-                                "scale",
-                                scale)));
+                        Map.of("x", 0, "y", 0, "width", width, "height", Math.min(height, 9_000), "scale", 1)));
         return Base64.getDecoder().decode(String.valueOf(shot.get("data")));
     }
 

@@ -21,7 +21,7 @@ class ComparisonPageTest {
         String html = Files.readString(page);
         assertEquals(directory.resolve("now").toRealPath().resolve("comparison.html"), page);
         assertTrue(html.contains("2 verdicts changed."));
-        assertTrue(html.contains("default reads were violated, and are linearizable now."));
+        assertTrue(html.contains("the verdict of default changed from “stale reads” to “linearizable”."));
     }
 
     @Test
@@ -33,15 +33,14 @@ class ComparisonPageTest {
                 verdict,
                 Files.readString(verdict).replaceFirst("\"outcome\"\\s*:\\s*\"\\w+\"", "\"outcome\":\"failed\""));
         String html = Files.readString(ComparisonPage.write(then, now));
-        assertTrue(
-                html.contains("and is &#39;Testbed failed&#39; now.") || html.contains("and is 'Testbed failed' now."));
+        assertTrue(html.contains("the outcome changed from “as expected” to “testbed failed”."));
     }
 
     @Test
     void theSameRunTwiceIsTheSame() throws IOException {
         Path run = Fixtures.violated(directory.resolve("run"));
         String html = Files.readString(ComparisonPage.write(run, run));
-        assertTrue(html.contains("Both runs came to the same verdicts."));
+        assertTrue(html.contains("Both runs have the same verdicts."));
     }
 
     @Test

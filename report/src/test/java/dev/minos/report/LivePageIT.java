@@ -61,11 +61,11 @@ class LivePageIT {
             assertEquals(2, browser.all("svg.graph .node-leader").size(), "both that take themselves for it");
             assertEquals(1, browser.all("svg.graph .node-down").size());
             assertEquals(4, browser.all("svg.graph .link.cut").size());
-            assertTrue(browser.find("#verdicts").getText().contains("✗ violated"));
-            assertTrue(browser.find("#faults").getText().contains("isolate n3, in force"));
+            assertTrue(browser.find("#verdicts").getText().contains("◇ violated (expected)"));
+            assertTrue(browser.find("#faults").getText().contains("isolate n3, active"));
             assertTrue(browser.find("#done").getText().contains("healthy: As expected."));
             browser.await("document.querySelectorAll('#charts canvas').length === 2");
-            browser.documented("live");
+            browser.picture("live");
             browser.dark().picture("live-dark");
             browser.light();
             browser.find("#heal").click();
@@ -74,7 +74,7 @@ class LivePageIT {
             browser.await("document.querySelector('#faults').textContent.includes('healed after 3.5 s')");
             browser.await("document.querySelector('#heal').disabled");
             browser.find("#stop").click();
-            browser.await("document.querySelector('#told').textContent.includes('Asked to stop')");
+            browser.await("document.querySelector('#told').textContent.includes('Stopping')");
             assertEquals(1, source.stops.get());
             source.over = true;
             server.finish(report);
@@ -106,7 +106,7 @@ class LivePageIT {
             browser.await("document.querySelector('#faults').textContent.includes('<img src=x')");
             assertEquals(0, browser.all("img").size());
             assertEquals(true, browser.run("return document.documentElement.scrollWidth <= innerWidth"));
-            browser.documented("live-phone");
+            browser.picture("live-phone");
             assertEquals(List.of(), browser.complaints());
         }
     }

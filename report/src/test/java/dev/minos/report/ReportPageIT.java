@@ -115,8 +115,8 @@ class ReportPageIT {
         assertTrue(stale.getText().contains("read → \"v41\""), stale.getText());
         assertTrue(browser.find("svg.violation .band-label").getText().contains("isolate n3"));
         assertChartsHavePoints(5);
-        browser.documented("report");
-        browser.dark().documented("report-dark");
+        browser.picture("report");
+        browser.dark().picture("report-dark");
         assertEquals(List.of(), browser.complaints());
     }
 
@@ -124,10 +124,13 @@ class ReportPageIT {
     @TakesLong
     void onAPhoneNothingIsWiderThanTheScreen() throws IOException {
         browser.size(390, 800);
-        open(Fixtures.violated(directory));
+        open(Fixtures.violated(directory.resolve("run")));
         assertEquals(true, browser.run("return document.documentElement.scrollWidth <= innerWidth"));
         assertChartsHavePoints(5);
-        browser.documented("report-phone");
+        browser.picture("report-phone");
+
+        open(Fixtures.suite(directory.resolve("suite")));
+        assertEquals(true, browser.run("return document.documentElement.scrollWidth <= 390"));
     }
 
     @Test
@@ -140,7 +143,7 @@ class ReportPageIT {
         assertEquals(true, browser.run("return document.documentElement.scrollWidth <= innerWidth"));
         assertTrue(browser.find("svg.violation").isDisplayed());
         assertFalse(browser.find(".charts-section .hint").isDisplayed());
-        browser.documented("report-print");
+        browser.picture("report-print");
     }
 
     @Test
@@ -148,7 +151,7 @@ class ReportPageIT {
     void aForbiddenViolation() throws IOException {
         open(Fixtures.forbidden(directory));
         assertEquals("✗ Violated paused-leader: default reads were stale, which this scenario forbids.", verdict());
-        assertTrue(browser.find("#matrix .unmet").getText().contains("expected: linearizable"));
+        assertTrue(browser.find("#read_modes span:has(.unmet)").getText().contains("stale reads (unexpected)"));
     }
 
     @Test
@@ -157,7 +160,7 @@ class ReportPageIT {
         open(Fixtures.unknown(directory));
         assertTrue(verdict().startsWith("? Unknown"));
         assertChartsHavePoints(3);
-        browser.documented("report-unknown");
+        browser.picture("report-unknown");
     }
 
     @Test
@@ -214,7 +217,41 @@ class ReportPageIT {
         assertChartsHavePoints(18);
         browser.find("#matrix a[href='#isolated-leader']").click();
         browser.await("Math.abs(document.getElementById('isolated-leader').getBoundingClientRect().top) < 200");
-        browser.documented("report-suite");
+        browser.picture("report-suite");
+    }
+
+    @Test
+    void scenariosOpenByLinkByClickAndForPrintWithChartsOfFullWidth() throws IOException {
+        String page = ReportPage.write(Fixtures.suite(directory)).toUri().toString();
+        browser.complaints();
+        browser.open(page + "#isolated-leader_faults");
+        browser.await(hasWideCharts("isolated-leader"));
+        browser.await("Math.abs(document.getElementById('isolated-leader_faults').getBoundingClientRect().top) < 100");
+        assertEquals(0, browser.all("#healthy .chart").size(), "a closed scenario is not drawn");
+
+        browser.find("nav.pages a[href='#halves']").click();
+        browser.await(hasWideCharts("halves"));
+        browser.find("#halves summary").click();
+        assertFalse(browser.find("#halves .charts").isDisplayed());
+        browser.find("nav.pages a[href='#halves']").click();
+        assertTrue(browser.find("#halves .charts").isDisplayed(), "the same link opens it again");
+
+        int closed = browser.all("details:not([open])").size();
+        browser.run("dispatchEvent(new Event('beforeprint'))");
+        assertEquals(0, browser.all("details:not([open]), .charts:empty").size());
+        browser.run("dispatchEvent(new Event('afterprint'))");
+        assertEquals(closed, browser.all("details:not([open])").size());
+        browser.run("document.querySelector('#healthy summary').click()");
+        browser.await(hasWideCharts("healthy"));
+
+        browser.run("document.querySelector('#top_counterexample .culprit').focus()");
+        browser.driver.switchTo().activeElement().sendKeys(Keys.ENTER);
+        browser.await("document.querySelector('#top_counterexample .op-card')?.textContent.includes('sent to n3')");
+        assertEquals(List.of(), browser.complaints());
+    }
+
+    private static String hasWideCharts(String scenario) {
+        return "document.querySelector('#" + scenario + " details[open] .u-wrap')?.clientWidth > 1000";
     }
 
     @Test
@@ -231,7 +268,7 @@ class ReportPageIT {
             browser.find(".filter button").click();
             browser.await("document.querySelector('h1')?.textContent === '2 of 3 runs'");
             assertEquals(4, browser.all(".trends circle").size());
-            browser.documented("runs");
+            browser.picture("runs");
             browser.find("#runs tbody tr details summary").click();
             browser.find("#runs tbody tr details button").click();
             browser.await("document.querySelector('h1')?.textContent === '2 of 2 runs'");
@@ -254,9 +291,9 @@ class ReportPageIT {
         assertEquals("2 verdicts changed.", browser.find("#verdict h1").getText());
         assertTrue(browser.find("#verdict li")
                 .getText()
-                .contains("default reads were violated, and are linearizable now"));
+                .contains("the verdict of default changed from “stale reads” to “linearizable”"));
         assertEquals(2, browser.all("svg.curve polyline").size());
-        browser.documented("comparison");
+        browser.picture("comparison");
     }
 
     @Test
@@ -284,10 +321,10 @@ class ReportPageIT {
         assertTrue(card.contains("fault: isolate n3"), card);
         assertTrue(card.contains("n3 leader (term 3)") && card.contains("n1 leader (term 4)"), card);
         assertTrue(card.contains("same key, just before"), card);
-        assertTrue(card.contains("What n3 logged around then"), card);
+        assertTrue(card.contains("Log of n3"), card);
         assertTrue(card.contains("n3 says <b>bold</b> things"), card);
         assertEquals(0, browser.all(".op-card .log b").size(), "what a node logs is text");
-        browser.documented("operation");
+        browser.picture("operation");
         browser.find(".op-card .neighbours button").click();
         browser.await("!document.querySelector('.op-card').textContent.startsWith('Closeoperation "
                 + stale.getAttribute("data-op") + " ')");
@@ -335,7 +372,7 @@ class ReportPageIT {
         assertEquals(List.of(), browser.complaints());
         assertChartsHavePoints(5);
         String carried = browser.find(".carried").getText();
-        assertTrue(carried.contains("of all " + String.format(Locale.ROOT, "%,d", operations)), carried);
+        assertTrue(carried.contains("cover all " + String.format(Locale.ROOT, "%,d", operations)), carried);
         WebElement latencies = browser.all(".chart").get(1).findElement(By.cssSelector(".u-over"));
         browser.run("arguments[0].focus()", latencies);
         browser.driver.switchTo().activeElement().sendKeys(Keys.ARROW_RIGHT, Keys.ENTER);

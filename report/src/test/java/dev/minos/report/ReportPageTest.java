@@ -30,8 +30,8 @@ class ReportPageTest {
         String page = page(Fixtures.ok(directory));
         assertTrue(page.contains("<title>As expected: healthy – Minos</title>"));
         assertTrue(page.contains("healthy ended as expected."));
-        assertTrue(page.contains("one order explains all 12,345 operations on 24 keys"));
-        assertFalse(page.contains("<h3>Why</h3>"));
+        assertTrue(page.contains("linearizable (12,345 operations on 24 keys)"));
+        assertFalse(page.contains("<h3>Anomalies</h3>"));
     }
 
     @Test
@@ -39,12 +39,14 @@ class ReportPageTest {
         String page = page(Fixtures.violated(directory));
         assertTrue(page.contains("although &quot;v42&quot; had been written 1.8 s before it began."));
         assertTrue(page.contains(
-                "The read was answered by n3, which “isolate n3” had cut from the majority 3.5 s before."));
+                "The read was served by n3, which “isolate n3” had cut off from the majority 3.5 s earlier."));
         assertTrue(page.contains(
-                "n3 still took itself for the leader of term 3, while n1 had been leading term 4 for 2.3 s."));
+                "n3 still believed it was the leader of term 3, while n1 had been the leader of term 4 for 2.3 s."));
         assertEquals(
                 4, Pattern.compile("<g class=\"op ").matcher(page).results().count());
-        assertTrue(page.contains("outcome unknown"));
+        assertTrue(page.contains("v42-lost&quot;, indeterminate"));
+        assertTrue(page.contains(">process 902<") && page.contains(">11.000 s</text>"));
+        assertTrue(page.contains("time since the start (not to scale"));
     }
 
     @Test
@@ -53,20 +55,20 @@ class ReportPageTest {
         Path status = run.resolve("status.jsonl");
         Files.writeString(status, Files.readString(status).replaceAll("\"term\":\\d+", "\"term\":0"));
         String page = page(run);
-        assertTrue(page.contains("n3 still took itself for the leader, while n1 had been leading for 2.3 s."));
+        assertTrue(page.contains("n3 still believed it was the leader, while n1 had been the leader for 2.3 s."));
         assertFalse(page.contains("term 0"));
     }
 
     @Test
     void anUnknownVerdictSaysHowFarTheJudgeGot() throws IOException {
         String page = page(Fixtures.unknown(directory));
-        assertTrue(page.contains("could not be decided: 60 s were not enough: 11 of 24 keys are decided"));
+        assertTrue(page.contains("unknown. Reason: 60 s were not enough: 11 of 24 keys are decided"));
     }
 
     @Test
     void aRunThatWasKilledHasAPage() throws IOException {
         String page = page(Fixtures.empty(directory));
-        assertTrue(page.contains("it ended before it was judged"));
+        assertTrue(page.contains("it ended before it was checked"));
         assertTrue(page.contains("there is nothing to chart"));
     }
 
@@ -77,7 +79,8 @@ class ReportPageTest {
             assertTrue(page.contains("<a href=\"#" + scenario + "\">"), scenario);
             assertTrue(page.contains("<article class=\"run\" id=\"" + scenario + "\""), scenario);
         }
-        assertTrue(page.contains("halves and paused-leader of 4 scenarios did not end as expected."), page);
+        assertTrue(page.contains("2 of 4 scenarios did not end as expected."), page);
+        assertTrue(page.contains("halves</a>: halves: the window of fault 1"), page);
     }
 
     @Test

@@ -83,7 +83,7 @@ class RunsServerTest {
     void aPageThatIsMissingIsMade() throws Exception {
         HttpResponse<String> page = get("run/halves/20261123T140000-3/report.html");
         assertEquals(200, page.statusCode());
-        assertTrue(page.body().contains("could not be decided"));
+        assertTrue(page.body().contains("unknown. Reason: 60 s were not enough"));
         assertTrue(Files.exists(root.resolve("halves/20261123T140000-3/report.html")));
     }
 

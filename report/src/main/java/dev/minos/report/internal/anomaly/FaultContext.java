@@ -70,7 +70,7 @@ final class FaultContext {
     }
 
     private String faultSentence(String node, Operation read) {
-        String answered = (OperationText.reads(read) ? "The read" : "The operation") + " was answered by " + node;
+        String answered = (OperationText.reads(read) ? "The read" : "The operation") + " was served by " + node;
         long when = read.completedNanos();
         Optional<FaultWindow> force = faults.stream()
                 .filter(f -> f.covers(when))
@@ -83,8 +83,8 @@ final class FaultContext {
         String since = Formats.duration(when - fault.fromNanos());
         String name = "“" + Formats.visible(fault.fault(), 60) + "”";
         return cuts(fault, node)
-                ? answered + ", which " + name + " had cut from the majority " + since + " before."
-                : answered + ", " + since + " after " + name + " had begun.";
+                ? answered + ", which " + name + " had cut off from the majority " + since + " earlier."
+                : answered + ", " + since + " after " + name + " took effect.";
     }
 
     private boolean cuts(FaultWindow fault, String node) {
@@ -96,24 +96,23 @@ final class FaultContext {
                 .filter(f -> f.inForce() && f.toNanos() <= when)
                 .max(Comparator.comparingLong(FaultWindow::toNanos))
                 .map(f -> ", " + Formats.duration(when - f.toNanos()) + " after “" + Formats.visible(f.fault(), 60)
-                        + "” had been healed")
-                .orElse("; no fault was in force");
+                        + "” was healed")
+                .orElse("; no fault was active");
     }
 
     private String leaderSentence(String node, long when) {
         @Nullable NodeSpan own = spanOf(node, when);
         Optional<NodeSpan> other = leaderBeside(node, when);
         if (own != null && own.leads() && other.isPresent() && other.get().supersedes(own)) {
-            return node + " still took itself for the leader" + own.termAfter(" of term ") + ", while "
-                    + other.get().node() + " had been leading"
-                    + other.get().termAfter(" term ") + " for "
+            return node + " still believed it was the leader" + own.termAfter(" of term ") + ", while "
+                    + other.get().node() + " had been the leader" + other.get().termAfter(" of term ") + " for "
                     + Formats.duration(when - other.get().fromNanos()) + ".";
         }
         if (own == null || own.role().equals(NodeSpan.DOWN)) {
             return "";
         }
         return node + (own.leads() ? " was the leader" : " was a " + Formats.visible(own.role(), 20))
-                + own.termAfter(" of term ") + " then.";
+                + own.termAfter(" in term ") + ".";
     }
 
     /** Of the other nodes the one that took itself for the leader of the highest term. */
@@ -133,7 +132,7 @@ final class FaultContext {
                 .map(op -> Formats.visible(String.valueOf(op.node()), 20))
                 .distinct()
                 .toList();
-        return nodes.isEmpty() ? "" : "What it missed had been acknowledged by " + Formats.list(nodes) + ".";
+        return nodes.isEmpty() ? "" : "The newer write had been acknowledged by " + Formats.list(nodes) + ".";
     }
 
     private @Nullable NodeSpan spanOf(String node, long when) {

@@ -59,7 +59,7 @@ record OperationTable(List<Operation> operations, Violation violation) {
                 new Column("mode", false, op -> Formats.visible(Objects.requireNonNullElse(op.mode(), ""), 40)),
                 new Column("node", false, op -> Formats.visible(Objects.requireNonNullElse(op.node(), ""), 20)),
                 new Column("invoked at", true, op -> op.invokedNanos() < 0 ? "" : Formats.moment(op.invokedNanos())),
-                new Column("took", true, OperationText::took),
+                new Column("latency", true, OperationText::took),
                 new Column(
                         "role",
                         false,

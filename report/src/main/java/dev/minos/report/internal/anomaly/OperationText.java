@@ -50,11 +50,12 @@ public final class OperationText {
     static String outcome(Operation op) {
         return switch (op.outcome()) {
             case OK -> "";
-            case INFO -> op.completedNanos() < 0 && op.invokedNanos() >= 0 ? "never answered" : "outcome unknown";
+            case INFO ->
+                op.completedNanos() < 0 && op.invokedNanos() >= 0 ? "indeterminate (no response)" : "indeterminate";
             case FAIL ->
                 op.actualKnown()
-                        ? "refused: it was " + Formats.value(op.actual())
-                        : op.refused() ? "refused" : "failed";
+                        ? "mismatch: found " + Formats.value(op.actual())
+                        : op.refused() ? op.f().equals(Operation.CAS) ? "mismatch" : "rejected" : "failed";
         };
     }
 

@@ -1,7 +1,11 @@
 package dev.minos.report.internal.anomaly;
 
+import static dev.minos.report.internal.html.Formats.number;
+
 import dev.minos.history.History;
 import dev.minos.history.Operation;
+import dev.minos.report.internal.html.Formats;
+import dev.minos.report.internal.html.Markup;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,6 +20,9 @@ import java.util.Map;
 final class TimeAxis {
     private static final double LEAST_STEP = 24;
     private static final double STEP_PER_DECADE = 26;
+
+    /** The width of a character of a label. */
+    private static final double CHARACTER = 6.8;
 
     private final List<Stop> stops;
     private final double[] x;
@@ -100,19 +107,68 @@ final class TimeAxis {
         return nanos == stops.get(x.length - 1).nanos() ? end() : right;
     }
 
-    /** A step between two events, for the scale under the picture. */
-    record Step(double from, double to, long nanos) {}
-
-    List<Step> steps() {
-        List<Step> steps = new ArrayList<>();
-        for (int i = 1; i < x.length; i++) {
-            steps.add(new Step(
-                    x[i - 1], x[i], stops.get(i).nanos() - stops.get(i - 1).nanos()));
+    /** The axis at {@code bottom} with its title, and a guide line from {@code top} for each event. */
+    Markup markup(double top, double bottom, double left, double right) {
+        boolean timed = !stops.isEmpty() && stops.get(0).nanos() >= 0;
+        List<Markup> parts = new ArrayList<>();
+        for (double at : x) {
+            parts.add(Markup.of(
+                    "<path class=\"tick\" d=\"M{} {}V{}\"/><path class=\"axis\" d=\"M{} {}v5\"/>",
+                    number(at),
+                    number(top),
+                    number(bottom),
+                    number(at),
+                    number(bottom)));
         }
-        return steps;
+        parts.add(Markup.of(
+                "<path class=\"axis\" d=\"M{} {}H{}m-6 -4l6 4l-6 4\"/>",
+                number(left),
+                number(bottom),
+                number(right - 1)));
+        if (timed) {
+            parts.add(label("lane-label", 4, bottom + 17, "time"));
+            parts.addAll(times(bottom + 17));
+            parts.add(label("lane-label", 4, bottom + 32, "interval"));
+            parts.addAll(intervals(bottom + 32));
+        }
+        parts.add(label(
+                "axis-title",
+                (left + right) / 2,
+                bottom + (timed ? 49 : 22),
+                timed
+                        ? "time since the start (not to scale; order and overlap are exact)"
+                        : "order of events only; widths are not durations"));
+        return Markup.of("{}", parts);
     }
 
-    long firstNanos() {
-        return stops.isEmpty() ? 0 : stops.get(0).nanos();
+    /** The time of each event that has room for it. */
+    private List<Markup> times(double y) {
+        List<Markup> labels = new ArrayList<>();
+        double free = 0;
+        for (int i = 0; i < x.length; i++) {
+            String text = Formats.moment(stops.get(i).nanos());
+            double half = CHARACTER * text.length() / 2;
+            if (stops.get(i).nanos() >= 0 && x[i] - half >= free) {
+                labels.add(label("moment", x[i], y, text));
+                free = x[i] + half + 6;
+            }
+        }
+        return labels;
+    }
+
+    private List<Markup> intervals(double y) {
+        List<Markup> labels = new ArrayList<>();
+        for (int i = 1; i < x.length; i++) {
+            long nanos = stops.get(i).nanos() - stops.get(i - 1).nanos();
+            String text = "+" + Formats.duration(nanos);
+            if (stops.get(i - 1).nanos() >= 0 && nanos >= 0 && x[i] - x[i - 1] > CHARACTER * text.length()) {
+                labels.add(label("step", (x[i - 1] + x[i]) / 2, y, text));
+            }
+        }
+        return labels;
+    }
+
+    private static Markup label(String style, double x, double y, String text) {
+        return Markup.of("<text class=\"{}\" x=\"{}\" y=\"{}\">{}</text>", style, number(x), number(y), text);
     }
 }

@@ -23,10 +23,13 @@ import java.util.Map;
  */
 final class ViolationPicture {
     private static final double LEFT = 92;
-    /** The width of a page on a desk. */
-    private static final double FITTING = 1080;
+    /** The width of a small picture; the page scales it to fit, within limits. */
+    private static final double FITTING = 900;
 
-    private static final double LANE = 58;
+    /** The height of the time axis with its labels. */
+    private static final double AXIS = 62;
+
+    private static final double LANE = 56;
     private static final double STRIP = 22;
     private static final double BAND_LABEL = 18;
     private static final double CHARACTER = 7.2;
@@ -119,24 +122,24 @@ final class ViolationPicture {
     }
 
     Markup svg(String title) {
-        double height = bottom() + 34 + STRIP * tracks.size() + 6;
+        double height = bottom() + AXIS + STRIP * tracks.size() + 6;
         return Markup.of(
                 """
-                <div class="picture" tabindex="0" role="group" aria-label="Time line of the operations">
-                <svg class="violation" width="{}" height="{}" viewBox="0 0 {} {}" role="group" aria-label="{}">
+                <div class="picture" tabindex="0" role="group" aria-label="Timeline of the operations">
+                <svg class="violation" style="min-width:{}px;max-width:{}px" viewBox="0 0 {} {}" role="group" aria-label="{}">
                 <title>{}</title>
                 {}{}{}{}{}
                 </svg></div>
                 """,
-                number(right),
-                number(height),
+                number(0.9 * right),
+                number(1.2 * right),
                 number(right),
                 number(height),
                 title,
                 title,
                 bands(),
                 lanes(),
-                steps(),
+                axis.markup(top, bottom(), LEFT, right),
                 bars(),
                 strips());
     }
@@ -168,7 +171,8 @@ final class ViolationPicture {
             double y = top + LANE * lane;
             lanes.add(Markup.of(
                     "<line class=\"lane\" x1=\"0\" y1=\"{}\" x2=\"{}\" y2=\"{}\"/>"
-                            + "<text class=\"lane-label\" x=\"4\" y=\"{}\">process {}</text>",
+                            + "<text class=\"lane-label\" x=\"4\" y=\"{}\">process {}"
+                            + "<title>A client gets a new process number after an indeterminate operation.</title></text>",
                     number(y),
                     number(right),
                     number(y),
@@ -181,42 +185,6 @@ final class ViolationPicture {
                 number(right),
                 number(bottom())));
         return lanes;
-    }
-
-    private List<Markup> steps() {
-        List<Markup> steps = new ArrayList<>();
-        double y = bottom() + 14;
-        boolean timed = axis.firstNanos() >= 0;
-        for (TimeAxis.Step step : axis.steps()) {
-            steps.add(tick(step.from()));
-            String text = Formats.duration(step.nanos());
-            if (timed && step.nanos() >= 0 && step.to() - step.from() > CHARACTER * text.length() + 6) {
-                steps.add(Markup.of(
-                        "<text class=\"step\" x=\"{}\" y=\"{}\">{}</text>",
-                        number((step.from() + step.to()) / 2),
-                        number(y),
-                        text));
-            }
-        }
-        if (!operations.isEmpty()) {
-            steps.add(tick(axis.end()));
-            steps.add(Markup.of(
-                    "<text class=\"lane-label\" x=\"4\" y=\"{}\">{}</text>",
-                    number(y),
-                    timed
-                            ? "at " + Formats.moment(axis.firstNanos())
-                            : "order of events only; widths are not durations"));
-        }
-        return steps;
-    }
-
-    private Markup tick(double x) {
-        return Markup.of(
-                "<line class=\"tick\" x1=\"{}\" y1=\"{}\" x2=\"{}\" y2=\"{}\"/>",
-                number(x),
-                number(top),
-                number(x),
-                number(bottom() + 4));
     }
 
     private List<Markup> bars() {
@@ -287,12 +255,12 @@ final class ViolationPicture {
 
     private List<Markup> strips() {
         List<Markup> strips = new ArrayList<>();
-        double y = bottom() + 30;
+        double y = bottom() + AXIS;
         for (NodeTrack track : tracks) {
             strips.add(Markup.of(
                     "<text class=\"lane-label\" x=\"4\" y=\"{}\">{}</text>",
                     number(y + 13),
-                    Formats.visible(track.node(), 10)));
+                    "node " + Formats.visible(track.node(), 7)));
             for (NodeSpan span : track.spans()) {
                 strips.add(strip(span, y));
             }
@@ -307,7 +275,7 @@ final class ViolationPicture {
         if (to - from < 0.5) {
             return Markup.NONE;
         }
-        String text = span.role().equals(NodeSpan.DOWN) ? "no answer" : said(span);
+        String text = span.role().equals(NodeSpan.DOWN) ? "no response" : said(span);
         return Markup.of(
                 "<rect class=\"role role-{}\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\"><title>{}</title></rect>{}",
                 span.role(),

@@ -2,6 +2,7 @@ package dev.minos.report.internal.anomaly;
 
 import dev.minos.history.History;
 import dev.minos.history.Operation;
+import dev.minos.report.internal.data.ModeFinding;
 import dev.minos.report.internal.data.ModeVerdict;
 import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.data.Violation;
@@ -63,14 +64,26 @@ public final class WhySection {
         List<Markup> parts = new ArrayList<>();
         run.verdicts().stream()
                 .filter(ModeVerdict::violated)
-                .sorted(Comparator.comparingInt(WhySection::weight))
+                .sorted(Comparator.comparing(this::status))
                 .forEach(mode -> parts.add(mode(mode)));
-        return parts.isEmpty() ? Markup.NONE : Markup.of("<section class=\"why\"><h3>Why</h3>{}</section>", parts);
+        return parts.isEmpty()
+                ? Markup.NONE
+                : Markup.of("<section class=\"why\"><h3>Anomalies</h3>{}</section>", parts);
     }
 
-    /** What is forbidden comes first, then what was meant to be seen; what may be is folded. */
-    private static int weight(ModeVerdict mode) {
-        return !mode.met() ? 0 : mode.expectation().equals("violation") ? 1 : 2;
+    /** The anomaly of a mode that is easiest to follow: the drawn one with the fewest operations. There must be one. */
+    public Markup simplest(ModeVerdict mode) {
+        return figure(
+                mode,
+                drawn(mode).stream()
+                        .min(Comparator.comparing(
+                                        (Violation one) -> one.operations().isEmpty())
+                                .thenComparingInt(one -> one.operations().size()))
+                        .orElseThrow());
+    }
+
+    private ModeFinding.Status status(ModeVerdict mode) {
+        return ModeFinding.of(mode, run.judgement()).status();
     }
 
     private Markup mode(ModeVerdict mode) {
@@ -83,12 +96,20 @@ public final class WhySection {
         }
         Markup name =
                 Markup.of("<code>{}</code>{}", Formats.visible(mode.mode(), 40), mode.isOfItsOwn() ? "" : " reads");
-        return weight(mode) < 2
-                ? Markup.of("<h4>{}</h4>{}", name, figures)
-                : Markup.of(
-                        "<details class=\"allowed\"><summary>{}: violations that this scenario allows</summary>{}</details>",
+        return switch (status(mode)) {
+            case ALLOWED ->
+                Markup.of(
+                        "<details class=\"allowed benign\"><summary>{}: allowed violations</summary>{}</details>",
                         name,
                         figures);
+            case EXPECTED -> Markup.of("<div class=\"benign\"><h4>{}: expected violations</h4>{}</div>", name, figures);
+            default ->
+                Markup.of(
+                        "<h4>{}{}</h4>{}",
+                        name,
+                        mode.expectation().isEmpty() ? "" : ": unexpected violations",
+                        figures);
+        };
     }
 
     /** The verdict may count more violated keys than it explains. */
@@ -104,7 +125,7 @@ public final class WhySection {
                 Markup.of(
                         "<details class=\"more\"><summary>{}{}</summary><ul>{}</ul></details>",
                         Formats.count(more, "more violation"),
-                        more > listed.size() ? ", of which " + listed.size() + " are listed" : "",
+                        more > listed.size() ? " (" + listed.size() + " listed)" : "",
                         listed));
     }
 

@@ -7,6 +7,7 @@ import dev.minos.history.ReadOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -31,7 +32,8 @@ public record Run(
         History history,
         long startNanos,
         long endNanos,
-        Timing timing) {
+        Timing timing,
+        Duration warmUp) {
     public Run {
         faults = List.copyOf(faults);
         tracks = List.copyOf(tracks);
@@ -60,7 +62,8 @@ public record Run(
                 history,
                 start,
                 end,
-                Timing.OF_RUN);
+                Timing.OF_RUN,
+                files.warmUp());
     }
 
     /** A history without the other files of a run. */
@@ -80,7 +83,8 @@ public record Run(
                 history,
                 start,
                 end(history, List.of()),
-                Timing.of(history));
+                Timing.of(history),
+                Duration.ZERO);
     }
 
     /** The verdicts in the order of the system's read modes. */
@@ -91,6 +95,24 @@ public record Run(
     /** When clients were told to stop: what comes later are questions of the testbed. */
     public long servedUntilNanos() {
         return info.endedNanos() > startNanos ? Math.min(info.endedNanos(), endNanos) : endNanos;
+    }
+
+    /** A part of the run that charts mark. */
+    public record Phase(String name, long fromNanos, long toNanos) {}
+
+    /** The warm-up and the time after the clients were stopped, as far as the run has them. */
+    public List<Phase> phases() {
+        List<Phase> phases = new ArrayList<>();
+        long stopped = servedUntilNanos();
+        long warm = Math.min(stopped, info.begunNanos() + warmUp.toNanos());
+        if (warm > startNanos) {
+            phases.add(new Phase("warm-up", startNanos, warm));
+        }
+        if (stopped < endNanos) {
+            boolean reads = history.size() > 0 && history.invokedNanos(history.size() - 1) > stopped;
+            phases.add(new Phase(reads ? "final reads" : "clients stopped", stopped, endNanos));
+        }
+        return phases;
     }
 
     /** How long clients asked, at least a moment. */

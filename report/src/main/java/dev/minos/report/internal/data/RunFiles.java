@@ -4,15 +4,20 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.minos.fault.Durations;
 import dev.minos.history.HistoryFormatException;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Reads the small files of a run directory. A file that is absent reads as empty, and a torn last line is left out,
@@ -23,6 +28,8 @@ public final class RunFiles {
     public static final String SUMMARY = "summary.json";
 
     private static final JsonMapper JSON = new JsonMapper();
+
+    private static final Pattern WARM_UP = Pattern.compile("(?m)^warm-up: *(\\S+)$");
 
     private final Path directory;
 
@@ -39,6 +46,20 @@ public final class RunFiles {
             return JSON.readTree(file.toFile());
         } catch (JsonProcessingException e) {
             throw notJson(file, e.getLocation() == null ? 1 : e.getLocation().getLineNr(), e);
+        }
+    }
+
+    /** The warm-up that the run recorded in {@code scenario.yaml}; zero if there is none that can be read. */
+    Duration warmUp() throws IOException {
+        Path file = directory.resolve("scenario.yaml");
+        if (!Files.isRegularFile(file)) {
+            return Duration.ZERO;
+        }
+        Matcher line = WARM_UP.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
+        try {
+            return line.find() ? Durations.parse(line.group(1)) : Duration.ZERO;
+        } catch (IllegalArgumentException e) {
+            return Duration.ZERO;
         }
     }
 

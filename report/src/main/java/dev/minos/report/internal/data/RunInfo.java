@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@code run.json}: what was run, with what, when.
  *
+ * @param begunNanos when clients were started, on the run's clock
  * @param endedNanos when clients were told to stop, on the run's clock; 0 where nobody says
  */
 public record RunInfo(
@@ -22,6 +23,7 @@ public record RunInfo(
         List<String> nodes,
         int clients,
         String started,
+        long begunNanos,
         long endedNanos,
         long millis,
         String java,
@@ -53,6 +55,7 @@ public record RunInfo(
                 texts(json.path("nodes")),
                 json.path("clients").asInt(),
                 json.path("started").asText(""),
+                json.path("begun").asLong(),
                 json.path("ended").asLong(),
                 json.path("millis").asLong(),
                 json.path("java").asText(""),
@@ -81,14 +84,22 @@ public record RunInfo(
 
     /** The names in the order in which the system declares its read modes; other names follow alphabetically. */
     public List<String> ordered(Collection<String> names) {
-        List<String> declared = readModes.isEmpty()
-                ? LEGACY_MODES
-                : readModes.stream().map(ReadMode::name).toList();
         return Stream.concat(
-                        declared.stream().filter(names::contains),
+                        declared().stream().filter(names::contains),
                         names.stream().sorted())
                 .distinct()
                 .toList();
+    }
+
+    /** The position of a mode among the declared ones, strongest first; after them if it is not declared. */
+    public int rank(String mode) {
+        return declared().contains(mode) ? declared().indexOf(mode) : Integer.MAX_VALUE;
+    }
+
+    private List<String> declared() {
+        return readModes.isEmpty()
+                ? LEGACY_MODES
+                : readModes.stream().map(ReadMode::name).toList();
     }
 
     static List<String> texts(JsonNode array) {

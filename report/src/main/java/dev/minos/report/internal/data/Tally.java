@@ -1,5 +1,6 @@
 package dev.minos.report.internal.data;
 
+import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /** Counts and latencies of one kind of operation during one part of the run. One thread. */
@@ -43,6 +44,19 @@ public final class Tally {
 
     void end(long nanos) {
         answered(nanos);
+    }
+
+    /** The counts and latency samples of several tallies together. Gaps are not carried over. */
+    public static Tally merge(List<Tally> tallies) {
+        Tally sum = new Tally(0);
+        for (Tally tally : tallies) {
+            sum.invoked += tally.invoked;
+            sum.ok += tally.ok;
+            sum.failed += tally.failed;
+            sum.unknown += tally.unknown;
+            sum.micros.add(tally.micros);
+        }
+        return sum;
     }
 
     public long invoked() {

@@ -28,7 +28,7 @@ public record Traffic(List<String> kinds, List<String> labels, List<Part> parts)
         List<FaultWindow> inForce = faults.stream().filter(FaultWindow::inForce).toList();
         List<Part> parts = new ArrayList<>();
         parts.add(part("whole run", 0, startNanos, endNanos, kinds));
-        parts.add(new Part("outside of faults", 0, startNanos, endNanos, false, tallies(kinds, startNanos)));
+        parts.add(new Part("without faults", 0, startNanos, endNanos, false, tallies(kinds, startNanos)));
         inForce.forEach(f -> parts.add(part(f.fault(), f.id(), f.fromNanos(), f.toNanos(), kinds)));
         count(kinds, parts);
         silences(kinds, parts);
@@ -36,6 +36,16 @@ public record Traffic(List<String> kinds, List<String> labels, List<Part> parts)
             parts.remove(1);
         }
         return new Traffic(kinds.names(), kinds.labels(), parts);
+    }
+
+    /** The operations of a kind that started before the clients were stopped. */
+    public Tally whole(int kind) {
+        return parts.get(0).tallies().get(kind);
+    }
+
+    /** Those of them that started while no fault was active. */
+    public Tally withoutFaults(int kind) {
+        return parts.get(parts.size() == 1 ? 0 : 1).tallies().get(kind);
     }
 
     private static Part part(String name, int fault, long from, long to, OperationGroups kinds) {

@@ -28,7 +28,7 @@ public record VerdictFile(
         List<String> earlierScenarios) {
     private static final VerdictFile NONE = new VerdictFile(
             "unknown",
-            "The run has no verdict: it ended before it was judged. `minos check` judges its history.",
+            "The run has no verdict: it ended before it was checked. `minos check` checks its history.",
             List.of(),
             Map.of(),
             List.of(),

@@ -92,6 +92,7 @@ public final class HistoryReport {
                 <main><section id="verdict" class="verdict verdict-{}" aria-labelledby="verdict-heading">
                 <p class="badge"><span aria-hidden="true">{}</span> {}</p>
                 <h1 id="verdict-heading"><bdi>{}</bdi></h1>{}</section>
+                <p class="note">A history does not record the system under test. Any read modes that it names are checked separately.</p>
                 {}{}</main>
                 <footer><p>Written by <code>minos check --report</code>. <code>#12</code> is the operation with index 12, as in
                 the command's output.</p></footer>

@@ -69,7 +69,7 @@ final class HistorySection {
             return "is " + mode.promise() + " (" + Formats.count(mode.operations(), "operation") + ")." + expected;
         }
         String reason = Formats.visible(Objects.requireNonNullElse(mode.reason(), ""), 900);
-        return "could not be decided: " + reason + (reason.endsWith(".") ? "" : ".") + expected;
+        return "has an unknown verdict: " + reason + (reason.endsWith(".") ? "" : ".") + expected;
     }
 
     boolean canBeCharted() {
@@ -86,8 +86,8 @@ final class HistorySection {
     Markup withCharts() {
         return markup(Markup.of("""
                 <section class="charts-section"><h3>Throughput and latency</h3>
-                <p class="hint">Drag over a chart to zoom in, double-click to zoom out. Click near a point of the latencies
-                to see that operation and its neighbours. A failed compare-and-set counts as answered only if the history
+                <p class="hint">Drag to zoom in, double-click to zoom out. Click a point in the latency chart
+                to inspect that operation. A failed compare-and-set counts as a success only if the history
                 marks it as a mismatch.</p>
                 <div class="charts" data-run="{}"></div></section>
                 """, run.anchor()));
@@ -106,7 +106,7 @@ final class HistorySection {
     /** The first anomaly in words, for a page that has no room left. */
     Markup brief() {
         return Markup.of(
-                "{}<p class=\"hint\">The page is full. Check this file by itself for the details.</p>",
+                "{}<p class=\"hint\">The page has reached its size limit. Check this file separately for details.</p>",
                 checked.modes().stream()
                         .flatMap(mode -> mode.violations().stream())
                         .limit(1)
@@ -152,7 +152,7 @@ final class HistorySection {
         if (run.timing().known()) {
             facts.add(fact("duration", Formats.duration(run.endNanos() - run.startNanos())));
         }
-        return Markup.of("<section class=\"facts\"><h3>The history</h3><dl>{}</dl></section>", facts);
+        return Markup.of("<section class=\"facts\"><h3>History details</h3><dl>{}</dl></section>", facts);
     }
 
     private static Markup fact(String name, String value) {

@@ -20,7 +20,7 @@ record OutcomeTable(OperationGroups groups, Timing timing) {
         }
         Stream<String> headings = Stream.concat(
                 Stream.of("ok", "failed", "indeterminate"),
-                timing.known() ? Stream.of("median latency", "p99", "slowest") : Stream.empty());
+                timing.known() ? Stream.of("p50 latency", "p99", "max") : Stream.empty());
         return Markup.of(
                 """
                 <section class="numbers"><h3>Operations</h3>
@@ -34,7 +34,7 @@ record OutcomeTable(OperationGroups groups, Timing timing) {
                         .toList(),
                 Markup.when(
                         groups.size() > MAX_ROWS,
-                        Markup.of("<p class=\"hint\">{} more rows are left out.</p>", groups.size() - MAX_ROWS)));
+                        Markup.of("<p class=\"hint\">{} more rows are not shown.</p>", groups.size() - MAX_ROWS)));
     }
 
     private Markup row(int group) {

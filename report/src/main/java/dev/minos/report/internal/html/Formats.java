@@ -132,6 +132,9 @@ public final class Formats {
         if (part < whole && share > 99.9) {
             return "99.9 %";
         }
+        if (part > 0 && share < 0.1) {
+            return "< 0.1 %";
+        }
         return String.format(Locale.ROOT, share == Math.rint(share) ? "%.0f %%" : "%.1f %%", share);
     }
 

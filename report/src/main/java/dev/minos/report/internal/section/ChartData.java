@@ -121,6 +121,7 @@ public final class ChartData {
         series(json);
         stale(json);
         faults(json);
+        phases(json);
         nodes(json);
         links(json);
         logs(json);
@@ -212,6 +213,18 @@ public final class ChartData {
                 json.writeEndArray();
                 json.writeEndArray();
             }
+        }
+        json.writeEndArray();
+    }
+
+    private void phases(JsonGenerator json) throws IOException {
+        json.writeArrayFieldStart("phases");
+        for (Run.Phase phase : run.phases()) {
+            json.writeStartArray();
+            json.writeNumber(seconds(phase.fromNanos()));
+            json.writeNumber(seconds(phase.toNanos()));
+            json.writeString(phase.name());
+            json.writeEndArray();
         }
         json.writeEndArray();
     }

@@ -20,16 +20,20 @@ final class FaultsSection {
 
     Markup markup() {
         if (faults.isEmpty()) {
-            return Markup.of("<section class=\"faults\"><h3>Faults</h3><p>None was injected.</p></section>");
+            return Markup.of("<section class=\"faults\"><h3>Faults</h3><p>No faults were injected.</p></section>");
         }
-        return Markup.of("""
+        return Markup.of(
+                """
                 <section class="faults"><h3>Faults</h3>
                 <div class="scroll" tabindex="0" role="group" aria-label="Faults"><table>
-                <thead><tr><th scope="col">fault</th><th scope="col" class="n">from</th><th scope="col" class="n">lasted</th>
-                <th scope="col">ended</th><th scope="col" class="n">without a write</th>
-                <th scope="col" class="n">sustained service after</th><th scope="col">what proves it</th></tr></thead>
+                <thead><tr><th scope="col">fault</th><th scope="col" class="n">start</th><th scope="col" class="n">duration</th>
+                <th scope="col">status</th>{}
+                {}<th scope="col">evidence</th></tr></thead>
                 <tbody>{}</tbody></table></div></section>
-                """, faults.stream().map(this::row).toList());
+                """,
+                Terms.number("write outage", "Longest time without an acknowledged write because of this fault."),
+                Terms.number("recovery time", "Time until the slowest kind of operation was served steadily again."),
+                faults.stream().map(this::row).toList());
     }
 
     private Markup row(FaultWindow fault) {
@@ -50,13 +54,13 @@ final class FaultsSection {
     private static Markup intent(FaultWindow fault) {
         return fault.intent() == null || fault.intent().equals(fault.fault())
                 ? Markup.NONE
-                : Markup.of("<small>meant: {}</small>", Formats.visible(fault.intent(), 120));
+                : Markup.of("<small>scheduled as: {}</small>", Formats.visible(fault.intent(), 120));
     }
 
     private static String ended(FaultWindow fault) {
         String what = switch (fault.phase()) {
             case "healed" -> "healed";
-            case "installed" -> "with the run";
+            case "installed" -> "active until the end";
             case "skipped" -> "skipped";
             default -> Formats.visible(fault.phase(), 20);
         };
@@ -74,7 +78,7 @@ final class FaultsSection {
         }
         return Markup.of(
                 "<details><summary>{}</summary><ul class=\"evidence\">{}</ul></details>",
-                Formats.count(lines.size(), "proof"),
+                Formats.count(lines.size(), "observation"),
                 lines);
     }
 }

@@ -50,9 +50,9 @@ record FindingsSection(VerdictFile judgement) {
                         Formats.visible(one.example(), 300)))
                 .toList();
         return Markup.when(!rows.isEmpty(), Markup.of("""
-                <section class="unexplained"><h3>Responses that no rule explains</h3>
-                <p class="hint">Such a write counts as indeterminate and such a read as failed, which weakens the
-                verdict. A rule in the system file can say what they mean.</p>
+                <section class="unexplained"><h3>Unexplained responses</h3>
+                <p class="hint">No rule in the system file matches these responses. Such a write counts as indeterminate and such
+                a read as failed, which weakens the verdict. Add a rule for each.</p>
                 <div class="scroll" tabindex="0" role="group" aria-label="Unexplained responses"><table>
                 <thead><tr><th scope="col">request</th><th scope="col" class="n">status</th>
                 <th scope="col" class="n">count</th><th scope="col">first body</th></tr></thead>

@@ -14,6 +14,30 @@ public final class MeasuresSection {
             List.of("read-your-writes", "monotonic-reads", "monotonic-writes", "writes-follow-reads");
     private static final List<String> LOSSES = List.of("lost", "resurrected", "failedButSeen");
 
+    private static final List<Markup> TIME_HEADINGS = List.of(
+            Terms.text(
+                    "Δ-atomicity",
+                    "The smallest Δ for which the history is linearizable if every read may take effect up to Δ before its invocation. 0 is linearizable."),
+            Terms.text(
+                    "Γ-atomicity",
+                    "The smallest Γ for which the history is linearizable if every operation starts Γ/2 earlier and ends Γ/2 later. 0 is linearizable."));
+    private static final List<Markup> HEADINGS = List.of(
+            Terms.number(
+                    "k-atomicity",
+                    "The smallest k for which every read returns one of the k latest values. 1 is linearizable."),
+            Terms.text("sequential per key", "Whether each key by itself is sequentially consistent."),
+            Terms.number("read your writes", "Violations: a process did not see its own earlier write."),
+            Terms.number("monotonic reads", "Violations: a process read an older value after a newer one."),
+            Terms.number("monotonic writes", "Violations: the writes of one process were seen out of order."),
+            Terms.number(
+                    "writes follow reads",
+                    "Violations: a write was seen without a value that its process had read before."),
+            Terms.number(
+                    "writes never seen",
+                    "Acknowledged writes that later reads of this mode should have seen, and none did."),
+            Terms.number("resurrected values", "Values that were read after they had been deleted."),
+            Terms.number("failed writes seen", "Writes that definitely failed, but whose value was read."));
+
     private final List<ModeVerdict> modes;
     private final Timing timing;
 
@@ -30,25 +54,14 @@ public final class MeasuresSection {
         }
         List<Markup> rows = new ArrayList<>();
         measured.forEach(verdict -> rows.add(row(verdict)));
-        return Markup.of(
-                """
-                <section class="measures"><h3>How far from linearizable</h3>
+        return Markup.of("""
+                <section class="measures"><h3>Distance from linearizability</h3>
                 <div class="scroll" tabindex="0" role="group" aria-label="Consistency by read mode"><table>
-                <thead><tr><th scope="col">mode</th>{}<th scope="col" class="n">latest versions needed</th>
-                <th scope="col">sequential per key</th>
-                <th scope="col" class="n">own writes not read</th><th scope="col" class="n">reads going back</th>
-                <th scope="col" class="n">writes seen out of order</th><th scope="col" class="n">answers seen before questions</th>
-                <th scope="col" class="n">writes that none of them saw</th><th scope="col" class="n">deleted, yet seen</th>
-                <th scope="col" class="n">failed, yet seen</th></tr></thead>
+                <thead><tr><th scope="col">mode</th>{}{}</tr></thead>
                 <tbody>{}</tbody></table></div>
-                <p class="hint">Each row knows the reads of its mode alone. Everything counted is certain; the truth may be more. <code>minos check --measure</code>
-                names the operations that show each number.</p></section>
-                """,
-                Markup.when(
-                        timing.known(),
-                        Markup.of("<th scope=\"col\">reads return what was there at most … ago (Δ)</th>"
-                                + "<th scope=\"col\">if all lasted … longer (Γ)</th>")),
-                rows);
+                <p class="hint">Each row uses only the reads of its mode. Counts are lower bounds. Point at a heading for its
+                definition; <code>minos check --measure</code> lists the operations behind each number.</p></section>
+                """, timing.known() ? TIME_HEADINGS : List.of(), HEADINGS, rows);
     }
 
     private Markup row(ModeVerdict verdict) {
@@ -81,7 +94,7 @@ public final class MeasuresSection {
         JsonNode least = json.path("atLeastMillis");
         JsonNode most = json.path("atMostMillis");
         if (json.path("exact").asBoolean()) {
-            return least.isNull() ? "nothing helps" : least.asDouble() == 0 ? "0" : duration(least);
+            return least.isNull() ? "∞" : least.asDouble() == 0 ? "0" : duration(least);
         }
         return most.isNull() ? "unknown, ≥ " + duration(least) : duration(least) + " to " + duration(most);
     }
@@ -92,7 +105,7 @@ public final class MeasuresSection {
 
     private static String versions(JsonNode json) {
         if (!json.path("possible").asBoolean(true)) {
-            return "nothing helps";
+            return "∞";
         }
         String least = Formats.count(json.path("atLeast").asLong());
         JsonNode most = json.path("atMost");

@@ -32,13 +32,13 @@ final class NumbersSection {
             open.addAll(windows);
         }
         return Markup.of(
-                "<section class=\"numbers\"><h3>Part by part</h3>{}{}{}</section>",
+                "<section class=\"numbers\"><h3>Availability and latency</h3>{}{}{}</section>",
                 warning,
                 table(open),
                 Markup.when(
                         folded,
                         Markup.of(
-                                "<details><summary>Each of the {} by itself</summary>{}</details>",
+                                "<details><summary>{}</summary>{}</details>",
                                 Formats.count(windows.size(), "fault window"),
                                 table(windows))));
     }
@@ -46,12 +46,12 @@ final class NumbersSection {
     private static Markup table(List<Markup> bodies) {
         return Markup.of("""
                 <div class="scroll" tabindex="0" role="group" aria-label="Operations, availability and latency"><table class="tallies">
-                <thead><tr><th scope="col">kind</th><th scope="col" class="n">operations</th>
-                <th scope="col" class="n">answered</th><th scope="col" class="n">failed</th>
-                <th scope="col" class="n">unknown</th><th scope="col" class="n">median</th><th scope="col" class="n">p99</th>
-                <th scope="col" class="n">slowest</th><th scope="col" class="n">longest silence</th></tr></thead>
+                <thead><tr><th scope="col">operation</th><th scope="col" class="n">requests</th>
+                {}<th scope="col" class="n">failed</th>
+                <th scope="col" class="n">indeterminate</th><th scope="col" class="n">p50</th><th scope="col" class="n">p99</th>
+                <th scope="col" class="n">max</th>{}</tr></thead>
                 {}</table></div>
-                """, bodies);
+                """, Terms.AVAILABILITY, Terms.OUTAGE, bodies);
     }
 
     private Markup body(Traffic.Part part) {

@@ -2,7 +2,6 @@ package dev.minos.report.internal.section;
 
 import dev.minos.checker.measure.ReadStaleness;
 import dev.minos.report.internal.anomaly.WhySection;
-import dev.minos.report.internal.data.ModeVerdict;
 import dev.minos.report.internal.data.OperationGroups;
 import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.data.RunInfo;
@@ -10,80 +9,101 @@ import dev.minos.report.internal.data.Traffic;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 
 /** One run on the page: what was found, why, what it cost, what was done to the cluster, and the charts. */
 public final class RunSection {
     private final Run run;
-    private final OperationGroups kinds;
+    private final Traffic traffic;
+    private final RunOverview overview;
     private final List<ReadStaleness> staleness;
 
     public RunSection(Run run, OperationGroups kinds, List<ReadStaleness> staleness) {
         this.run = run;
-        this.kinds = kinds;
+
         this.staleness = staleness;
+        traffic = Traffic.of(kinds, run.faults(), run.startNanos(), run.servedUntilNanos());
+        overview = new RunOverview(run.anchor(), run.info(), run.judgement(), ModeFigures.of(traffic, staleness));
     }
 
-    /** The whole section; {@code verdict} stands below its heading. */
-    public Markup markup(Markup verdict) {
-        Traffic traffic = Traffic.of(kinds, run.faults(), run.startNanos(), run.servedUntilNanos());
+    public RunOverview overview() {
+        return overview;
+    }
+
+    /** For a page of this run only, whose top has the verdict and the comparison of read modes. */
+    public Markup alone() {
         return Markup.of(
-                """
-                <article class="run" id="{}" aria-labelledby="{}-heading">
-                <h2 id="{}-heading">{}</h2>
-                {}{}{}{}{}{}
-                </article>
-                """,
+                "<article class=\"run\" id=\"{}\"><h2>Scenario {}</h2>{}{}</article>\n",
                 run.anchor(),
-                run.anchor(),
-                run.anchor(),
-                Formats.visible(run.info().scenario(), 80),
-                Markup.when(
-                        !run.info().description().isEmpty(),
-                        Markup.of(
-                                "<p class=\"description\">{}</p>",
-                                Formats.visible(run.info().description(), 1000))),
-                verdict,
-                Markup.of("{}{}", new FindingsSection(run.judgement()).markup(), new WhySection(run).markup()),
-                charts(),
-                Markup.of(
-                        "{}{}{}{}",
-                        new ModesSection(run, traffic, staleness).markup(),
-                        new NumbersSection(traffic, SaturationNote.of(run.judgement())).markup(),
-                        new StalenessSection(staleness).markup(),
-                        new MeasuresSection(run.verdicts(), run.timing()).markup()),
-                Markup.of(
-                        "{}{}", new FaultsSection(run.faults(), run.judgement().heldUp()).markup(), facts()));
+                overview.name(),
+                description(),
+                body());
     }
 
-    /** The verdict in words, for a page on which it does not stand on top already. */
-    public Markup verdict() {
-        List<Markup> modes = new ArrayList<>();
-        for (ModeVerdict verdict : run.verdicts()) {
-            modes.add(Markup.of(
-                    "<li><code>{}</code> {}</li>", Formats.visible(verdict.mode(), 40), VerdictText.sentence(verdict)));
-        }
+    /** A section that can be opened. It starts open if the run found a violation or the testbed failed. */
+    public Markup inSuite() {
         String outcome = run.judgement().outcome();
         return Markup.of(
-                "<p class=\"badge badge-{}\"><span aria-hidden=\"true\">{}</span> {}</p>{}<ul class=\"sentences\">{}</ul>",
+                """
+                <article class="run" id="{}"><details class="scenario"{}>
+                <summary><h2>{}</h2> <span class="badge badge-{}"><span aria-hidden="true">{}</span> {}</span>{}</summary>
+                {}<ul class="sentences">{}</ul>{}{}</details></article>
+                """,
+                run.anchor(),
+                outcome.equals("violated") || outcome.equals("failed") ? " open" : "",
+                overview.name(),
                 outcome,
                 VerdictText.mark(outcome),
                 VerdictText.outcome(outcome),
+                description(),
                 Markup.when(
-                        !outcome.equals("expected"),
+                        !overview.isAsExpected(),
                         Markup.of("<p>{}</p>", Formats.visible(run.judgement().sentence(), 600))),
-                modes);
+                VerdictText.sentences(run.info(), run.judgement()),
+                new ModeComparison(List.of(overview)).markup(),
+                body());
+    }
+
+    private Markup description() {
+        String text = run.info().description();
+        return Markup.when(
+                !text.isEmpty(), Markup.of("<span class=\"description\">{}</span>", Formats.visible(text, 1000)));
+    }
+
+    /** The parts that have content, after links to them. */
+    private Markup body() {
+        Map<String, Markup> parts = new LinkedHashMap<>();
+        parts.put("Findings", new FindingsSection(run.judgement()).markup());
+        parts.put("Anomalies", new WhySection(run).markup());
+        parts.put("Charts", charts());
+        parts.put("Operations", new NumbersSection(traffic, SaturationNote.of(run.judgement())).markup());
+        parts.put("Staleness", new StalenessSection(staleness).markup());
+        parts.put("Measures", new MeasuresSection(run.verdicts(), run.timing()).markup());
+        parts.put("Faults", new FaultsSection(run.faults(), run.judgement().heldUp()).markup());
+        parts.put("Details", facts());
+        parts.values().removeIf(part -> part.html().isEmpty());
+        List<Markup> links = new ArrayList<>();
+        List<Markup> targets = new ArrayList<>();
+        parts.forEach((name, part) -> {
+            // An anchor has no underscore, so this is never the id of another scenario.
+            String id = run.anchor() + "_" + name.toLowerCase(Locale.ROOT);
+            links.add(Markup.of("<a href=\"#{}\">{}</a>", id, name));
+            targets.add(Markup.of("<div id=\"{}\">{}</div>", id, part));
+        });
+        return Markup.of("<nav class=\"parts\" aria-label=\"Parts of {}\">{}</nav>{}", overview.name(), links, targets);
     }
 
     private Markup charts() {
         if (run.history().size() == 0) {
-            return Markup.of("<p class=\"empty\">The history has no operation: there is nothing to chart.</p>");
+            return Markup.of("<p class=\"empty\">The history has no operations: there is nothing to chart.</p>");
         }
         return Markup.of("""
-                <section class="charts-section"><h3>What happened when</h3>
-                <p class="hint">Drag over a chart to zoom into a time, double-click to see all of it again. Click near a
-                point of the latencies to see that operation, its neighbours and what its node logged then. Shaded: a
-                fault was in force.</p>{}
+                <section class="charts-section"><h3>Charts</h3>
+                <p class="hint">Shaded: a fault was active. Hatched: warm-up and final reads. Drag to zoom in, double-click to
+                zoom out. Click a point in the latency chart to inspect that operation.</p>{}
                 <div class="charts" data-run="{}"></div></section>
                 """, SaturationNote.of(run.judgement()), run.anchor());
     }
@@ -92,19 +112,22 @@ public final class RunSection {
         RunInfo info = run.info();
         List<Markup> facts = new ArrayList<>();
         fact(facts, "started", Formats.date(info.started()));
-        fact(facts, "lasted", info.millis() == 0 ? "" : Formats.duration(info.millis() * 1_000_000));
+        fact(facts, "duration", info.millis() == 0 ? "" : Formats.duration(info.millis() * 1_000_000));
         fact(facts, "seed", info.seed());
-        fact(facts, "system", info.system());
+        fact(facts, "system under test", info.system());
         fact(facts, "workload", info.workload());
         fact(facts, "nodes", String.join(", ", info.nodes()));
-        fact(facts, "cluster used before by", String.join(", ", run.judgement().earlierScenarios()));
+        fact(
+                facts,
+                "earlier scenarios on this cluster",
+                String.join(", ", run.judgement().earlierScenarios()));
         fact(facts, "clients", info.clients() == 0 ? "" : Formats.count(info.clients()));
         fact(facts, "network", info.network());
         fact(facts, "operations", Formats.count(run.history().size()));
         fact(facts, "Minos", info.version());
         fact(facts, "Java", info.java());
         fact(facts, "command", info.command());
-        return Markup.of("<section class=\"facts\"><h3>The run</h3><dl>{}</dl></section>", facts);
+        return Markup.of("<section class=\"facts\"><h3>Run details</h3><dl>{}</dl></section>", facts);
     }
 
     private static void fact(List<Markup> facts, String name, String value) {

@@ -24,9 +24,27 @@ public final class SaturationNote {
             figures.add("scheduling delay " + Formats.duration(Math.round(load.schedulingDelayMillis() * 1e6)));
         }
         return Markup.of(
-                "<p class=\"warning\">The machine was saturated during {}{}. These latencies are the machine's, not the store's.</p>",
+                "<p class=\"warning\">The machine was saturated during {}{}. These latencies partly measure the machine.</p>",
                 run,
                 figures.isEmpty() ? "" : " (" + String.join(", ", figures) + ")");
+    }
+
+    /** For latencies that are merged from these runs. */
+    static Markup of(List<RunOverview> runs) {
+        if (runs.size() == 1) {
+            return of(runs.get(0).judgement());
+        }
+        List<String> saturated = runs.stream()
+                .filter(run -> run.judgement().saturation() != null)
+                .map(RunOverview::name)
+                .toList();
+        return Markup.when(
+                !saturated.isEmpty(),
+                Markup.of(
+                        "<p class=\"warning\">The machine was saturated during {} of {} scenarios ({}). These latencies partly measure the machine.</p>",
+                        saturated.size(),
+                        runs.size(),
+                        Formats.visible(String.join(", ", saturated), 200)));
     }
 
     static Markup of(VerdictFile judgement) {

@@ -46,14 +46,14 @@ public final class StalenessSection {
             return Markup.NONE;
         }
         return Markup.of("""
-                <section class="staleness"><h3>How stale reads were</h3>
+                <section class="staleness"><h3>Stale reads</h3>
                 <div class="scroll" tabindex="0" role="group" aria-label="Staleness by read mode"><table>
                 <thead><tr><th scope="col">mode</th><th scope="col" class="n">reads</th><th scope="col" class="n">stale</th>
-                <th scope="col" class="n">p99</th><th scope="col" class="n">worst</th><th scope="col" class="n">versions missed</th>
+                <th scope="col" class="n">p99 age (all reads)</th><th scope="col" class="n">max age</th><th scope="col" class="n">max versions missed</th>
                 <th scope="col">stale reads by age</th><th scope="col">by versions missed</th></tr></thead>
                 <tbody>{}</tbody></table></div>
-                <p class="hint">A read is stale when a newer value had certainly been written before it began; both
-                numbers are lower bounds.</p></section>
+                <p class="hint">A read is stale if a newer value had been acknowledged or read before it began. Its age is how long
+                that value had existed. Ages and versions are lower bounds.</p></section>
                 """, modes.stream().map(StalenessSection::row).toList());
     }
 

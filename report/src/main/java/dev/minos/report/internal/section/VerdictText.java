@@ -1,9 +1,13 @@
 package dev.minos.report.internal.section;
 
+import dev.minos.report.internal.data.ModeFinding;
 import dev.minos.report.internal.data.ModeVerdict;
 import dev.minos.report.internal.data.ModeVerdict.StaleReads;
 import dev.minos.report.internal.data.RunInfo;
+import dev.minos.report.internal.data.VerdictFile;
 import dev.minos.report.internal.html.Formats;
+import dev.minos.report.internal.html.Markup;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -12,16 +16,40 @@ import java.util.stream.Collectors;
 public final class VerdictText {
     private VerdictText() {}
 
-    /** What was found of one mode in one run. */
-    static String sentence(ModeVerdict mode) {
+    /** A list item for each mode of a run. */
+    public static List<Markup> sentences(RunInfo info, VerdictFile run) {
+        return run.modesInOrderOf(info).stream()
+                .map(mode -> Markup.of(
+                        "<li><code>{}</code>: {}</li>",
+                        Formats.visible(mode.mode(), 40),
+                        sentence(mode, ModeFinding.of(mode, run))))
+                .toList();
+    }
+
+    /** The mark and label of a finding, in its colour. */
+    public static Markup finding(ModeFinding finding) {
+        return Markup.of(
+                "<b class=\"finding {}\">{} {}</b>",
+                finding.status().style(),
+                finding.status().mark(),
+                finding.label());
+    }
+
+    private static String sentence(ModeVerdict mode, ModeFinding finding) {
         String found = switch (mode.verdict()) {
             case "linearizable" -> linearizable(mode);
-            case "kept" -> kept(mode);
-            case "violated" -> mode.isOfItsOwn() ? broken(mode) : violated(mode);
+            case "kept" ->
+                "the guarantee holds for all " + Formats.count(mode.operations(), "operation") + promise(mode);
+            case "violated" -> violated(mode, finding);
             default ->
-                "could not be decided" + (mode.reason() == null ? "." : ": " + Formats.visible(mode.reason(), 300));
+                "unknown"
+                        + (mode.reason() == null
+                                ? "."
+                                : ". Reason: " + Formats.visible(mode.reason(), 300)
+                                        + (mode.reason().endsWith(".") ? "" : "."));
         };
         return found
+                + (finding.status() == ModeFinding.Status.NOT_SEEN ? " The expected violation was not seen." : "")
                 + (mode.anomalyNames().isEmpty() ? "" : " Anomalies: " + anomalies(mode) + ".")
                 + details(mode)
                 + stale(mode);
@@ -51,35 +79,23 @@ public final class VerdictText {
     }
 
     private static String linearizable(ModeVerdict mode) {
-        String found = mode.operations() == 0
-                ? "had no operation to judge."
-                : "was linearizable: one order explains all " + Formats.count(mode.operations(), "operation")
-                        + (mode.keys() == 0 ? "" : " on " + Formats.count(mode.keys(), "key")) + ".";
-        return mode.met() ? found : found + " The scenario was meant to show a violation, and did not.";
-    }
-
-    private static String kept(ModeVerdict mode) {
-        return "kept its promise in all " + Formats.count(mode.operations(), "operation") + promise(mode);
-    }
-
-    private static String broken(ModeVerdict mode) {
-        return "broke its promise" + stance(mode) + promise(mode);
+        return mode.operations() == 0
+                ? "no operations to check."
+                : "linearizable (" + Formats.count(mode.operations(), "operation")
+                        + (mode.keys() == 0 ? "" : " on " + Formats.count(mode.keys(), "key")) + ").";
     }
 
     private static String promise(ModeVerdict mode) {
-        return mode.promise().isEmpty() ? "." : ": " + Formats.visible(mode.promise(), 200) + ".";
+        return mode.promise().isEmpty() ? "." : " (" + Formats.visible(mode.promise(), 200) + ").";
     }
 
-    private static String violated(ModeVerdict mode) {
+    private static String violated(ModeVerdict mode, ModeFinding finding) {
+        String found = finding.label() + " (" + finding.status().note() + "). ";
+        if (mode.isOfItsOwn()) {
+            return found + "The guarantee does not hold" + promise(mode);
+        }
         long keys = mode.violatedKeys();
-        return "was not linearizable" + stance(mode)
-                + (keys == 0 ? "." : keys == 1 ? " (on one key)." : " (on " + Formats.count(keys) + " keys).");
-    }
-
-    private static String stance(ModeVerdict mode) {
-        return !mode.met()
-                ? ", which this scenario forbids"
-                : mode.expectation().equals("violation") ? ", as this scenario is meant to show" : "";
+        return found + "Not linearizable" + (keys == 0 ? "." : " on " + Formats.count(keys, "key") + ".");
     }
 
     private static String stale(ModeVerdict mode) {
@@ -88,11 +104,11 @@ public final class VerdictText {
             return "";
         }
         if (stale.stale() == 0) {
-            return " None of its " + Formats.count(stale.reads(), "read") + " was stale.";
+            return " None of " + Formats.count(stale.reads(), "read") + " was stale.";
         }
         return String.format(
                 Locale.ROOT,
-                " %s of its %s %s stale, by up to %s or %s.",
+                " %s of %s %s stale, by up to %s and %s.",
                 Formats.count(stale.stale()),
                 Formats.count(stale.reads(), "read"),
                 stale.stale() == 1 ? "was" : "were",
@@ -100,7 +116,7 @@ public final class VerdictText {
                 Formats.count(stale.maxVersions(), "version"));
     }
 
-    static String lost(long writes) {
+    public static String lost(long writes) {
         return Formats.count(writes, "acknowledged write") + " lost";
     }
 
@@ -125,9 +141,16 @@ public final class VerdictText {
 
     /** The worst of several outcomes. */
     public static String worst(List<String> outcomes) {
-        return List.of("violated", "failed", "unknown").stream()
-                .filter(outcomes::contains)
-                .findFirst()
-                .orElse("expected");
+        return outcomes.stream().min(Comparator.comparingInt(VerdictText::rank)).orElse("expected");
+    }
+
+    /** 0 for the worst outcome. */
+    public static int rank(String outcome) {
+        return switch (outcome) {
+            case "violated" -> 0;
+            case "failed" -> 1;
+            case "expected" -> 3;
+            default -> 2;
+        };
     }
 }

@@ -1,6 +1,7 @@
 package dev.minos.report.internal.server;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.minos.report.internal.data.ModeFinding;
 import dev.minos.report.internal.data.ModeVerdict;
 import dev.minos.report.internal.data.RunDirectories;
 import dev.minos.report.internal.data.RunFiles;
@@ -37,7 +38,7 @@ public final class RunsIndex {
             String system,
             String started,
             String outcome,
-            List<ModeVerdict> modes,
+            List<Mode> modes,
             double answersPerSecond,
             double silenceMillis) {
         boolean matches(Filter filter) {
@@ -48,6 +49,9 @@ public final class RunsIndex {
                     && all.contains(filter.words().toLowerCase(Locale.ROOT));
         }
     }
+
+    /** One read mode of a run. */
+    public record Mode(ModeVerdict verdict, ModeFinding finding) {}
 
     /** What of it to show; an empty field lets everything through. */
     public record Filter(String scenario, String system, String verdict, String words) {}
@@ -94,7 +98,9 @@ public final class RunsIndex {
                     info.system(),
                     info.started(),
                     judgement.outcome(),
-                    judgement.modesInOrderOf(info),
+                    judgement.modesInOrderOf(info).stream()
+                            .map(mode -> new Mode(mode, ModeFinding.of(mode, judgement)))
+                            .toList(),
                     summary.path("answersPerSecond").asDouble(-1),
                     summary.path("longestWriteSilenceMillis").asDouble(-1));
         } catch (IOException e) {

@@ -1,6 +1,6 @@
 package dev.minos.report.internal.server;
 
-import dev.minos.report.internal.data.ModeVerdict;
+import dev.minos.report.internal.data.ModeFinding;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
@@ -39,12 +39,12 @@ public final class RunsPage {
                 <main><h1>{}</h1>{}{}
                 <div class="scroll" tabindex="0" role="group" aria-label="Runs"><table id="runs">
                 <thead><tr><th scope="col">started</th><th scope="col">scenario</th><th scope="col">outcome</th>
-                <th scope="col">read modes</th><th scope="col" class="n">answers a second</th>
-                <th scope="col" class="n">longest write silence</th><th scope="col">files</th><th scope="col"></th></tr></thead>
+                <th scope="col">read modes</th><th scope="col" class="n">throughput (ops/s)</th>
+                <th scope="col" class="n">longest write outage</th><th scope="col">files</th><th scope="col"></th></tr></thead>
                 <tbody>{}</tbody></table></div>{}</main>
                 """,
                 all.isEmpty()
-                        ? "There is no run yet."
+                        ? "No runs yet."
                         : Formats.count(found.size()) + " of " + Formats.count(all.size(), "run"),
                 form(),
                 trends(found),
@@ -94,7 +94,7 @@ public final class RunsPage {
                 <td><a href="/run/{}/">files</a></td>
                 <td class="nowrap"><details><summary>delete</summary><form method="post" action="/delete">
                 <input type="hidden" name="token" value="{}"><input type="hidden" name="run" value="{}">
-                <button>Delete it for good</button></form></details></td></tr>
+                <button>Delete permanently</button></form></details></td></tr>
                 """,
                 Formats.date(entry.started()),
                 path,
@@ -110,14 +110,15 @@ public final class RunsPage {
                 entry.path());
     }
 
-    private static Markup mode(ModeVerdict mode) {
-        String mark = mode.good() ? "✓" : mode.violated() ? "✗" : "?";
+    private static Markup mode(RunsIndex.Mode mode) {
+        ModeFinding.Status status = mode.finding().status();
+        String anomalies = VerdictText.anomalies(mode.verdict());
         return Markup.of(
-                "<span class=\"mode cell-{}\">{} {}{}</span> ",
-                mode.verdict(),
-                mark,
-                Formats.visible(mode.mode(), 30),
-                Markup.when(!mode.anomalyNames().isEmpty(), Markup.of(" ({})", VerdictText.anomalies(mode))));
+                "<span class=\"mode\" title=\"{}\">{}: {}{}</span> ",
+                status.note(),
+                Formats.visible(mode.verdict().mode(), 30),
+                VerdictText.finding(mode.finding()),
+                anomalies.isEmpty() || status.isTolerated() ? "" : " (" + anomalies + ")");
     }
 
     /** Each segment of a path of a run as it stands in an address. */
@@ -136,13 +137,13 @@ public final class RunsPage {
         boolean one = known.stream().map(RunsIndex.Entry::name).distinct().count() == 1;
         if (!one || known.size() < 2) {
             return Markup.of(
-                    "<p class=\"hint\">Choose a scenario with two runs or more to see how its throughput and recovery went.</p>");
+                    "<p class=\"hint\">Select a scenario with at least two runs to see trends in throughput and write outages.</p>");
         }
         Collections.reverse(known);
         return Markup.of(
                 "<div class=\"trends\">{}{}</div>",
-                trend("Answers a second, run by run", known, RunsIndex.Entry::answersPerSecond),
-                trend("Longest time without an answered write (s)", known, e -> Math.max(0, e.silenceMillis()) / 1000));
+                trend("Throughput by run (ops/s)", known, RunsIndex.Entry::answersPerSecond),
+                trend("Longest write outage by run (s)", known, e -> Math.max(0, e.silenceMillis()) / 1000));
     }
 
     private static Markup trend(String title, List<RunsIndex.Entry> runs, ToDoubleFunction<RunsIndex.Entry> value) {

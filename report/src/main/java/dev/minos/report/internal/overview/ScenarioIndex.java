@@ -1,0 +1,84 @@
+package dev.minos.report.internal.overview;
+
+import dev.minos.report.internal.data.ModeFinding;
+import dev.minos.report.internal.data.ModeVerdict;
+import dev.minos.report.internal.data.VerdictFile;
+import dev.minos.report.internal.html.Formats;
+import dev.minos.report.internal.html.Markup;
+import dev.minos.report.internal.section.RunOverview;
+import dev.minos.report.internal.section.VerdictText;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** The ways into the scenarios of a suite: the navigation bar, and the matrix of scenario × read mode. */
+public record ScenarioIndex(List<RunOverview> runs) {
+    public ScenarioIndex {
+        runs = List.copyOf(runs);
+    }
+
+    public Markup navigation(TopCounterexample top) {
+        List<Markup> links = runs.stream()
+                .map(run -> Markup.of(
+                        "<a href=\"#{}\">{}{}</a>",
+                        run.anchor(),
+                        run.isAsExpected()
+                                ? ""
+                                : VerdictText.mark(run.judgement().outcome()) + " ",
+                        run.name()))
+                .toList();
+        return Markup.of(
+                "<nav class=\"pages\" aria-label=\"Sections\"><a href=\"#verdict\">Overview</a>{}<a href=\"#matrix\">Scenarios:</a>{}</nav>",
+                Markup.when(top.exists(), Markup.of("<a href=\"#top_counterexample\">Counterexample</a>")),
+                links);
+    }
+
+    public Markup matrix() {
+        List<String> modes = RunOverview.modes(runs);
+        return Markup.of(
+                """
+                <section id="matrix" aria-labelledby="matrix-heading">
+                <h2 id="matrix-heading">Scenarios</h2>
+                <div class="scroll" tabindex="0" role="group" aria-labelledby="matrix-heading"><table class="matrix">
+                <thead><tr><th scope="col">scenario</th>{}<th scope="col">outcome</th></tr></thead>
+                <tbody>{}</tbody></table></div>
+                </section>
+                """,
+                modes.stream()
+                        .map(mode -> Markup.of("<th scope=\"col\"><code>{}</code></th>", Formats.visible(mode, 40)))
+                        .toList(),
+                runs.stream().map(run -> row(run, modes)).toList());
+    }
+
+    private static Markup row(RunOverview run, List<String> modes) {
+        String outcome = run.judgement().outcome();
+        long lost = run.judgement().lostWrites();
+        return Markup.of(
+                "<tr><th scope=\"row\"><a href=\"#{}\">{}</a></th>{}<td class=\"outcome nowrap outcome-{}\">{} {}{}</td></tr>",
+                run.anchor(),
+                run.name(),
+                modes.stream()
+                        .map(mode -> cell(run.judgement().mode(mode), run.judgement()))
+                        .toList(),
+                outcome,
+                VerdictText.mark(outcome),
+                VerdictText.outcome(outcome).toLowerCase(Locale.ROOT),
+                Markup.when(lost > 0, Markup.of("<br><b>{}</b>", VerdictText.lost(lost))));
+    }
+
+    private static Markup cell(@Nullable ModeVerdict mode, VerdictFile run) {
+        if (mode == null) {
+            return Markup.of("<td class=\"cell\"><small>not checked</small></td>");
+        }
+        ModeFinding finding = ModeFinding.of(mode, run);
+        String note = finding.status().note();
+        boolean named = finding.status() == ModeFinding.Status.UNEXPECTED || mode.isOfItsOwn();
+        String anomalies = VerdictText.anomalies(mode);
+        return Markup.of(
+                "<td class=\"cell\" title=\"{}\">{}{}{}</td>",
+                anomalies,
+                VerdictText.finding(finding),
+                note.isEmpty() ? "" : " (" + note + ")",
+                Markup.when(named && !anomalies.isEmpty(), Markup.of("<small>{}</small>", anomalies)));
+    }
+}

@@ -1,0 +1,112 @@
+package dev.minos.report.internal.overview;
+
+import dev.minos.report.internal.html.Formats;
+import dev.minos.report.internal.html.Markup;
+import dev.minos.report.internal.section.ModeComparison;
+import dev.minos.report.internal.section.RunOverview;
+import dev.minos.report.internal.section.VerdictText;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** The top of the page: the outcome, the system under test and the comparison of its read modes. */
+public final class Summary {
+    private static final int MAX_NAMED = 5;
+
+    private final List<RunOverview> runs;
+
+    /** @param runs at least one */
+    public Summary(List<RunOverview> runs) {
+        this.runs = List.copyOf(runs);
+    }
+
+    public String outcome() {
+        return VerdictText.worst(
+                runs.stream().map(run -> run.judgement().outcome()).toList());
+    }
+
+    public Markup markup() {
+        String outcome = outcome();
+        return Markup.of(
+                """
+                <section id="verdict" class="verdict verdict-{}" aria-labelledby="verdict-heading">
+                <p class="badge"><span aria-hidden="true">{}</span> {}</p>
+                <h1 id="verdict-heading">{}</h1>{}
+                <ul class="sentences">{}</ul>
+                </section>
+                {}{}
+                """,
+                outcome,
+                VerdictText.mark(outcome),
+                VerdictText.outcome(outcome),
+                losses().isEmpty() ? heading() : lossHeading(),
+                losses().isEmpty() ? Markup.NONE : Markup.of("<p>{}</p>", lossDetail()),
+                runs.size() == 1
+                        ? VerdictText.sentences(runs.get(0).info(), runs.get(0).judgement())
+                        : reasons(),
+                new SystemSection(runs).markup(),
+                comparison());
+    }
+
+    private Markup comparison() {
+        return Markup.when(
+                !RunOverview.modes(runs).isEmpty(),
+                Markup.of(
+                        "<section id=\"read_modes\"><h2>Read modes compared{}</h2>{}</section>",
+                        runs.size() == 1 ? "" : " across " + runs.size() + " scenarios",
+                        new ModeComparison(runs).markup()));
+    }
+
+    private List<RunOverview> losses() {
+        return runs.stream().filter(run -> run.judgement().lostWrites() > 0).toList();
+    }
+
+    private String lossHeading() {
+        long writes =
+                losses().stream().mapToLong(run -> run.judgement().lostWrites()).sum();
+        return VerdictText.lost(writes) + " in "
+                + Formats.list(losses().stream().map(RunOverview::name).toList()) + ".";
+    }
+
+    private String lossDetail() {
+        return runs.size() > 1
+                ? heading()
+                : Formats.visible(runs.get(0).judgement().lost().get(0).sentence(), 400);
+    }
+
+    private List<RunOverview> unmet() {
+        return runs.stream().filter(run -> !run.isAsExpected()).toList();
+    }
+
+    private String heading() {
+        if (runs.size() == 1) {
+            RunOverview only = runs.get(0);
+            String sentence = only.judgement().sentence();
+            if (only.isAsExpected() || sentence.isEmpty()) {
+                return only.name() + (only.isAsExpected() ? " ended" : " did not end") + " as expected.";
+            }
+            return Formats.visible(sentence, 400);
+        }
+        return unmet().isEmpty()
+                ? "All " + runs.size() + " scenarios ended as expected."
+                : unmet().size() + " of " + runs.size() + " scenarios did not end as expected.";
+    }
+
+    /** Why scenarios did not end as expected, the worst outcomes first. */
+    private List<Markup> reasons() {
+        List<Markup> reasons = new ArrayList<>();
+        unmet().stream()
+                .sorted(Comparator.comparingInt(
+                        run -> VerdictText.rank(run.judgement().outcome())))
+                .limit(MAX_NAMED)
+                .forEach(run -> reasons.add(Markup.of(
+                        "<li><a href=\"#{}\">{}</a>: {}</li>",
+                        run.anchor(),
+                        run.name(),
+                        Formats.visible(run.judgement().sentence(), 400))));
+        if (unmet().size() > MAX_NAMED) {
+            reasons.add(Markup.of("<li><a href=\"#matrix\">{} more</a></li>", unmet().size() - MAX_NAMED));
+        }
+        return reasons;
+    }
+}

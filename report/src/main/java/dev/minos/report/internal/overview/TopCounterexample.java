@@ -1,0 +1,65 @@
+package dev.minos.report.internal.overview;
+
+import dev.minos.report.internal.anomaly.WhySection;
+import dev.minos.report.internal.data.ModeFinding;
+import dev.minos.report.internal.data.ModeVerdict;
+import dev.minos.report.internal.data.Run;
+import dev.minos.report.internal.html.Formats;
+import dev.minos.report.internal.html.Markup;
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The most important counterexample of a suite. An unexpected violation comes before an expected one, and that before an
+ * allowed one; then lost writes first, then the stronger mode, then the earlier scenario. Runs are offered one at a time.
+ */
+public final class TopCounterexample {
+    private static final Comparator<Rank> ORDER = Comparator.comparing(Rank::status)
+            .thenComparing(rank -> rank.lostWrites() == 0)
+            .thenComparingInt(Rank::mode);
+
+    private @Nullable Rank best;
+    private Markup markup = Markup.NONE;
+
+    private record Rank(ModeFinding.Status status, long lostWrites, int mode) {}
+
+    public void offer(Run run) {
+        for (ModeVerdict mode : run.verdicts()) {
+            if (mode.violated() && !mode.violations().isEmpty()) {
+                ModeFinding.Status status =
+                        ModeFinding.of(mode, run.judgement()).status();
+                Rank rank = new Rank(
+                        status, run.judgement().lostWrites(), run.info().rank(mode.mode()));
+                if (best == null || ORDER.compare(rank, best) < 0) {
+                    best = rank;
+                    markup = section(run, mode, status);
+                }
+            }
+        }
+    }
+
+    boolean exists() {
+        return best != null;
+    }
+
+    /** Empty if no run has an anomaly. */
+    public Markup markup() {
+        return markup;
+    }
+
+    private static Markup section(Run run, ModeVerdict mode, ModeFinding.Status status) {
+        return Markup.of(
+                """
+                <section id="top_counterexample" class="{}" data-run="{}">
+                <h2>Counterexample: {} violation in <code>{}</code>{} (<a href="#{}_anomalies">{}</a>)</h2>{}</section>
+                """,
+                status.isTolerated() ? "benign" : "",
+                run.anchor(),
+                status.note(),
+                Formats.visible(mode.mode(), 40),
+                mode.isOfItsOwn() ? "" : " reads",
+                run.anchor(),
+                Formats.visible(run.info().scenario(), 60),
+                new WhySection(run).simplest(mode));
+    }
+}

@@ -1,0 +1,143 @@
+package dev.minos.report.internal.section;
+
+import dev.minos.report.internal.data.ModeFinding;
+import dev.minos.report.internal.data.OperationGroups;
+import dev.minos.report.internal.data.Tally;
+import dev.minos.report.internal.html.Formats;
+import dev.minos.report.internal.html.Markup;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The table that compares the read modes over one run or over all runs of a suite: consistency, latency, availability. */
+public final class ModeComparison {
+    private static final Comparator<ModeFinding> IMPORTANCE =
+            Comparator.comparing(ModeFinding::status).thenComparing(ModeFinding::label);
+
+    private final List<RunOverview> runs;
+
+    public ModeComparison(List<RunOverview> runs) {
+        this.runs = List.copyOf(runs);
+    }
+
+    /** Of all runs together. */
+    public ModeFigures figures(String mode) {
+        return ModeFigures.merge(runs.stream()
+                .flatMap(run -> Stream.ofNullable(run.figures().get(mode)))
+                .toList());
+    }
+
+    /** Empty if no mode has a verdict. */
+    public Markup markup() {
+        List<String> modes = RunOverview.modes(runs);
+        if (modes.isEmpty()) {
+            return Markup.NONE;
+        }
+        List<Markup> rows = new ArrayList<>();
+        modes.forEach(mode ->
+                rows.add(row(Markup.of("<code>{}</code>", Formats.visible(mode, 40)), observed(mode), figures(mode))));
+        ModeFigures writes = figures(OperationGroups.WRITE);
+        if (writes.all().invoked() > 0 && !modes.contains(OperationGroups.WRITE)) {
+            rows.add(row(Markup.of("writes"), Markup.of("–"), writes));
+        }
+        return Markup.of("""
+                <div class="scroll" tabindex="0" role="group" aria-label="Comparison of read modes"><table class="comparison">
+                <thead><tr><th scope="col">mode</th><th scope="col">guarantee observed</th>{}</tr></thead>
+                <tbody>{}</tbody></table></div>{}{}
+                """, headings(), rows, legend(modes), SaturationNote.of(runs));
+    }
+
+    private boolean measuresStaleness() {
+        return runs.stream().flatMap(run -> run.figures().values().stream()).anyMatch(one -> one.reads() > 0);
+    }
+
+    private List<Markup> headings() {
+        List<Markup> headings = new ArrayList<>();
+        if (measuresStaleness()) {
+            headings.add(Terms.STALE_READS);
+            headings.add(Terms.AGE);
+        }
+        headings.addAll(List.of(Terms.P50, Terms.P99, Terms.AVAILABILITY_DURING_FAULTS));
+        return headings;
+    }
+
+    private Markup legend(List<String> modes) {
+        boolean tolerated = runs.stream()
+                .flatMap(run -> modes.stream().flatMap(mode -> run.finding(mode).stream()))
+                .anyMatch(finding -> finding.status().isTolerated());
+        return Markup.of(
+                "<p class=\"note\">{}Availability is a share of requests, not of time.</p>",
+                tolerated ? "◇ marks a violation that the scenario expects or allows; it is not a failure. " : "");
+    }
+
+    /** The most important finding, then the others, each with the number of its scenarios. */
+    private Markup observed(String mode) {
+        Map<ModeFinding, List<String>> scenarios = new TreeMap<>(IMPORTANCE);
+        for (RunOverview run : runs) {
+            run.finding(mode)
+                    .ifPresent(finding -> scenarios
+                            .computeIfAbsent(finding, unused -> new ArrayList<>())
+                            .add(run.name()));
+        }
+        List<Markup> lines = new ArrayList<>();
+        scenarios.forEach((finding, names) -> {
+            String note = finding.status().note();
+            String where = (scope(names) + (note.isEmpty() ? "" : " (" + note + ")")).strip();
+            String title = Formats.visible(Formats.list(names), 400);
+            lines.add(
+                    lines.isEmpty()
+                            ? Markup.of("<span title=\"{}\">{} {}</span>", title, VerdictText.finding(finding), where)
+                            : Markup.of("<small title=\"{}\">{} {}</small>", title, finding.label(), where));
+        });
+        return Markup.of("{}", lines);
+    }
+
+    private String scope(List<String> names) {
+        if (runs.size() == 1) {
+            return "";
+        }
+        return names.size() == runs.size() ? "in all " + runs.size() : "in " + names.size() + " of " + runs.size();
+    }
+
+    private Markup row(Markup name, Markup observed, ModeFigures figures) {
+        List<Markup> cells = new ArrayList<>();
+        if (measuresStaleness()) {
+            cells.add(
+                    figures.reads() == 0
+                            ? cell("–", "")
+                            : cell(
+                                    Formats.percent(figures.stale(), figures.reads()),
+                                    share(figures.stale(), figures.reads())));
+            cells.add(
+                    figures.ageNanos().isEmpty()
+                            ? cell("–", "")
+                            : cell(
+                                    Formats.duration(figures.ageNanos(50)),
+                                    "max " + Formats.duration(figures.ageNanos(100))));
+        }
+        cells.add(latency(figures.all(), 50));
+        cells.add(latency(figures.all(), 99));
+        long invoked = figures.invokedDuringFaults();
+        long ok = figures.okDuringFaults();
+        cells.add(cell(Formats.percent(ok, invoked), invoked == 0 ? "" : share(ok, invoked)));
+        return Markup.of("<tr><th scope=\"row\">{}</th><td class=\"observed\">{}</td>{}</tr>", name, observed, cells);
+    }
+
+    private static String share(long part, long whole) {
+        return Formats.count(part) + " of " + Formats.count(whole);
+    }
+
+    private static Markup latency(Tally tally, double percentile) {
+        return cell(tally.ok() == 0 ? "–" : Formats.duration(tally.latencyNanos(percentile)), "");
+    }
+
+    private static Markup cell(String value, String detail) {
+        return Markup.of(
+                "<td class=\"n\">{}{}</td>",
+                value,
+                Markup.when(!detail.isEmpty(), Markup.of("<small>{}</small>", detail)));
+    }
+}

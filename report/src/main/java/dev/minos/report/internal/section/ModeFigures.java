@@ -1,0 +1,72 @@
+package dev.minos.report.internal.section;
+
+import dev.minos.checker.measure.ReadStaleness;
+import dev.minos.report.internal.data.Tally;
+import dev.minos.report.internal.data.Traffic;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * What one read mode, or the writes, cost in one run or in several. It keeps samples, so that the quantiles of several runs
+ * are those of all their operations.
+ *
+ * @param all the operations that started before the final reads
+ * @param calm those of them that started while no fault was active
+ * @param reads the reads whose staleness was measured, final reads included
+ * @param ageNanos of the stale reads with a known age, ascending
+ */
+public record ModeFigures(Tally all, Tally calm, long reads, long stale, List<Long> ageNanos) {
+    public ModeFigures {
+        ageNanos = ageNanos.stream().sorted().toList();
+    }
+
+    /** By the name of the mode, or {@link OperationGroups#WRITE}. */
+    static Map<String, ModeFigures> of(Traffic traffic, List<ReadStaleness> staleness) {
+        Map<String, ModeFigures> figures = new LinkedHashMap<>();
+        for (int kind = 0; kind < traffic.kinds().size(); kind++) {
+            String name = traffic.kinds().get(kind);
+            List<ReadStaleness> own =
+                    staleness.stream().filter(one -> name.equals(one.mode())).toList();
+            figures.put(
+                    name,
+                    new ModeFigures(
+                            traffic.whole(kind),
+                            traffic.withoutFaults(kind),
+                            own.stream().mapToLong(ReadStaleness::size).sum(),
+                            own.stream().mapToLong(ReadStaleness::stale).sum(),
+                            own.stream().flatMap(ModeFigures::ages).toList()));
+        }
+        return figures;
+    }
+
+    private static Stream<Long> ages(ReadStaleness reads) {
+        return IntStream.range(0, reads.size())
+                .filter(read -> reads.versionsMissed(read) > 0 && reads.staleNanos(read) >= 0)
+                .mapToObj(reads::staleNanos);
+    }
+
+    static ModeFigures merge(List<ModeFigures> parts) {
+        return new ModeFigures(
+                Tally.merge(parts.stream().map(ModeFigures::all).toList()),
+                Tally.merge(parts.stream().map(ModeFigures::calm).toList()),
+                parts.stream().mapToLong(ModeFigures::reads).sum(),
+                parts.stream().mapToLong(ModeFigures::stale).sum(),
+                parts.stream().flatMap(part -> part.ageNanos.stream()).toList());
+    }
+
+    public long invokedDuringFaults() {
+        return all.invoked() - calm.invoked();
+    }
+
+    public long okDuringFaults() {
+        return all.ok() - calm.ok();
+    }
+
+    /** By nearest rank; there must be an age. */
+    public long ageNanos(int percentile) {
+        return ageNanos.get((int) ((ageNanos.size() * (long) percentile + 99) / 100) - 1);
+    }
+}

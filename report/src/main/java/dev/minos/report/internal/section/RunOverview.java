@@ -1,0 +1,48 @@
+package dev.minos.report.internal.section;
+
+import dev.minos.report.internal.data.ModeFinding;
+import dev.minos.report.internal.data.ModeVerdict;
+import dev.minos.report.internal.data.RunInfo;
+import dev.minos.report.internal.data.VerdictFile;
+import dev.minos.report.internal.html.Formats;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What the top of a page needs of one run; it does not hold on to the history. */
+public record RunOverview(String anchor, RunInfo info, VerdictFile judgement, Map<String, ModeFigures> figures) {
+    public RunOverview {
+        figures = Map.copyOf(figures);
+    }
+
+    /** The modes that have a verdict in any of the runs, in the order in which the system declares them. */
+    public static List<String> modes(List<RunOverview> runs) {
+        return declaring(runs)
+                .ordered(runs.stream()
+                        .flatMap(run -> run.judgement.modes().stream())
+                        .map(ModeVerdict::mode)
+                        .toList());
+    }
+
+    /** The first run that declares read modes, or else the first; a skipped scenario declares none. */
+    public static RunInfo declaring(List<RunOverview> runs) {
+        return runs.stream()
+                .map(RunOverview::info)
+                .filter(info -> !info.readModes().isEmpty())
+                .findFirst()
+                .orElse(runs.get(0).info);
+    }
+
+    public String name() {
+        return Formats.visible(info.scenario(), 60);
+    }
+
+    public boolean isAsExpected() {
+        return judgement.outcome().equals("expected");
+    }
+
+    /** Empty if the mode was not checked in this run. */
+    public Optional<ModeFinding> finding(String mode) {
+        return Optional.ofNullable(judgement.mode(mode)).map(verdict -> ModeFinding.of(verdict, judgement));
+    }
+}

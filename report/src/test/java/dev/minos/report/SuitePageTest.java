@@ -1,0 +1,234 @@
+package dev.minos.report;
+
+import static dev.minos.report.RunFixture.MS;
+import static dev.minos.report.RunFixture.S;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.report.RunFixture.Op;
+import dev.minos.report.internal.html.Formats;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The top of a page: the system under test, the comparison of read modes and the most important counterexample. */
+class SuitePageTest {
+    private static final List<String> MODES = List.of("consistent", "default", "stale");
+    private static final long FAULT_FROM = 2 * S;
+    private static final long FAULT_TO = 5 * S;
+
+    @TempDir
+    Path directory;
+
+    /** A read as the test made it; {@code ageNanos} is -1 unless it is stale. */
+    private record Read(String mode, boolean ok, long nanos, boolean duringFault, boolean isFinal, long ageNanos) {}
+
+    /** Runs of very different sizes and speeds, so that an average of their quantiles would be far off. */
+    @Test
+    void theComparisonAgreesWithCountingAllReadsOfAllScenarios() throws IOException {
+        SplittableRandom random = new SplittableRandom(28);
+        List<Read> reads = new ArrayList<>();
+        reads.addAll(randomRun("fast", 1_500, MS / 2, random));
+        reads.addAll(randomRun("slow", 150, 40 * MS, random));
+        reads.addAll(randomRun("calm", 400, 3 * MS, random));
+
+        String table = part(page(directory), "<section id=\"read_modes\"", "</section>");
+
+        for (String mode : MODES) {
+            List<Read> own =
+                    reads.stream().filter(read -> read.mode.equals(mode)).toList();
+            List<Read> ok = own.stream().filter(Read::ok).toList();
+            long[] ages = ok.stream()
+                    .mapToLong(Read::ageNanos)
+                    .filter(age -> age >= 0)
+                    .sorted()
+                    .toArray();
+            long[] nanos = ok.stream()
+                    .filter(read -> !read.isFinal)
+                    .mapToLong(Read::nanos)
+                    .sorted()
+                    .toArray();
+            List<Read> faulty = own.stream().filter(Read::duringFault).toList();
+            long served = faulty.stream().filter(Read::ok).count();
+
+            List<String> cells = all("<td class=\"n\">(.*?)</td>", part(table, "<code>" + mode + "<", "</tr>"));
+            assertEquals(share(ages.length, ok.size()), cells.get(0), mode);
+            assertEquals(
+                    mode.equals("consistent")
+                            ? "–"
+                            : Formats.duration(rank(ages, 0.5)) + "<small>max " + Formats.duration(rank(ages, 1))
+                                    + "</small>",
+                    cells.get(1),
+                    mode);
+            assertLatency(rank(nanos, 0.5), cells.get(2));
+            assertLatency(rank(nanos, 0.99), cells.get(3));
+            assertEquals(share(served, faulty.size()), cells.get(4), mode);
+        }
+    }
+
+    /** One key is written twice at the start; each read then returns the new value, the old one, or fails. */
+    private List<Read> randomRun(String name, int count, long typicalNanos, SplittableRandom random) {
+        boolean hasFault = !name.equals("calm");
+        long stopped = 7 * S;
+        long overwritten = 30 * MS;
+        RunFixture fixture = new RunFixture(directory.resolve(name), name).verdict("expected", "");
+        fixture.run.put("ended", stopped);
+        MODES.forEach(mode -> fixture.mode(mode, "linearizable", "any", true));
+        fixture.op(new Op(0, "write", "k", "old", null, "n1", 0, 10 * MS, "ok"));
+        fixture.op(new Op(0, "write", "k", "new", null, "n1", 20 * MS, overwritten, "ok"));
+        if (hasFault) {
+            fixture.fault(1, "isolate n3", "", FAULT_FROM, 4 * S).fault(2, "pause n1", "", 3 * S, FAULT_TO);
+        }
+        List<Read> reads = new ArrayList<>();
+        for (int process = 1; process <= count; process++) {
+            String mode = MODES.get(random.nextInt(MODES.size()));
+            long at = random.nextLong(40 * MS, 8 * S);
+            long nanos = random.nextLong(typicalNanos / 2, 4 * typicalNanos) + (at > stopped ? S : 0);
+            boolean ok = random.nextInt(5) > 0;
+            boolean stale = !mode.equals("consistent") && random.nextInt(4) == 0;
+            fixture.op(new Op(
+                    process, "read", "k", stale ? "old" : "new", mode, "n1", at, at + nanos, ok ? "ok" : "fail"));
+            boolean duringFault = hasFault && FAULT_FROM <= at && at < FAULT_TO;
+            reads.add(new Read(mode, ok, nanos, duringFault, at > stopped, stale ? at - overwritten : -1));
+        }
+        fixture.write();
+        return reads;
+    }
+
+    private static long rank(long[] ascending, double quantile) {
+        return ascending[(int) Math.ceil(quantile * ascending.length) - 1];
+    }
+
+    private static String share(long part, long whole) {
+        return Formats.percent(part, whole) + "<small>" + Formats.count(part) + " of " + Formats.count(whole)
+                + "</small>";
+    }
+
+    /** The page's histograms round up by less than 1 %. */
+    private static void assertLatency(long nanos, String shown) {
+        List<String> allowed = LongStream.rangeClosed(999, 1_010)
+                .mapToObj(perMille -> Formats.duration(nanos * perMille / 1_000))
+                .toList();
+        assertTrue(allowed.contains(shown), shown + " for " + nanos + " ns");
+    }
+
+    @Test
+    void anUnexpectedViolationIsShownFirstAndItsScenarioIsOpen() throws IOException {
+        String page = page(Fixtures.suite(directory));
+
+        String observed = part(part(page, "<section id=\"read_modes\"", "</section>"), "<code>default<", "</td>");
+        assertEquals(
+                "✗ stale reads in 1 of 4 (unexpected) stale reads in 1 of 4 (expected) linearizable in 2 of 4",
+                text(observed.substring(observed.indexOf("<td"))));
+        String top = part(page, "<section id=\"top_counterexample\"", "</section>");
+        assertTrue(
+                text(top).startsWith("Counterexample: unexpected violation in default reads ( paused-leader )"), top);
+        assertEquals(List.of("paused-leader"), all("id=\"([^\"]*)\"><details class=\"scenario\" open>", page));
+        List<String> ids = all(" id=\"([^\"]*)\"", page);
+        assertEquals(ids.size(), Set.copyOf(ids).size(), ids::toString);
+        assertTrue(ids.containsAll(all("href=\"#([^\"]*)\"", page)), "a link leads nowhere");
+    }
+
+    @Test
+    void expectedAndAllowedViolationsDoNotLookLikeFailures() throws IOException {
+        Fixtures.ok(directory.resolve("healthy"));
+        Fixtures.violated(directory.resolve("isolated-leader"));
+
+        String page = page(directory);
+
+        assertFalse(page.contains("✗") || page.contains("unmet"), page);
+        assertTrue(page.contains("◇ stale reads</b> (expected)") && page.contains("◇ stale reads</b> (allowed)"), page);
+        assertTrue(page.contains("<section id=\"top_counterexample\" class=\"benign\""), page);
+    }
+
+    @Test
+    void lostWritesAreAFailureEvenInAModeThatMayBeViolated() throws IOException {
+        RunFixture fixture = new RunFixture(directory, "lossy").verdict("violated", "");
+        fixture.mode("stale", "violated", "any", true);
+        fixture.verdict
+                .withObject("/lostWrites")
+                .putArray("keys")
+                .addObject()
+                .putArray("operations")
+                .add(0);
+
+        assertTrue(page(fixture.write()).contains("<b class=\"finding unmet\">✗ lost writes</b>"));
+    }
+
+    @Test
+    void theComparisonNamesTheScenariosOfASaturatedMachine() throws IOException {
+        Fixtures.ok(directory.resolve("healthy"));
+        Fixtures.bank(directory.resolve("bank"));
+
+        String comparison = part(page(directory), "<section id=\"read_modes\"", "</section>");
+
+        assertTrue(comparison.contains("saturated during 1 of 2 scenarios (bank)"), comparison);
+    }
+
+    @Test
+    void modesAreExplainedByTheirDeclarationOrInAnOldRunByTheirStandardName() throws IOException {
+        String old = text(part(page(Fixtures.ok(directory.resolve("old"))), "<section class=\"system\"", "</section>"));
+        assertTrue(old.startsWith("System under test: minos") && old.contains("5 nodes"), old);
+        assertTrue(old.contains("default The leader responds from its own state") && !old.contains("Claim"), old);
+
+        RunFixture fixture = new RunFixture(directory.resolve("new"), "new").verdict("expected", "");
+        fixture.run
+                .put("system", "other")
+                .withArray("readModes")
+                .addObject()
+                .put("name", "default")
+                .put("role", "node-local")
+                .put("guarantee", "eventual");
+        fixture.mode("default", "linearizable", "any", true);
+        assertEquals(
+                "System under test: other , 5 nodes default Any node responds from its own replica, which may lag."
+                        + " Claimed guarantee: eventual.",
+                text(part(page(fixture.write()), "<section class=\"system\"", "</section>")));
+    }
+
+    @Test
+    void chartsKnowTheWarmUpAndTheFinalReads() throws IOException {
+        RunFixture fixture = new RunFixture(directory, "phases");
+        fixture.run.put("begun", S).put("ended", 6 * S);
+        fixture.op(new Op(0, "read", "k", null, "m", "n1", 1_100 * MS, 2 * S, "ok"));
+        fixture.op(new Op(0, "read", "k", null, "m", "n1", 6_500 * MS, 7 * S, "ok"))
+                .write();
+        String finalReads = "[6.0,7.0,\"final reads\"]]";
+        assertTrue(Files.readString(ReportPage.write(directory)).contains("\"phases\":[" + finalReads));
+
+        Files.writeString(directory.resolve("scenario.yaml"), "name: phases\nwarm-up: 1500ms\n");
+        assertTrue(Files.readString(ReportPage.write(directory))
+                .contains("\"phases\":[[1.1,2.5,\"warm-up\"]," + finalReads));
+    }
+
+    private static String page(Path run) throws IOException {
+        return part(Files.readString(ReportPage.write(run)), "<body>", "</main>");
+    }
+
+    private static String part(String html, String from, String to) {
+        int start = html.indexOf(from);
+        assertTrue(start >= 0, () -> from + " is not in " + html);
+        return html.substring(start, html.indexOf(to, start));
+    }
+
+    private static String text(String html) {
+        return html.replaceAll("<[^>]*>", " ").replaceAll("\\s+", " ").strip();
+    }
+
+    private static List<String> all(String regex, String html) {
+        return Pattern.compile(regex)
+                .matcher(html)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+}
