@@ -87,7 +87,7 @@ public final class ReportPage {
                 {}<main>{}{}{}</main>
                 <footer><p>This page is computed from the files of the run: <code>history.jsonl</code>,
                 <code>faults.jsonl</code>, <code>status.jsonl</code>, <code>links.jsonl</code>, <code>verdict.json</code>, <code>nodes/</code>.
-                <code>minos check</code> checks the history again; <code>minos replay</code> repeats the faults.</p></footer>
+                Use <code>minos check</code> to check the history again and <code>minos replay</code> to repeat the faults.</p></footer>
                 """,
                 Formats.visible(name, 80),
                 meta(first),

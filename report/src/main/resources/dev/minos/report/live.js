@@ -176,7 +176,7 @@
         padding: [8, 12, 0, 0],
         scales: { x: { time: false }, y: log ? { distr: 3 } : { range: (_, min, max) => [0, Math.max(1, max * 1.05)] } },
         axes: [
-          { ...common, grid: { show: false }, size: 28, values: (_, splits) => splits.map(s => +s.toFixed(1) + " s") },
+          { ...common, grid: { show: false }, size: 28, values: (_, splits) => splits.map(s => +s.toFixed(2) + " s") },
           { ...common, ...(log ? { filter: decades } : {}), grid: { stroke: () => style("--line"), width: 1, ...(log ? { filter: decades } : {}) }, ticks: { show: false }, size: 62, values: (_, splits) => splits.map(s => (s == null ? "" : log ? millis(s).replace(/\.0 /, " ") : s.toLocaleString("en"))) },
         ],
         series: [{}, ...names.map((_, k) => ({ stroke: () => kindColour(k), width: 1.5, points: { show: false }, spanGaps: true }))],
