@@ -23,7 +23,7 @@ const minos = (() => {
   const kindHue = kind => `hsl(${Math.round((kind * 137.5) % 360)} 60% 50%)`;
   const kindColour = kind => (kind < PALETTE ? style(kindVariable(kind)) : kindHue(kind));
   const kindCss = kind => (kind < PALETTE ? `var(${kindVariable(kind)})` : kindHue(kind));
-  const kindLabel = name => (name === "write" ? "writes" : name === "read" ? "reads" : name + " reads");
+  const kindLabel = name => (name === "write" ? "writes" : name === "read" ? "reads" : name + (name === "stale" ? "-mode reads" : " reads"));
 
   function figures(value) {
     if (value == null) return "–";

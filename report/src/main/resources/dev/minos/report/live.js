@@ -46,8 +46,9 @@
   function finding(v) {
     const shown = (look, text) => element("b", { class: "finding " + look }, text);
     if (v.verdict === "violated") return v.met ? shown("tolerated", "◇ violated (" + (v.expectation === "violation" ? "expected" : "allowed") + ")") : shown("unmet", "✗ violated (unexpected)");
-    if (v.verdict === "linearizable" || v.verdict === "kept") return shown("holds", v.verdict === "kept" ? "✓ holds" : "✓ linearizable");
-    return shown("undecided", "? " + v.verdict);
+    if (v.verdict !== "linearizable" && v.verdict !== "kept") return shown("undecided", "? " + v.verdict);
+    const label = v.verdict === "kept" ? "holds" : v.verdict;
+    return v.met ? shown("holds", "✓ " + label) : shown("unmet", "✗ " + label + " (expected violation not seen)");
   }
 
   function verdicts(state) {

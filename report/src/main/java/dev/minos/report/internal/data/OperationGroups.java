@@ -82,7 +82,9 @@ public final class OperationGroups {
         if (name.equals(WRITE) || name.equals(READ)) {
             return name + "s";
         }
-        return name + (functions.equals(Set.of(Operation.READ)) ? " reads" : " operations");
+        // "stale reads" is a verdict.
+        String mode = name.equals("stale") ? "stale-mode" : name;
+        return mode + (functions.equals(Set.of(Operation.READ)) ? " reads" : " operations");
     }
 
     public List<String> names() {
