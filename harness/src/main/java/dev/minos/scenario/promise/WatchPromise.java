@@ -181,7 +181,8 @@ public final class WatchPromise {
                 || watchers.values().stream().anyMatch(this::isInvented)
                 || watchers.values().stream().anyMatch(this::isContradicted)
                 || areWritesContradicted()
-                || watchers.values().stream().anyMatch(this::hasMissed);
+                || watchers.values().stream().anyMatch(this::hasMissed)
+                || watchers.values().stream().anyMatch(this::isDeletedTwice);
     }
 
     private boolean isOutOfOrder(Watcher watcher) {
@@ -205,18 +206,25 @@ public final class WatchPromise {
         return false;
     }
 
-    private boolean isInvented(Watcher watcher) {
+    /** Checked last: a lost put between two deletes is the likelier cause, and has the better name. */
+    private boolean isDeletedTwice(Watcher watcher) {
         Map<String, Told> last = new HashMap<>();
         for (Told told : watcher.told) {
             Told before = last.put(told.key(), told);
             if (before != null && before.kind().equals(DELETED) && told.kind().equals(DELETED)) {
                 convict(
-                        "duplicate-event",
+                        "phantom-event",
                         who(told) + " received the " + told.text() + " at version " + told.version()
-                                + ", but the key had been absent since version " + before.version(),
+                                + ", but no put since the delete at version " + before.version(),
                         Findings.roles(before.by(), "received the delete", told.by(), "received another delete"));
                 return true;
             }
+        }
+        return false;
+    }
+
+    private boolean isInvented(Watcher watcher) {
+        for (Told told : watcher.told) {
             if (told.kind().equals(PUT)) {
                 Operation writer = writersByValue.get(String.valueOf(told.value()));
                 if (writer == null || !told.key().equals(writer.key())) {
@@ -281,7 +289,7 @@ public final class WatchPromise {
                 roles.put(first.source(), "received it at version " + version);
                 roles.put(told.by(), "received it at version " + told.version());
                 convict(
-                        "duplicate-event",
+                        "phantom-event",
                         who(told) + " received the " + told.text() + " at version " + told.version()
                                 + ", and it was also delivered at version " + version + ": one write was applied twice",
                         roles);
