@@ -10,9 +10,12 @@ public final class VerdictText {
 
     /** Such as {@code linearizable}, {@code holds} or {@code stale reads (allowed)}. */
     public static String of(ModeResult mode, LostWrites lost) {
-        return mode.verdict() == ModeResult.Word.VIOLATED
-                ? violation(mode, lost) + " (" + label(mode.expectation()) + ")"
-                : of(mode.verdict());
+        if (mode.verdict() != ModeResult.Word.VIOLATED) {
+            return of(mode.verdict());
+        }
+        // The expectation `any` does not allow lost writes.
+        boolean isUnlabelled = !lost.isEmpty() && mode.expectation() == Expectation.ANY;
+        return violation(mode, lost) + (isUnlabelled ? "" : " (" + label(mode.expectation()) + ")");
     }
 
     public static String of(ModeResult.Word verdict) {

@@ -6,6 +6,7 @@ import dev.minos.scenario.Expectation;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.ModeResult;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,5 +26,14 @@ class VerdictTextTest {
         ModeResult.StaleReads reads = new ModeResult.StaleReads(10, stale, 0, 0, 0, 0);
         ModeResult mode = new ModeResult("default", word, expected, size, null, List.of(), reads, null);
         assertEquals(text, VerdictText.of(mode, LostWrites.NONE));
+    }
+
+    @Test
+    void lostWritesAreNeverCalledAllowed() {
+        ModeResult.Size size = new ModeResult.Size(10, 1, 0, 0, "");
+        ModeResult mode =
+                new ModeResult("stale", ModeResult.Word.VIOLATED, Expectation.ANY, size, null, List.of(), null, null);
+        LostWrites lost = new LostWrites(List.of(new LostWrites.Key("k", List.of(1), "The write of k was lost.")));
+        assertEquals("lost writes", VerdictText.of(mode, lost));
     }
 }
