@@ -1,6 +1,7 @@
 package dev.minos.checker;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How to check.
@@ -11,20 +12,47 @@ import java.time.Duration;
  * @param timeout time for the whole check; keys not decided by then are unknown
  * @param memoryBytes what the search may use for its tables, all keys together
  * @param threads how many keys to decide at a time
+ * @param gracePeriod how long the check goes on once a key is violated; null to decide every key within the timeout
  */
 public record CheckOptions(
-        Model<?> model, Engine engine, FailedCas failedCas, Duration timeout, long memoryBytes, int threads) {
+        Model<?> model,
+        Engine engine,
+        FailedCas failedCas,
+        Duration timeout,
+        long memoryBytes,
+        int threads,
+        @Nullable Duration gracePeriod) {
     /** No check takes longer, and nanoseconds count no further than three times as far. */
     private static final Duration LONGEST = Duration.ofDays(36_500);
 
     public CheckOptions {
         timeout = timeout.compareTo(LONGEST) > 0 ? LONGEST : timeout;
         if (timeout.isNegative() || timeout.isZero()) {
-            throw new IllegalArgumentException("the timeout must be more than nothing, it is " + timeout);
+            throw new IllegalArgumentException("the timeout must be positive, but is " + timeout);
         }
         if (memoryBytes <= 0 || threads <= 0) {
-            throw new IllegalArgumentException("memory and threads must be more than nothing");
+            throw new IllegalArgumentException("memory and threads must be positive");
         }
+        if (gracePeriod != null && gracePeriod.isNegative()) {
+            throw new IllegalArgumentException("the grace period must not be negative, but is " + gracePeriod);
+        }
+        gracePeriod = gracePeriod != null && gracePeriod.compareTo(LONGEST) > 0 ? LONGEST : gracePeriod;
+    }
+
+    /** Options for an exhaustive check: a violated key does not shorten the time of the others. */
+    public CheckOptions(
+            Model<?> model, Engine engine, FailedCas failedCas, Duration timeout, long memoryBytes, int threads) {
+        this(model, engine, failedCas, timeout, memoryBytes, threads, null);
+    }
+
+    /**
+     * The same, but once a key is violated the other keys get only this much more time, and minimisation is cut short
+     * too. Keys that remain are unknown, with {@link Limit#GRACE_PERIOD}. Null, the default, checks exhaustively.
+     *
+     * @throws IllegalArgumentException if it is negative
+     */
+    public CheckOptions withGracePeriod(@Nullable Duration other) {
+        return new CheckOptions(model, engine, failedCas, timeout, memoryBytes, threads, other);
     }
 
     /** The kv model, the cheapest engine, one minute, half of the heap, all cores. */
@@ -41,17 +69,17 @@ public record CheckOptions(
 
     /** The same, for another model: one of {@link Models}, or your own. */
     public CheckOptions withModel(Model<?> other) {
-        return new CheckOptions(other, engine, failedCas, timeout, memoryBytes, threads);
+        return new CheckOptions(other, engine, failedCas, timeout, memoryBytes, threads, gracePeriod);
     }
 
     /** The same, decided by another engine. */
     public CheckOptions withEngine(Engine other) {
-        return new CheckOptions(model, other, failedCas, timeout, memoryBytes, threads);
+        return new CheckOptions(model, other, failedCas, timeout, memoryBytes, threads, gracePeriod);
     }
 
     /** The same, with another meaning of a cas that failed. */
     public CheckOptions withFailedCas(FailedCas other) {
-        return new CheckOptions(model, engine, other, timeout, memoryBytes, threads);
+        return new CheckOptions(model, engine, other, timeout, memoryBytes, threads, gracePeriod);
     }
 
     /**
@@ -60,7 +88,7 @@ public record CheckOptions(
      * @throws IllegalArgumentException if it is zero or negative
      */
     public CheckOptions withTimeout(Duration other) {
-        return new CheckOptions(model, engine, failedCas, other, memoryBytes, threads);
+        return new CheckOptions(model, engine, failedCas, other, memoryBytes, threads, gracePeriod);
     }
 
     /**
@@ -69,7 +97,7 @@ public record CheckOptions(
      * @throws IllegalArgumentException unless it is positive
      */
     public CheckOptions withMemoryBytes(long other) {
-        return new CheckOptions(model, engine, failedCas, timeout, other, threads);
+        return new CheckOptions(model, engine, failedCas, timeout, other, threads, gracePeriod);
     }
 
     /**
@@ -78,6 +106,6 @@ public record CheckOptions(
      * @throws IllegalArgumentException unless it is positive
      */
     public CheckOptions withThreads(int other) {
-        return new CheckOptions(model, engine, failedCas, timeout, memoryBytes, other);
+        return new CheckOptions(model, engine, failedCas, timeout, memoryBytes, other, gracePeriod);
     }
 }

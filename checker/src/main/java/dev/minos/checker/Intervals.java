@@ -3,6 +3,7 @@ package dev.minos.checker;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Builds a {@link KeyHistory} from operations with arbitrary, possibly equal, time stamps. Intervals are closed: at
@@ -94,32 +95,25 @@ public final class Intervals {
 
     /** Orders all events by stamp, invocations first, and numbers them. */
     private static int[] rank(Update[] ops, int[] invoked, int[] completed) {
-        List<Integer> events = new ArrayList<>();
-        for (int op = 0; op < ops.length; op++) {
-            events.add(op);
-            if (ops[op].required()) {
-                events.add(~op);
-            }
-        }
-        events.sort((a, b) -> {
-            int byStamp = Long.compare(stamp(ops, a), stamp(ops, b));
-            return byStamp != 0 ? byStamp : Boolean.compare(a < 0, b < 0);
-        });
+        int[] ends = IntStream.range(0, ops.length)
+                .filter(op -> ops[op].required())
+                .boxed()
+                .sorted((a, b) -> Long.compare(ops[a].completed(), ops[b].completed()))
+                .mapToInt(op -> op)
+                .toArray();
         Arrays.fill(completed, KeyHistory.NEVER);
-        int[] out = new int[events.size()];
+        int[] out = new int[ops.length + ends.length];
+        int begun = 0;
+        int ended = 0;
         for (int at = 0; at < out.length; at++) {
-            int event = events.get(at);
-            out[at] = event;
-            if (event >= 0) {
-                invoked[event] = at;
+            if (begun < ops.length && (ended == ends.length || ops[begun].invoked() <= ops[ends[ended]].completed())) {
+                invoked[begun] = at;
+                out[at] = begun++;
             } else {
-                completed[~event] = at;
+                completed[ends[ended]] = at;
+                out[at] = ~ends[ended++];
             }
         }
         return out;
-    }
-
-    private static long stamp(Update[] ops, int event) {
-        return event >= 0 ? ops[event].invoked() : ops[~event].completed();
     }
 }

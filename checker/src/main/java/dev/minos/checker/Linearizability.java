@@ -51,7 +51,9 @@ public final class Linearizability {
      */
     public static Verdict check(History history, CheckOptions options, IntConsumer keysDone) {
         long start = System.nanoTime();
-        CheckRun run = new CheckRun(options, start, keysDone);
+        // Comparing engines needs the result of every key.
+        boolean compares = options.engine() == Engine.KNOSSOS || options.engine() == Engine.ALL;
+        CheckRun run = new CheckRun(compares ? options.withGracePeriod(null) : options, start, keysDone);
         if (!Models.register(options.model()) && !SEARCHES.contains(options.engine())) {
             throw new IllegalArgumentException("the engine " + options.engine().label()
                     + " decides registers only, not " + options.model().name() + "; use search or auto");

@@ -34,7 +34,7 @@ final class CounterexampleProperties {
         KeyDecider decider = new KeyDecider(history, UNLIMITED);
         Finding finding = decider.decide(Engine.AUTO, KeyDecider.Effort.ALL).finding();
         if (finding.is(Finding.Answer.NO)) {
-            SubHistory minimal = decider.minimize(finding);
+            SubHistory minimal = decider.minimize(finding, 0);
             assertTrue(violated(minimal.history()), history::toString);
             for (int op = 0; op < minimal.whole().size; op++) {
                 if (minimal.kept(op)) {

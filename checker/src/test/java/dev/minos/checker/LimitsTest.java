@@ -55,7 +55,7 @@ final class LimitsTest {
         assertEquals(Answer.NO, finding.answer());
         long start = System.nanoTime();
         SearchBudget budget = SearchBudget.until(System::nanoTime, start + 2_000_000_000L, Long.MAX_VALUE);
-        SubHistory minimal = new KeyDecider(history, budget).minimize(finding);
+        SubHistory minimal = new KeyDecider(history, budget).minimize(finding, 0);
         assertEquals(Answer.NO, Zones.decide(minimal.history()).answer());
         assertTrue(System.nanoTime() - start < 20_000_000_000L, "a tenth of two seconds, on a slow machine");
     }
@@ -140,7 +140,7 @@ final class LimitsTest {
 
     /** What may go wrong within a key, with the reason that is given for it. */
     private static final List<String> REASONS =
-            List.of("the memory of the machine", "the stack", "the time given", "report this history");
+            List.of("the memory of the JVM", "stack overflowed", "the time limit", "report this history");
 
     private static final @Nullable Limit[] LIMITS = {Limit.MACHINE, Limit.STACK, Limit.TIME, null};
 
@@ -184,7 +184,7 @@ final class LimitsTest {
         Verdict.Unknown verdict = assertInstanceOf(Verdict.Unknown.class, Verdicts.of(results, 1));
         assertEquals(
                 "10 of 20 keys (10 of 20 operations) are decided and linearizable; key 1 is not, because the memory of"
-                        + " the machine was used up; more memory, or fewer threads, may help",
+                        + " the JVM was used up; more memory, or fewer threads, may help",
                 verdict.reason());
     }
 
@@ -194,8 +194,8 @@ final class LimitsTest {
                 0, KeyResult.Decision.UNKNOWN, 1, "none", 0, 0, "of a timeout", List::of, null, Limit.TIME);
         KeyResult quoting =
                 new KeyResult(0, KeyResult.Decision.UNKNOWN, 1, "none", 0, 0, Limit.TIME.reason(), List::of, null);
-        assertEquals("of a timeout (its one operation is not decided); more time may help", reasonOf(reworded));
-        assertEquals("the time given was over (its one operation is not decided)", reasonOf(quoting));
+        assertEquals("of a timeout (1 operation undecided); a longer timeout may help", reasonOf(reworded));
+        assertEquals("the time limit was reached (1 operation undecided)", reasonOf(quoting));
     }
 
     private static String reasonOf(KeyResult key) {
@@ -300,8 +300,8 @@ final class LimitsTest {
         Verdict verdict = Linearizability.check(history, CheckOptions.defaults().withModel(new Bottomless()));
         Verdict.Unknown unknown = assertInstanceOf(Verdict.Unknown.class, verdict);
         assertEquals(
-                "1 of 2 keys (1 of 2 operations) are decided and linearizable; key bad is not, because the stack of the"
-                        + " thread was used up; a larger stack (-Xss) may help",
+                "1 of 2 keys (1 of 2 operations) are decided and linearizable; key bad is not, because the thread's"
+                        + " stack overflowed; a larger stack (-Xss) may help",
                 unknown.reason());
     }
 
@@ -311,7 +311,7 @@ final class LimitsTest {
         Verdict verdict = Linearizability.check(history, CheckOptions.defaults().withMemoryBytes(1_000));
         Verdict.Unknown unknown = assertInstanceOf(Verdict.Unknown.class, verdict);
         assertEquals(
-                "the memory given was used up (none of its " + verdict.operations()
+                "the memory budget was used up (none of its " + verdict.operations()
                         + " operations is decided); more memory may help",
                 unknown.reason());
     }
@@ -387,7 +387,11 @@ final class LimitsTest {
         clients.invoke(20, "read", null).ok(20, 5L);
         Verdict.Violated violated = assertInstanceOf(
                 Verdict.Violated.class,
-                Linearizability.check(clients.build(), CheckOptions.defaults().withModel(Models.named("counter"))));
+                Linearizability.check(
+                        clients.build(),
+                        CheckOptions.defaults()
+                                .withModel(Models.named("counter"))
+                                .withEngine(Engine.SEARCH)));
         Counterexample found = violated.counterexample();
         assertTrue(!found.sentence().contains(Explanation.UNFINISHED), found.sentence());
         assertEquals(
@@ -408,7 +412,7 @@ final class LimitsTest {
                         .build()
                         .operation(0)));
         ModelMinimizer.Minimal cut = ModelMinimizer.minimize(Models.named("mutex"), whole, new int[0], part -> {
-            throw new SearchBudget.Exceeded("the time given was over");
+            throw new SearchBudget.Exceeded("the time limit was reached");
         });
         assertTrue(!cut.complete());
         assertEquals(whole, cut.history());
@@ -420,7 +424,7 @@ final class LimitsTest {
         Verdict verdict =
                 Linearizability.check(clients.build(), CheckOptions.defaults().withTimeout(Duration.ofNanos(1)));
         assertEquals(
-                "the time given was over (its one operation is not decided); more time may help",
+                "the time limit was reached (1 operation undecided); a longer timeout may help",
                 assertInstanceOf(Verdict.Unknown.class, verdict).reason());
     }
 }

@@ -160,9 +160,9 @@ final class LinearizabilityTest {
         assertEquals(Counterexample.Kind.VALUE_FROM_NOWHERE, found.kind());
         assertEquals(
                 "The read of key x by process 2 returned \"a\" although the write of key x by process 1,"
-                        + " the only one that was to set \"a\", was answered as failed; the register held nothing",
+                        + " the only one that was to set \"a\", is recorded as failed; the register held nothing",
                 found.sentence());
-        assertEquals("was answered as failed", found.roles().get(0));
+        assertEquals("is recorded as failed", found.roles().get(0));
     }
 
     /**

@@ -57,7 +57,9 @@ final class SearchMemoryTest {
                 CheckOptions.defaults().withModel(Models.named("set")).withThreads(1);
         assertEquals(
                 "linearizable",
-                Linearizability.check(history.build(), options.withMemoryBytes(2 << 20))
+                Linearizability.check(
+                                history.build(),
+                                options.withEngine(Engine.SEARCH).withMemoryBytes(2 << 20))
                         .word());
     }
 
@@ -91,7 +93,10 @@ final class SearchMemoryTest {
                 history.ok(process);
             }
             history.invoke(0, observation, null).ok(0, "never");
-            CheckOptions options = CheckOptions.defaults().withModel(model).withThreads(1);
+            CheckOptions options = CheckOptions.defaults()
+                    .withModel(model)
+                    .withEngine(Engine.SEARCH)
+                    .withThreads(1);
             Verdict verdict = Linearizability.check(history.build(), options.withTimeout(Duration.ofMinutes(4)));
             System.out.println(model.name() + ": " + verdict.keys().get(0).reason());
         }

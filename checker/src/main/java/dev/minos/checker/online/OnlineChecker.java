@@ -46,7 +46,7 @@ public final class OnlineChecker {
     /** The share of the heap for one checker: a run has one for each read mode, beside its history. */
     private static final int SHARE_OF_HEAP = 8;
 
-    private static final String NO_MEMORY = "the memory for deciding while the run goes on was used up";
+    private static final String NO_MEMORY = "the memory of the online check was used up";
 
     private record Open(
             Call call, KeyWindow window, @Nullable Object key) {}
@@ -215,7 +215,7 @@ public final class OnlineChecker {
     private static String sentence(@Nullable Object key, Call impossible) {
         return impossible + (key == null ? "" : " on key " + key)
                 + " cannot have taken effect between its invocation and its completion, in whatever order the operations"
-                + " before and beside it did";
+                + " before and concurrent with it did";
     }
 
     /** The first violation, null if there is none so far: what a run that stops at the first one asks. */

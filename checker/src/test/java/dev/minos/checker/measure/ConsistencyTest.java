@@ -242,7 +242,7 @@ class ConsistencyTest {
                 .get(0)
                 .delta();
 
-        assertEquals("the history has no times", delta.reason());
+        assertEquals("the history has no timestamps", delta.reason());
         assertTrue(delta.atLeast() > 0 && !delta.exact());
     }
 

@@ -43,13 +43,15 @@ public final class SearchBudget {
 
     private final LongSupplier nanos;
     private final long deadline;
+    private final @Nullable Cutoff cutoff;
     private final long bytesAllowed;
     private long bytesUsed;
     private final long stepsGiven;
     private long stepsLeft;
     private int untilLook = STEPS_BETWEEN_LOOKS;
 
-    private SearchBudget(LongSupplier nanos, long deadline, long bytesAllowed, long steps) {
+    private SearchBudget(LongSupplier nanos, long deadline, long bytesAllowed, long steps, @Nullable Cutoff cutoff) {
+        this.cutoff = cutoff;
         this.nanos = nanos;
         this.deadline = deadline;
         this.bytesAllowed = bytesAllowed;
@@ -59,30 +61,43 @@ public final class SearchBudget {
 
     /** Time, memory and steps without end. */
     public static SearchBudget unlimited() {
-        return new SearchBudget(() -> 0, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
+        return new SearchBudget(() -> 0, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, null);
     }
 
     /** {@code deadline} is a moment of {@code nanos}. */
     public static SearchBudget until(LongSupplier nanos, long deadline, long bytes) {
-        return new SearchBudget(nanos, deadline, bytes, Long.MAX_VALUE);
+        return new SearchBudget(nanos, deadline, bytes, Long.MAX_VALUE, null);
+    }
+
+    /** The same budget, which also ends when {@code shared} passes; null never does. */
+    public SearchBudget withCutoff(@Nullable Cutoff shared) {
+        return new SearchBudget(nanos, deadline, bytesAllowed - bytesUsed, stepsLeft, shared);
+    }
+
+    /**
+     * Reports that this key is violated, which starts the cutoff of the other keys. Returns the budget for minimising
+     * the counterexample: a tenth of the time that is left, or less if there is a cutoff.
+     */
+    public SearchBudget violationFound(long decidingNanos) {
+        long now = nanos.getAsLong();
+        long allowed = (deadline - now) / 10;
+        if (cutoff != null) {
+            cutoff.start(now);
+            allowed = Math.min(allowed, cutoff.minimizingNanos(decidingNanos));
+        }
+        return new SearchBudget(nanos, now + allowed, bytesAllowed - bytesUsed, Long.MAX_VALUE, null);
     }
 
     /** The same deadline and memory, at most {@code steps} steps. */
     public SearchBudget withSteps(long steps) {
-        return new SearchBudget(nanos, deadline, bytesAllowed - bytesUsed, steps);
-    }
-
-    /** A tenth of the time that is left, for what is nice to have. */
-    public SearchBudget tenth() {
-        long now = nanos.getAsLong();
-        return new SearchBudget(nanos, now + (deadline - now) / 10, bytesAllowed - bytesUsed, Long.MAX_VALUE);
+        return new SearchBudget(nanos, deadline, bytesAllowed - bytesUsed, steps, cutoff);
     }
 
     /** At least {@code moreNanos} from now, even if the deadline is nearer, and at most {@code steps}: for a last look. */
     public SearchBudget atLeast(long moreNanos, long steps) {
         long soonest = nanos.getAsLong() + moreNanos;
         long later = deadline == Long.MAX_VALUE || deadline - soonest > 0 ? deadline : soonest;
-        return new SearchBudget(nanos, later, bytesAllowed - bytesUsed, steps);
+        return new SearchBudget(nanos, later, bytesAllowed - bytesUsed, steps, null);
     }
 
     /** How many steps were taken. */
@@ -119,8 +134,12 @@ public final class SearchBudget {
 
     /** Looks at the clock now. */
     public void look() {
-        if (nanos.getAsLong() - deadline > 0 && deadline != Long.MAX_VALUE) {
+        long now = nanos.getAsLong();
+        if (now - deadline > 0 && deadline != Long.MAX_VALUE) {
             throw new Exceeded(Limit.TIME);
+        }
+        if (cutoff != null && cutoff.hasPassed(now)) {
+            throw new Exceeded(Limit.GRACE_PERIOD);
         }
         if (Thread.currentThread().isInterrupted()) {
             throw new Exceeded("the check was cancelled");

@@ -21,9 +21,9 @@ public final class InvariantCheck implements PartCheck.Decider {
     private final ConfiguredModel<?> model;
     private final Invariant invariant;
 
-    private InvariantCheck(History history, ConfiguredModel<?> model, Invariant invariant) {
+    InvariantCheck(History history, Partition partition, ConfiguredModel<?> model, Invariant invariant) {
         this.history = history;
-        this.partition = history.byKey();
+        this.partition = partition;
         this.model = model;
         this.invariant = invariant;
     }
@@ -31,8 +31,8 @@ public final class InvariantCheck implements PartCheck.Decider {
     public static List<KeyResult> check(Invariant invariant, History history, CheckRun run) {
         ModelCheck.refuseUnnumberedClients(history);
         invariant.validate(history);
-        InvariantCheck check =
-                new InvariantCheck(history, ConfiguredModel.of(run.options().model()), invariant);
+        InvariantCheck check = new InvariantCheck(
+                history, history.byKey(), ConfiguredModel.of(run.options().model()), invariant);
         return PartCheck.run(history, check.partition, run, () -> check);
     }
 
@@ -46,6 +46,9 @@ public final class InvariantCheck implements PartCheck.Decider {
                 .toArray();
         Invariant.Result result =
                 invariant.check(history, operations, model.values().of(key));
+        if (result.counterexample() != null) {
+            budget.violationFound(0);
+        }
         Decision decision = result.counterexample() != null
                 ? Decision.VIOLATED
                 : result.decided() ? Decision.LINEARIZABLE : Decision.UNKNOWN;

@@ -115,7 +115,7 @@ public final class KeyDecider {
                                 Answer.UNKNOWN,
                                 finding.order(),
                                 finding.blame(),
-                                "the order of the versions is no linearization: " + finding.reason(),
+                                "the order of the versions is not a linearization: " + finding.reason(),
                                 finding.limit())
                         : finding,
                 "versions");
@@ -221,8 +221,8 @@ public final class KeyDecider {
     }
 
     /** A part of the violated history that is still violated and cannot be relaxed further, as far as time allows. */
-    public SubHistory minimize(Finding violated) {
-        SearchBudget little = budget.tenth();
+    public SubHistory minimize(Finding violated, long decidingNanos) {
+        SearchBudget little = budget.violationFound(decidingNanos);
         return Minimizer.minimize(history, violated.blame(), part -> judge(part, little));
     }
 

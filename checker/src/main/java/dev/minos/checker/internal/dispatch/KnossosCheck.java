@@ -109,7 +109,7 @@ public final class KnossosCheck {
     /** A violation counts only with a counterexample, which is ours. */
     private static KeyResult alone(KeyResult ours, Answer answer) {
         if (answer == Answer.UNKNOWN) {
-            String reason = "Knossos could not decide it with the time and memory given";
+            String reason = "Knossos could not decide it within the time and memory limits";
             return result(ours.key(), Decision.UNKNOWN, ours.operations(), ENGINE, reason, null);
         }
         if (answer == Answer.YES) {
@@ -122,7 +122,7 @@ public final class KnossosCheck {
                 : unknown(
                         ours.key(),
                         ours.operations(),
-                        "Knossos calls it violated, but our own engines could not find out why: " + ours.reason(),
+                        "Knossos reports a violation, but Minos found no counterexample: " + ours.reason(),
                         ours.limit());
     }
 

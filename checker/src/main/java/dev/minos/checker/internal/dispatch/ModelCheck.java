@@ -1,6 +1,7 @@
 package dev.minos.checker.internal.dispatch;
 
 import dev.minos.checker.Counterexample;
+import dev.minos.checker.Engine;
 import dev.minos.checker.Finding;
 import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.KeyResult;
@@ -13,15 +14,20 @@ import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.generic.ModelProof;
 import dev.minos.checker.internal.generic.ModelSearch;
 import dev.minos.checker.internal.generic.ResumedModel;
+import dev.minos.checker.internal.invariant.CounterBounds;
+import dev.minos.checker.internal.model.AppendModel;
 import dev.minos.checker.internal.model.ConfiguredModel;
+import dev.minos.checker.internal.model.CounterModel;
 import dev.minos.checker.internal.model.Drains;
 import dev.minos.checker.internal.model.MultiRegisterModel;
 import dev.minos.checker.internal.model.QueueModel;
+import dev.minos.checker.internal.monitor.Monitors;
 import dev.minos.history.Event;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Partition;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,13 +39,18 @@ import org.jspecify.annotations.Nullable;
 /** Decides the keys of a history of a model given by steps. One thread. */
 public final class ModelCheck<S> implements PartCheck.Decider {
     private static final String ENGINE = "search";
+    private static final String MONITOR = "monitor";
     private static final long STEPS = 200_000;
+    /** The search explains a shorter counter history better than the bounds do. */
+    private static final int LONG_COUNTER = 64;
 
     private final History history;
     private final Partition partition;
     private final Model<S> model;
+    private final Engine engine;
 
-    private ModelCheck(History history, Partition partition, Model<S> model) {
+    private ModelCheck(History history, Partition partition, Model<S> model, Engine engine) {
+        this.engine = engine;
         this.history = history;
         this.partition = partition;
         this.model = model;
@@ -53,7 +64,11 @@ public final class ModelCheck<S> implements PartCheck.Decider {
                     "the model " + model.name() + " is one object, but the operations of this history have "
                             + partition.size() + " different keys");
         }
-        return PartCheck.run(history, partition, run, () -> new ModelCheck<>(history, partition, model));
+        return PartCheck.run(
+                history,
+                partition,
+                run,
+                () -> new ModelCheck<>(history, partition, model, run.options().engine()));
     }
 
     static void refuseUnnumberedClients(History history) {
@@ -65,7 +80,7 @@ public final class ModelCheck<S> implements PartCheck.Decider {
             // Left out as one of the nemesis, it would be missing from what the object went through.
             if (called.contains(event.f()) && List.of("invoke", "ok").contains(event.type())) {
                 throw new IllegalArgumentException("a \"" + event.f() + "\" by the process \"" + event.process()
-                        + "\" (index " + event.index() + "); clients have numbers");
+                        + "\" (index " + event.index() + "); a client's process must be a number");
             }
         }
     }
@@ -93,56 +108,177 @@ public final class ModelCheck<S> implements PartCheck.Decider {
     @Override
     public KeyResult decide(int part, SearchBudget budget, Effort effort) {
         Stopwatch clock = new Stopwatch(System::nanoTime);
-        Model<S> ofKey = new ResumedModel<>(model, model.initialOf(PartCheck.key(history, partition, part)));
-        List<Operation> recorded = operations(part);
-        ModelHistory whole = ModelHistory.of(
-                model,
-                ofKey.initial() instanceof QueueModel.State queue
-                        ? Drains.split(recorded, queue.elements().size())
-                        : recorded);
-        // A budget of its own, so that the memory of the search is free again for the counterexample.
-        SearchBudget spend = budget.withSteps(effort == Effort.ALL ? Long.MAX_VALUE : STEPS + 20L * whole.size());
-        Finding finding = ModelSearch.decide(ofKey, whole, spend);
-        if (finding.is(Answer.YES)) {
-            boolean holds = new ModelProof<>(ofKey, whole, budget).holds(finding.order());
-            return holds
-                    ? result(part, Decision.LINEARIZABLE, whole, finding, clock, null)
-                    : result(
-                            part,
-                            Decision.UNKNOWN,
-                            whole,
-                            Finding.unknown("the checker is wrong: the linearization"
-                                    + " that the search found does not hold; please report this history"),
-                            clock,
-                            null);
+        boolean compact = engine == Engine.AUTO && ConfiguredModel.of(model).base() instanceof AppendModel;
+        Key key = new Key(part, operations(part, compact), budget, clock);
+        KeyResult monitored = engine == Engine.SEARCH ? null : key.monitor(effort);
+        if (monitored != null) {
+            return engine == Engine.ALL ? key.compared(monitored) : monitored;
         }
-        return violated(part, ofKey, whole, finding, budget, clock);
+        KeyResult outOfBounds = engine == Engine.AUTO ? key.outOfBounds() : null;
+        if (outOfBounds != null) {
+            return outOfBounds;
+        }
+        return (compact ? new Key(part, operations(part, false), budget, clock) : key).search(effort);
     }
 
-    private List<Operation> operations(int part) {
+    /** With {@code compact}, long results are {@link StoredText}. */
+    private List<Operation> operations(int part, boolean compact) {
         List<Operation> operations = new ArrayList<>(partition.operations(part));
         for (int j = 0; j < partition.operations(part); j++) {
-            operations.add(history.operation(partition.operation(part, j)));
+            int op = partition.operation(part, j);
+            Operation operation = history.operation(op);
+            operations.add(compact ? StoredText.compact(operation, history.values(), history.result(op)) : operation);
         }
         return operations;
     }
 
-    private KeyResult violated(
-            int part, Model<S> ofKey, ModelHistory whole, Finding finding, SearchBudget budget, Stopwatch clock) {
-        clock.decided();
-        ModelCounterexample<S> smallest = ModelCounterexample.of(ofKey, whole, finding.blame(), budget.tenth());
-        if (smallest.contradicted(budget.withSteps(STEPS))) {
-            Finding bug = Finding.unknown("the checker is wrong: the search calls a part of it violated that is"
-                    + " linearizable; please report this history");
-            return result(part, Decision.UNKNOWN, whole, bug, clock, null);
+    /** The check of one key. */
+    private final class Key {
+        private final int part;
+        private final Model<S> ofKey;
+        private final List<Operation> recorded;
+        private final ModelHistory whole;
+        private final SearchBudget budget;
+        private final Stopwatch clock;
+
+        Key(int part, List<Operation> recorded, SearchBudget budget, Stopwatch clock) {
+            this.part = part;
+            this.ofKey = new ResumedModel<>(model, model.initialOf(PartCheck.key(history, partition, part)));
+            this.recorded = recorded;
+            this.whole = ModelHistory.of(
+                    model,
+                    ofKey.initial() instanceof QueueModel.State queue
+                            ? Drains.split(recorded, queue.elements().size())
+                            : recorded);
+            this.budget = budget;
+            this.clock = clock;
         }
-        return result(
-                part,
-                Decision.VIOLATED,
-                whole,
-                finding,
-                clock,
-                smallest.explained(operations(part), namesInitial(part)));
+
+        /** Null if the model has no monitor, or its monitor does not decide this key. */
+        @Nullable
+        KeyResult monitor(Effort effort) {
+            Monitors monitors = Monitors.of(
+                    model,
+                    ofKey.initial(),
+                    whole,
+                    budget.withSteps(Long.MAX_VALUE),
+                    (register, own) -> new KeyDecider(register, own)
+                            .decide(Engine.AUTO, effort)
+                            .finding());
+            Finding finding = monitors == null ? Finding.unknown("") : monitors.decide();
+            if (monitors == null || finding.is(Answer.UNKNOWN)) {
+                return null;
+            }
+            if (finding.is(Answer.YES)) {
+                return linearizable(MONITOR, finding, monitors.holds(finding.order()));
+            }
+            return violated(MONITOR, finding, monitors.explain(finding, this::recordedAt, startMinimizing()));
+        }
+
+        /** The recorded operation that was invoked at this position of the history. */
+        private Operation recordedAt(int invoked) {
+            int low = 0;
+            int high = partition.operations(part) - 1;
+            while (low < high) {
+                int middle = (low + high) >>> 1;
+                if (history.invoked(partition.operation(part, middle)) < invoked) {
+                    low = middle + 1;
+                } else {
+                    high = middle;
+                }
+            }
+            return history.operation(partition.operation(part, low));
+        }
+
+        /** A long counter history with a read that no choice of concurrent adds explains; otherwise null. */
+        @Nullable
+        KeyResult outOfBounds() {
+            if (whole.size() <= LONG_COUNTER || !(ConfiguredModel.of(model).base() instanceof CounterModel)) {
+                return null;
+            }
+            KeyResult bounded = new InvariantCheck(history, partition, ConfiguredModel.of(model), new CounterBounds())
+                    .decide(part, budget, Effort.ALL);
+            return bounded.decision() == Decision.VIOLATED ? bounded : null;
+        }
+
+        KeyResult search(Effort effort) {
+            Finding finding = ModelSearch.decide(ofKey, whole, searchBudget(effort));
+            if (finding.is(Answer.YES)) {
+                return linearizable(ENGINE, finding, new ModelProof<>(ofKey, whole, budget).holds(finding.order()));
+            }
+            ModelCounterexample<S> smallest = ModelCounterexample.of(ofKey, whole, finding.blame(), startMinimizing());
+            boolean contradicted = smallest.contradicted(budget.withCutoff(null).withSteps(STEPS));
+            return violated(ENGINE, finding, contradicted ? null : smallest.explained(recorded, namesInitial(part)));
+        }
+
+        /** A budget of its own, so that the memory of the search is free again for the counterexample. */
+        private SearchBudget searchBudget(Effort effort) {
+            return budget.withSteps(effort == Effort.ALL ? Long.MAX_VALUE : STEPS + 20L * whole.size());
+        }
+
+        /** The monitor's result, unless a short search contradicts it. */
+        KeyResult compared(KeyResult monitored) {
+            try {
+                Finding searched = ModelSearch.decide(ofKey, whole, searchBudget(Effort.LITTLE));
+                String both = MONITOR + "+" + ENGINE;
+                if (monitored.decision() == (searched.is(Answer.YES) ? Decision.VIOLATED : Decision.LINEARIZABLE)) {
+                    return bug(both, "the engines disagree (" + both + ")");
+                }
+                return new KeyResult(
+                        monitored.key(),
+                        monitored.decision(),
+                        monitored.operations(),
+                        both,
+                        clock.read().nanos(),
+                        monitored.explainNanos(),
+                        monitored.reason(),
+                        monitored.witness(),
+                        monitored.counterexample());
+            } catch (SearchBudget.Exceeded spent) {
+                return monitored;
+            }
+        }
+
+        private SearchBudget startMinimizing() {
+            clock.decided();
+            return budget.violationFound(clock.read().nanos());
+        }
+
+        private KeyResult linearizable(String by, Finding finding, boolean holds) {
+            return holds
+                    ? result(by, Decision.LINEARIZABLE, finding, null)
+                    : bug(by, "the linearization found by the engine " + by + " is not valid");
+        }
+
+        /** {@code counterexample} is null if brute force found a linearization of it. */
+        private KeyResult violated(String by, Finding finding, @Nullable Counterexample counterexample) {
+            return counterexample != null
+                    ? result(by, Decision.VIOLATED, finding, counterexample)
+                    : bug(by, "the counterexample of the engine " + by + " is linearizable");
+        }
+
+        private KeyResult bug(String by, String what) {
+            return result(
+                    by,
+                    Decision.UNKNOWN,
+                    Finding.unknown("the checker is wrong: " + what + "; please report this history"),
+                    null);
+        }
+
+        private KeyResult result(
+                String by, Decision decision, Finding finding, @Nullable Counterexample counterexample) {
+            Stopwatch.Times took = clock.read();
+            return new KeyResult(
+                    PartCheck.key(history, partition, part),
+                    decision,
+                    whole.size(),
+                    by,
+                    took.nanos(),
+                    took.explainNanos(),
+                    finding.reason(),
+                    witness(part, whole, finding.order()),
+                    counterexample);
+        }
     }
 
     /** True if an explanation should name the initial state: the key was given one, or it consists of registers. */
@@ -152,37 +288,23 @@ public final class ModelCheck<S> implements PartCheck.Decider {
                 || configured.values().of(PartCheck.key(history, partition, part)) != null;
     }
 
-    private KeyResult result(
-            int part,
-            Decision decision,
-            ModelHistory whole,
-            Finding finding,
-            Stopwatch clock,
-            @Nullable Counterexample counterexample) {
-        Stopwatch.Times took = clock.read();
-        return new KeyResult(
-                PartCheck.key(history, partition, part),
-                decision,
-                whole.size(),
-                ENGINE,
-                took.nanos(),
-                took.explainNanos(),
-                finding.reason(),
-                () -> witness(part, whole, finding.order()),
-                counterexample);
+    /** The order as operation numbers of the history. A drain appears once for each uninterrupted run of its steps. */
+    private KeyResult.Witness witness(int part, ModelHistory whole, int[] order) {
+        // Only numbers are kept, so that the decoded operations of a key do not outlive its check.
+        int[] invocations = new int[order.length];
+        Arrays.setAll(invocations, i -> whole.operations.get(order[i]).invoked());
+        return () -> witness(part, invocations);
     }
 
-    /** The order as operation numbers of the history. A drain appears once for each uninterrupted run of its steps. */
-    private List<Integer> witness(int part, ModelHistory whole, int[] order) {
+    private List<Integer> witness(int part, int[] invocations) {
         Map<Integer, Integer> byInvocation = new HashMap<>();
         for (int j = 0; j < partition.operations(part); j++) {
             int op = partition.operation(part, j);
             byInvocation.put(history.invoked(op), op);
         }
         List<Integer> witness = new ArrayList<>();
-        for (int op : order) {
-            Integer recorded = Objects.requireNonNull(
-                    byInvocation.get(whole.operations.get(op).invoked()));
+        for (int invocation : invocations) {
+            Integer recorded = Objects.requireNonNull(byInvocation.get(invocation));
             if (witness.isEmpty() || !witness.get(witness.size() - 1).equals(recorded)) {
                 witness.add(recorded);
             }

@@ -6,10 +6,12 @@ import dev.minos.checker.KeyResult;
 import dev.minos.checker.KeyResult.Decision;
 import dev.minos.checker.Limit;
 import dev.minos.checker.Workers;
+import dev.minos.checker.internal.budget.Cutoff;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
 import dev.minos.history.History;
 import dev.minos.history.Partition;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -36,6 +38,7 @@ public final class PartCheck {
     private final Supplier<Decider> deciders;
     private final KeyResult[] results;
     private final IntConsumer keysDone;
+    private final @Nullable Cutoff cutoff;
     private int done;
 
     private PartCheck(History history, Partition partition, CheckRun run, Supplier<Decider> deciders) {
@@ -45,6 +48,8 @@ public final class PartCheck {
         this.deadline = run.deadlineNanos();
         this.keysDone = run.keysDone();
         this.deciders = deciders;
+        Duration grace = options.gracePeriod();
+        this.cutoff = grace == null ? null : new Cutoff(grace.toNanos());
         this.results = new KeyResult[partition.size()];
     }
 
@@ -72,7 +77,7 @@ public final class PartCheck {
         for (int part = 0; part < results.length; part++) {
             if (results[part] == null) {
                 results[part] =
-                        unknown(part, System.nanoTime(), Finding.unknown("the thread that was to decide it died"));
+                        unknown(part, System.nanoTime(), Finding.unknown("the thread that was checking it died"));
             }
         }
     }
@@ -108,8 +113,9 @@ public final class PartCheck {
         KeyResult decide(int part, Effort effort) {
             long start = System.nanoTime();
             try {
-                SearchBudget budget =
-                        SearchBudget.until(System::nanoTime, deadline, options.memoryBytes() / options.threads());
+                SearchBudget budget = SearchBudget.until(
+                                System::nanoTime, deadline, options.memoryBytes() / options.threads())
+                        .withCutoff(cutoff);
                 budget.look();
                 decider = decider == null ? deciders.get() : decider;
                 return decider.decide(part, budget, effort);

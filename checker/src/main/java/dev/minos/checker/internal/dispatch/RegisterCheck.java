@@ -56,6 +56,7 @@ public final class RegisterCheck implements PartCheck.Decider {
         KeyDecider decider = new KeyDecider(normalForm, budget);
         int refusal = normalForms.contradictoryRefusal(part);
         if (refusal >= 0) {
+            budget.violationFound(0);
             return wrongRefusal(part, normalForm, refusal, clock);
         }
         Decided decided = decider.decide(engine, effort);
@@ -84,12 +85,12 @@ public final class RegisterCheck implements PartCheck.Decider {
 
     private KeyResult violated(int part, KeyHistory normalForm, KeyDecider decider, Decided decided, Stopwatch clock) {
         clock.decided();
-        SubHistory smallest = decider.minimize(decided.finding());
+        SubHistory smallest = decider.minimize(decided.finding(), clock.read().nanos());
         KeyHistory minimal = smallest.history();
         Recheck recheck = decider.recheck(minimal);
         if (recheck == Recheck.CONTRADICTED) {
             Finding bug = Finding.unknown("the checker is wrong (please report this history): the engine "
-                    + decided.engine() + " calls a part of it violated that is linearizable: " + minimal);
+                    + decided.engine() + " returned a counterexample that is linearizable: " + minimal);
             return result(part, Decision.UNKNOWN, normalForm, new Decided(bug, decided.engine()), clock, null);
         }
         Counterexample counterexample = new Explanation(
@@ -113,7 +114,7 @@ public final class RegisterCheck implements PartCheck.Decider {
         return recheck == Recheck.CONFIRMED
                 ? decided
                 : new Decided(
-                        Finding.no(finding.reason() + " (not checked a second time: the time given was over)"),
+                        Finding.no(finding.reason() + " (not checked a second time: the time limit was reached)"),
                         decided.engine());
     }
 

@@ -49,8 +49,6 @@ public final class Verdicts {
     }
 
     private static String undecided(long operations) {
-        return operations == 1
-                ? "its one operation is not decided"
-                : "none of its " + operations + " operations is decided";
+        return operations == 1 ? "1 operation undecided" : "none of its " + operations + " operations is decided";
     }
 }

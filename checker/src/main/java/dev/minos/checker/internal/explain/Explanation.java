@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Says of a minimal violated history, in a sentence, what is impossible in it and what forces that. */
 public final class Explanation {
     /** Behind a sentence about a part that may still have superfluous operations. */
-    public static final String UNFINISHED = " (fewer of them may suffice: the time for finding out was over)";
+    public static final String UNFINISHED = " (fewer of them may suffice: minimisation ran out of time)";
 
     /** In more operations than a person would read, pairs are not compared. */
     private static final int COMPARED = 200;
@@ -100,13 +100,13 @@ public final class Explanation {
         Operation failed = failedWriter(part.root(op));
         if (failed != null) {
             part.roles.put(part.operations.get(op).index(), "saw a value whose only write failed");
-            part.roles.put(failed.index(), "was answered as failed");
+            part.roles.put(failed.index(), "is recorded as failed");
             String said = part.what(op) + " although " + part.who(failed) + ", the only one that was to set "
-                    + part.value(h.guarded[op]) + ", was answered as failed" + part.held(op);
+                    + part.value(h.guarded[op]) + ", is recorded as failed" + part.held(op);
             part.operations.add(failed);
             return part.build(Kind.VALUE_FROM_NOWHERE, said, op, null);
         }
-        part.roles.put(part.operations.get(op).index(), "saw a value that nobody wrote");
+        part.roles.put(part.operations.get(op).index(), "saw a value that was never written");
         String sentence =
                 part.what(op) + " although nobody had ever written " + part.value(h.guarded[op]) + part.held(op);
         return part.build(Kind.VALUE_FROM_NOWHERE, sentence, op, null);

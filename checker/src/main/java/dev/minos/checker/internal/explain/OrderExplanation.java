@@ -221,7 +221,7 @@ final class OrderExplanation {
         part.roles.put(part.operations.get(last).index(), "shows that " + there + " was still there afterwards");
         boolean nothing = h.effect[op] == KEEP && h.guarded[op] == ABSENT;
         String sentence = part.what(op) + " although " + shown(first) + " before it began, and " + part.what(last)
-                + " after its answer; " + there + " had been written once only by then, so it was there all the time";
+                + " after its response; " + there + " had been written once only by then, so it was there all the time";
         return part.build(nothing ? Kind.LOST_WRITE : Kind.ORDER_CONFLICT, sentence, op, part.operations.get(first));
     }
 

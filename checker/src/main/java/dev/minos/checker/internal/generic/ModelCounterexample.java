@@ -190,11 +190,11 @@ public final class ModelCounterexample<S> {
             // The steps of a drain are one operation to the reader.
             if (operations.isEmpty() || last(operations).invoked() != operation.invoked()) {
                 operations.add(operation);
-                roles.put(operation.index(), "does not help, whenever it took effect");
+                roles.put(operation.index(), Phrases.INDETERMINATE);
             }
             if (part.required(op) && (certain.isEmpty() || last(certain).invoked() != operation.invoked())) {
                 certain.add(operation);
-                roles.put(operation.index(), "must be explained");
+                roles.put(operation.index(), Phrases.REQUIRED);
             }
             if (part.required(op) && part.completed[op] > latest) {
                 latest = part.completed[op];
@@ -202,7 +202,7 @@ public final class ModelCounterexample<S> {
             }
         }
         culprit = culprit == null ? operations.get(0) : culprit;
-        roles.put(culprit.index(), "the first answer that does not fit");
+        roles.put(culprit.index(), Phrases.CULPRIT);
         return new Counterexample(
                 culprit.key(),
                 operations,
@@ -222,7 +222,7 @@ public final class ModelCounterexample<S> {
     private String sentence(Operation culprit, List<Operation> certain, int size, boolean namesInitial) {
         String state = " that begins as " + Phrases.shortened(model.describe(model.initial()));
         String begins = start != null
-                ? state + " (where all that took effect before must have left it)"
+                ? state + " (the state that the earlier operations must have left)"
                 : namesInitial ? state : "";
         String these = size == 1 ? "Nothing" : "No order of these " + size + " operations";
         return these + " on a " + model.name() + begins + " explains " + named(culprit) + beside(culprit, certain)

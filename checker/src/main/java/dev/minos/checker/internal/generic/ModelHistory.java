@@ -25,7 +25,7 @@ public final class ModelHistory {
 
     public final int[] completed;
     /** At each moment the operation invoked ({@code k}) or completed ({@code ~k}). */
-    final int[] events;
+    public final int[] events;
 
     private ModelHistory(List<Operation> operations, int[] begun, int[] completed, int[] events) {
         this.operations = operations;

@@ -11,7 +11,7 @@ import java.util.Set;
  */
 public final class ModelProof<S> {
     /** The most operations that {@link #linearizable} takes. */
-    static final int LIMIT = 40;
+    public static final int LIMIT = 40;
 
     private final Model<S> model;
     private final ModelHistory h;

@@ -70,7 +70,7 @@ public final class CounterBounds implements Invariant {
             return value instanceof BigInteger big ? big : BigInteger.valueOf((Long) value);
         }
         throw new IllegalArgumentException(
-                "the counter counts whole numbers, not " + Phrases.value(value) + " (index " + history.index(op) + ")");
+                "a counter takes integers, not " + Phrases.value(value) + " (index " + history.index(op) + ")");
     }
 
     private static boolean isRead(History history, int op) {

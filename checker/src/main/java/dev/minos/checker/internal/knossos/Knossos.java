@@ -23,7 +23,7 @@ public final class Knossos {
     public static final String CLASS_PATH = "MINOS_KNOSSOS_CLASSPATH";
 
     public static final String HOW_TO_GET_IT =
-            "Knossos is not here: fetch the jar knossos:knossos from Clojars with what it"
+            "Knossos is not installed: fetch the jar knossos:knossos from Clojars with what it"
                     + " depends on, and name the jars in the environment variable " + CLASS_PATH + ", as in "
                     + CLASS_PATH
                     + "='lib/*'";
@@ -98,7 +98,7 @@ public final class Knossos {
         boolean ended = await(process, timeout);
         Map<Integer, Judged> answers = parse(Files.readAllLines(output));
         if (answers.isEmpty() && ended && !histories.isEmpty()) {
-            throw new IOException("it answered: "
+            throw new IOException("its output was: "
                     + Files.readAllLines(output).stream().findFirst().orElse("nothing"));
         }
         return answers;

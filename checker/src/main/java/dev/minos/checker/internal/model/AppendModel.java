@@ -22,7 +22,8 @@ public final class AppendModel implements Model<String> {
     @Override
     public String state(Object value) {
         if (value instanceof Collection<?> || value instanceof Map<?, ?>) {
-            throw new IllegalArgumentException("a kv-append begins as a text, not as " + Phrases.value(value));
+            throw new IllegalArgumentException(
+                    "the initial value of a kv-append must be a string, not " + Phrases.value(value));
         }
         return text(value);
     }
@@ -50,7 +51,8 @@ public final class AppendModel implements Model<String> {
         };
     }
 
-    private static String text(@Nullable Object value) {
+    /** The text that an argument or a result stands for. */
+    public static String text(@Nullable Object value) {
         return value == null ? "" : value.toString();
     }
 

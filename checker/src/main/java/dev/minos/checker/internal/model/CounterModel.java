@@ -26,7 +26,8 @@ public final class CounterModel implements Model<Long> {
         if (value instanceof Long number) {
             return number;
         }
-        throw new IllegalArgumentException("a counter begins as a whole number, not as " + Phrases.value(value));
+        throw new IllegalArgumentException(
+                "the initial value of a counter must be an integer, not " + Phrases.value(value));
     }
 
     @Override
@@ -59,7 +60,7 @@ public final class CounterModel implements Model<Long> {
             return number;
         }
         throw new IllegalArgumentException(
-                "the counter counts whole numbers, not " + Phrases.value(value) + " (index " + operation.index() + ")");
+                "a counter takes integers, not " + Phrases.value(value) + " (index " + operation.index() + ")");
     }
 
     @Override

@@ -120,7 +120,7 @@ public final class MultiRegisterModel implements Model<Map<Object, @Nullable Obj
             fits = answered.get(i).answers(asked.get(i));
         }
         if (!fits) {
-            throw new IllegalArgumentException("the answer to a txn is the same list with what was read, not "
+            throw new IllegalArgumentException("the response to a txn must be the same list with the values read, not "
                     + operation.result() + " to " + operation.argument() + " (index " + operation.index() + ")");
         }
         return answered;

@@ -27,7 +27,8 @@ public final class MutexModel implements Model<Boolean> {
             case "false", "free", "unlocked" -> false;
             default ->
                 throw new IllegalArgumentException(
-                        "a mutex begins as held (true) or free (false), not as " + Phrases.value(value));
+                        "the initial value of a mutex must be held (true) or free (false), not "
+                                + Phrases.value(value));
         };
     }
 

@@ -45,7 +45,8 @@ public final class QueueModel implements Model<QueueModel.State> {
     @Override
     public State state(Object value) {
         if (!(value instanceof Collection<?> elements)) {
-            throw new IllegalArgumentException("a queue begins as a list of elements, not as " + Phrases.value(value));
+            throw new IllegalArgumentException(
+                    "the initial value of a queue must be a list of elements, not " + Phrases.value(value));
         }
         return initial().with(new ArrayList<>(elements));
     }
@@ -95,7 +96,7 @@ public final class QueueModel implements Model<QueueModel.State> {
 
     /** One dequeue of a drain; the step after its last element finds the queue empty. */
     private static @Nullable State drained(State state, Drains.Step step) {
-        List<@Nullable Object> taken = state.draining().getOrDefault(step.drain(), List.of());
+        List<@Nullable Object> taken = state.draining().getOrDefault(step.drain(), Collections.emptyList());
         boolean isLast = step.number() == step.result().size();
         if (taken.size() != step.number() || isLast != state.elements().isEmpty()) {
             return null;

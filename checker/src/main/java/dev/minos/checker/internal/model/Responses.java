@@ -4,7 +4,7 @@ import dev.minos.checker.Model;
 import dev.minos.history.Operation;
 
 /** How the built-in models read operations and their responses. */
-final class Responses {
+public final class Responses {
     private Responses() {}
 
     /** What a model says of an operation that it does not have. */
@@ -17,7 +17,7 @@ final class Responses {
      * Whether an operation was answered that it was not done: {@code tryLock} and {@code offer} return false. An answer that
      * only repeats the argument, as Jepsen's do, says nothing of the kind.
      */
-    static boolean isDeclined(Operation operation) {
+    public static boolean isDeclined(Operation operation) {
         return Boolean.FALSE.equals(operation.result()) && !Boolean.FALSE.equals(operation.argument());
     }
 
@@ -29,7 +29,7 @@ final class Responses {
         Object result = operation.result();
         if (result != null && !result.equals(operation.argument())) {
             throw new IllegalArgumentException("the " + operation.f() + " of the model " + model.name()
-                    + " returns nothing, and this one " + result + " (index " + operation.index()
+                    + " returns nothing, but this one returned " + result + " (index " + operation.index()
                     + "); record that as a read, or write a model that knows it");
         }
     }

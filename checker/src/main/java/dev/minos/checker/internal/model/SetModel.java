@@ -25,7 +25,8 @@ public final class SetModel implements Model<GrowingSet> {
     @Override
     public GrowingSet state(Object value) {
         if (!(value instanceof Collection<?>)) {
-            throw new IllegalArgumentException("a set begins as a list of elements, not as " + Phrases.value(value));
+            throw new IllegalArgumentException(
+                    "the initial value of a set must be a list of elements, not " + Phrases.value(value));
         }
         return GrowingSet.of(FinalSet.elements(value));
     }
@@ -46,11 +47,15 @@ public final class SetModel implements Model<GrowingSet> {
 
     private static @Nullable GrowingSet added(GrowingSet state, Operation operation) {
         boolean isNew = !state.contains(operation.argument());
-        boolean told = operation.result() instanceof Boolean && !(operation.argument() instanceof Boolean);
-        if (told && !Boolean.valueOf(isNew).equals(operation.result())) {
+        if (reportsNovelty(operation) && !Boolean.valueOf(isNew).equals(operation.result())) {
             return null;
         }
         return isNew ? state.withNew(operation.argument()) : state;
+    }
+
+    /** True if the result of an add says whether the element was new. */
+    public static boolean reportsNovelty(Operation add) {
+        return add.result() instanceof Boolean && !(add.argument() instanceof Boolean);
     }
 
     private static boolean isReadAs(GrowingSet state, @Nullable Object read) {

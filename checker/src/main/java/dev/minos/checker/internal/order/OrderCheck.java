@@ -71,7 +71,7 @@ public final class OrderCheck {
         }
         return check.sweep(positions)
                 ? Finding.yes(Arrays.copyOf(check.linearization, check.length))
-                : Finding.unknown("the order is no linearization");
+                : Finding.unknown("the order is not a linearization");
     }
 
     private boolean walkStates() {

@@ -96,7 +96,8 @@ public final class FrontierSearch {
         }
         Finding checked = OrderCheck.check(history, order());
         if (!checked.is(Answer.YES)) {
-            throw new IllegalStateException("the order that the search found is no linearization: " + checked.reason());
+            throw new IllegalStateException(
+                    "the order that the search found is not a linearization: " + checked.reason());
         }
         return checked;
     }
@@ -244,7 +245,7 @@ public final class FrontierSearch {
             next.add(record, tail);
         }
         if (next.size() + seen.size() > most) {
-            throw new SearchBudget.Exceeded("more than " + most + " configurations have to be kept in mind at a time");
+            throw new SearchBudget.Exceeded("more than " + most + " configurations are possible at once");
         }
     }
 

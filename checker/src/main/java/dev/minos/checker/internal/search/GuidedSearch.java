@@ -71,7 +71,8 @@ public final class GuidedSearch {
         }
         Finding checked = OrderCheck.check(history, mutators);
         if (!checked.is(Finding.Answer.YES)) {
-            throw new IllegalStateException("the order that the search found is no linearization: " + checked.reason());
+            throw new IllegalStateException(
+                    "the order that the search found is not a linearization: " + checked.reason());
         }
         return checked;
     }

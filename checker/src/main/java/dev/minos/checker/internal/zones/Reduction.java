@@ -85,7 +85,7 @@ final class Reduction {
             int value = work[--pending];
             int count = setterCount[value] + (value == h.initial ? 1 : 0);
             if (count == 0) {
-                obstacle = Finding.no("a value was observed that nobody had written", demander[value]);
+                obstacle = Finding.no("a value was observed that was never written", demander[value]);
                 return;
             }
             if (count > 1) {

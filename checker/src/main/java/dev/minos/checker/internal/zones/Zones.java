@@ -38,7 +38,7 @@ public final class Zones {
     private Finding decide() {
         int[] refuted = FailedCasObservations.contradiction(h);
         if (refuted != null) {
-            return Finding.no("an operation was refused although the state it asked for was provably there", refuted);
+            return Finding.no("a CAS reported a mismatch although the expected value was provably there", refuted);
         }
         Finding obstacle = reduction.obstacle();
         if (obstacle != null) {
@@ -82,9 +82,9 @@ public final class Zones {
             return checked;
         }
         if (exact) {
-            throw new IllegalStateException("the greedy's order is no linearization: " + checked.reason());
+            throw new IllegalStateException("the greedy's order is not a linearization: " + checked.reason());
         }
-        return Finding.unknown("a refusal or a conditional delete is not decided by the zones", mutators);
+        return Finding.unknown("the zones cannot decide a CAS mismatch or a conditional delete", mutators);
     }
 
     private @Nullable Finding addBlocks(Items items, Blocks blocks, Gaps gaps) {

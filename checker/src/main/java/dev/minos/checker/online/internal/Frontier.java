@@ -126,7 +126,7 @@ final class Frontier {
         patience = Math.min(PATIENCE * mostConfigurations, more);
         if (patience < 0) {
             throw new Overflow("there are so many ways in which the operations of one key may have happened that"
-                    + " deciding would fall behind the run");
+                    + " the online check would fall behind the run");
         }
     }
 

@@ -48,7 +48,7 @@ final class RoundsTest {
             KeyDecider decider = new KeyDecider(history, UNLIMITED);
             Finding finding = decider.decide(Engine.AUTO, KeyDecider.Effort.ALL).finding();
             if (finding.is(Answer.NO)) {
-                SubHistory minimal = decider.minimize(finding);
+                SubHistory minimal = decider.minimize(finding, 0);
                 assertFalse(BruteForce.linearizable(minimal.history(), UNLIMITED), history::toString);
                 for (int op = 0; op < minimal.whole().size; op++) {
                     if (minimal.kept(op)) {

@@ -176,7 +176,7 @@ final class ShrinkStepsTest {
     void whenTimeIsOverWhatIsLeftIsSaidToBeUnfinished() {
         SubHistory cut =
                 Minimizer.minimize(Intervals.history(0, List.of(read(1, 0, 1), read(2, 2, 3))), new int[0], part -> {
-                    throw new SearchBudget.Exceeded("the time given was over");
+                    throw new SearchBudget.Exceeded("the time limit was reached");
                 });
         assertTrue(cut.isUnfinished());
         assertEquals("kk", letters(cut));

@@ -38,7 +38,7 @@ final class ZonesTest {
     private static final String TOO_LATE = "a value was seen again after it had been replaced";
     private static final String TWICE_REPLACED = "two compare-and-sets both replaced the same value, written once";
     private static final String CIRCLE = "compare-and-sets form a circle: each needs the value that another one wrote";
-    private static final String NOWHERE = "a value was observed that nobody had written";
+    private static final String NOWHERE = "a value was observed that was never written";
     private static final String NO_DELETE = "absence was observed, but no delete could have taken effect in time";
 
     private static KeyHistory from(int initial, Update... ops) {
@@ -199,7 +199,7 @@ final class ZonesTest {
     @Test
     void aRefusalThatOnlyASearchDecides() {
         unknown(
-                "a refusal or a conditional delete is not decided by the zones",
+                "the zones cannot decide a CAS mismatch or a conditional delete",
                 0,
                 write(1, 0, 10),
                 write(2, 1, 11),

@@ -98,7 +98,7 @@ final class KeyMeasurement {
     private VersionBounds versions() {
         int impossible = VersionSearch.impossible(key);
         if (impossible != Key.NONE) {
-            String why = key.words(impossible) + " returned what nobody had begun to write";
+            String why = key.words(impossible) + " returned a value whose write had not begun";
             return new VersionBounds(VersionBounds.UNBOUNDED, VersionBounds.UNBOUNDED, key.evidence(why, impossible));
         }
         // Here a compare-and-set is not asked for what it expected, so it proves nothing about when that was written.

@@ -170,7 +170,7 @@ final class LossCheck {
                 key.name(),
                 Stream.of(key.history.index(write), key.index(op)).sorted().toList(),
                 key.words(op) + " saw a value whose write (index " + key.history.index(write)
-                        + ") had certainly failed, as its client was told");
+                        + ") is recorded as failed");
     }
 
     /** The history's number of the value that {@code op} saw. */

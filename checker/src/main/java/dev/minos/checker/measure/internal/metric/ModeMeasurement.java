@@ -61,7 +61,7 @@ public final class ModeMeasurement {
         Total total = new Total(mode);
         for (KeyMeasurement one : measured) {
             if (one == null) {
-                throw new IllegalStateException("the thread that was to measure a key died");
+                throw new IllegalStateException("the thread that was measuring a key died");
             }
             total.add(one);
         }
@@ -76,7 +76,7 @@ public final class ModeMeasurement {
         try {
             one.measure(refusal < 0 && decided != null ? finding(decided) : decide(key.h, budget), partition, part);
         } catch (OutOfMemoryError | StackOverflowError full) {
-            one.failed("the memory of the machine was used up");
+            one.failed("the memory of the JVM was used up");
         } catch (RuntimeException wrong) {
             one.failed("the checker is wrong (please report this history): " + wrong);
         }

@@ -47,7 +47,7 @@ final class Relaxer {
     /** The least relaxation that explains a key which is not linearizable, at least 1 ns. */
     static Relaxation of(Key key, @Nullable Times times, SearchBudget budget, Kind kind) {
         if (times == null) {
-            return new Relaxation(1, Relaxation.INFINITE, "the history has no times", null);
+            return new Relaxation(1, Relaxation.INFINITE, "the history has no timestamps", null);
         }
         return new Relaxer(key, times, budget, kind).search();
     }

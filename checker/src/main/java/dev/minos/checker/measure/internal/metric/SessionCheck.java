@@ -195,7 +195,7 @@ final class SessionCheck {
     private String sentence(Guarantee guarantee, int op, int other) {
         return switch (guarantee) {
             case READ_YOUR_WRITES -> key.words(op) + " came after " + key.words(other) + " of the same process";
-            case MONOTONIC_READS -> key.words(op) + " went back behind " + key.words(other);
+            case MONOTONIC_READS -> key.words(op) + " saw an older value than " + key.words(other);
             case MONOTONIC_WRITES ->
                 key.words(op) + " shows the writes of one process in the wrong order, against " + key.words(other);
             case WRITES_FOLLOW_READS ->

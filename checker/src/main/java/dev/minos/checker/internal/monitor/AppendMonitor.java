@@ -1,0 +1,245 @@
+package dev.minos.checker.internal.monitor;
+
+import dev.minos.checker.Finding;
+import dev.minos.checker.Finding.Answer;
+import dev.minos.checker.Intervals;
+import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.generic.ModelHistory;
+import dev.minos.checker.internal.order.IntList;
+import dev.minos.checker.internal.text.Phrases;
+import dev.minos.history.Operation;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * Reduces a history of reads, writes and appends to one of a register. An append that some read contains becomes a
+ * compare-and-set from the text before it to the text that ends with it; any other append becomes a write of a value
+ * that is never read. If reads can be split in several ways, a guessed split can prove the history linearizable,
+ * and leaving those reads out can prove it violated.
+ */
+final class AppendMonitor implements Monitor {
+    /** The register's values: 0 is the empty text; then come this one, the bases, and single operations. */
+    private static final int UNREAD = 1;
+
+    private static final int NONE = -1;
+    private static final String AMBIGUOUS = "a read can be split in several ways";
+
+    /** Which of several appends with the same text to prefer; without a guess, such reads are left out. */
+    private enum Guess {
+        NONE,
+        DUE_FIRST,
+        DUE_LAST
+    }
+
+    private final Subject subject;
+    private final Splitter splitter;
+    /** For an append: the value before it. For a read: the value that it returned. */
+    private final int[] observed;
+    /** For an append: the first read that contains it. */
+    private final int[] reader;
+
+    /** The bases of which some read cannot tell which write it saw. */
+    private final BitSet shared = new BitSet();
+
+    private int unsplit = NONE;
+    private boolean guessed;
+
+    AppendMonitor(Subject subject) {
+        this.subject = subject;
+        this.splitter = new Splitter(subject);
+        this.observed = new int[subject.size()];
+        this.reader = new int[subject.size()];
+    }
+
+    private int valueOfBase(int base) {
+        return splitter.baseText(base).isEmpty() ? KeyHistory.ABSENT : UNREAD + 1 + base;
+    }
+
+    /** True if all writes of that text are one value of the register; otherwise each write has its own. */
+    private boolean isShared(int base) {
+        return base == Splitter.INITIAL
+                || shared.get(base)
+                || splitter.baseText(base).isEmpty();
+    }
+
+    private int startOf(int read, int base) {
+        return isShared(base) ? valueOfBase(base) : valueOf(splitter.writers(read, base)[0]);
+    }
+
+    private int valueOf(int op) {
+        return UNREAD + 2 + subject.size() + op;
+    }
+
+    @Override
+    public Finding decide() {
+        Finding found = decide(Guess.DUE_FIRST);
+        if (!guessed || found.is(Answer.YES)) {
+            return found;
+        }
+        Finding relaxed = decide(Guess.NONE);
+        if (relaxed.is(Answer.NO)) {
+            return relaxed;
+        }
+        found = decide(Guess.DUE_LAST);
+        return found.is(Answer.YES) ? found : Finding.unknown(AMBIGUOUS);
+    }
+
+    private Finding decide(Guess guess) {
+        Arrays.fill(observed, NONE);
+        splitter.repeated().reset();
+        IntList undetermined = new IntList();
+        BitSet toShare = new BitSet();
+        for (int read = 0; read < subject.size(); read++) {
+            subject.budget().step();
+            Splitter.Split split = subject.reads(read) ? splitter.split(read) : null;
+            if (split == null) {
+                continue;
+            }
+            if (split.base() < 0) {
+                unsplit = read;
+                return Finding.no(Phrases.NO_ORDER, read);
+            }
+            if (!isShared(split.base()) && splitter.writers(read, split.base()).length > 1) {
+                toShare.set(split.base());
+                continue;
+            }
+            int[] conflict = split.ways() == Splitter.Ways.ONE ? link(read, split) : new int[0];
+            if (conflict.length > 0) {
+                return Finding.no(Phrases.NO_ORDER, conflict);
+            }
+            if (split.ways() == Splitter.Ways.MANY && guess != Guess.NONE) {
+                undetermined.add(read);
+            }
+        }
+        if (!toShare.isEmpty()) {
+            shared.or(toShare);
+            return decide(guess);
+        }
+        for (int read : undetermined.toArray()) {
+            subject.budget().look();
+            guessed = true;
+            if (link(read, guessed(read, guess)).length > 0) {
+                return Finding.unknown(AMBIGUOUS);
+            }
+        }
+        return decideRegister();
+    }
+
+    /** A split of the read that agrees with the reads linked so far, if possible. */
+    private Splitter.Split guessed(int read, Guess guess) {
+        ModelHistory h = subject.history();
+        Splitter.Split split = splitter.split(read);
+        int[] ops = split.appends();
+        int[] before = new int[ops.length + 1];
+        before[ops.length] = h.completed[read];
+        for (int i = ops.length - 1; i >= 0; i--) {
+            before[i] = Math.min(before[i + 1], h.completed[ops[i]]);
+        }
+        int value = startOf(read, split.base());
+        int time = splitter.earliestStart(read, split.base());
+        for (int i = 0; i < ops.length; i++) {
+            ops[i] = splitter.repeated().guess(ops[i], value, time, before[i + 1], guess == Guess.DUE_FIRST);
+            splitter.repeated().assign(ops[i], value);
+            value = valueOf(ops[i]);
+            time = Math.max(time, h.begun[ops[i]]);
+        }
+        return split;
+    }
+
+    /** Records the predecessor of each append of the read; returns the operations involved if one gets two. */
+    private int[] link(int read, Splitter.Split split) {
+        int value = startOf(read, split.base());
+        for (int append : split.appends()) {
+            if (observed[append] == NONE) {
+                observed[append] = value;
+                reader[append] = read;
+                splitter.repeated().assign(append, value);
+            } else if (observed[append] != value) {
+                int first = valueOf(0);
+                return IntStream.of(read, reader[append], append, value - first, observed[append] - first)
+                        .filter(op -> op >= 0)
+                        .toArray();
+            }
+            value = valueOf(append);
+        }
+        observed[read] = value;
+        return new int[0];
+    }
+
+    private Finding decideRegister() {
+        ModelHistory h = subject.history();
+        List<Intervals.Update> updates = new ArrayList<>(h.size());
+        for (int op = 0; op < h.size(); op++) {
+            int effect;
+            if (splitter.isWrite(op)) {
+                effect = isShared(splitter.baseOf(op)) ? valueOfBase(splitter.baseOf(op)) : valueOf(op);
+            } else if (observed[op] != NONE) {
+                effect = subject.reads(op) ? KeyHistory.KEEP : valueOf(op);
+            } else if (splitter.isAppend(op) && h.required(op)) {
+                effect = UNREAD;
+            } else {
+                continue;
+            }
+            updates.add(new Intervals.Update(
+                    observed[op] == NONE ? KeyHistory.ANY : KeyHistory.EQUALS,
+                    observed[op],
+                    effect,
+                    h.begun[op],
+                    h.required(op) ? h.completed[op] : Intervals.Update.NEVER,
+                    op,
+                    KeyHistory.NO_VERSION));
+        }
+        KeyHistory register = Intervals.history(valueOfBase(Splitter.INITIAL), updates);
+        Finding found = subject.registers().apply(register, subject.budget());
+        int[] ops = found.is(Answer.YES) ? found.order() : found.blame();
+        int[] sources = new int[ops.length];
+        Arrays.setAll(sources, i -> register.source[ops[i]]);
+        return switch (found.answer()) {
+            case YES -> Finding.yes(sources);
+            case NO -> Finding.no(Phrases.NO_ORDER, sources);
+            case UNKNOWN -> found;
+        };
+    }
+
+    @Override
+    public boolean projects() {
+        return unsplit == NONE;
+    }
+
+    @Override
+    public Violation violation() {
+        AppendSentences sentences = new AppendSentences(subject, splitter);
+        return unsplit == NONE ? sentences.violation() : sentences.unsplit(unsplit);
+    }
+
+    /** A read keeps the writes that can be its base, and of its appends those that are seeds. */
+    @Override
+    public Part project(int[] seeds) {
+        BitSet kept = new BitSet();
+        Arrays.stream(seeds).forEach(kept::set);
+        Map<Integer, Operation> reads = new HashMap<>();
+        for (int op : seeds) {
+            Splitter.Split split = subject.reads(op) ? splitter.split(op) : null;
+            if (split != null && split.ways() == Splitter.Ways.ONE) {
+                StringBuilder text = new StringBuilder(splitter.baseText(split.base()));
+                Arrays.stream(split.appends())
+                        .filter(kept::get)
+                        .forEach(append -> text.append(splitter.argument(append)));
+                Arrays.stream(splitter.writers(op, split.base())).forEach(kept::set);
+                reads.put(op, Subject.with(subject.operation(op), null, text.toString()));
+            } else if (split != null) {
+                kept.clear(op);
+            }
+        }
+        return new Part(
+                subject.initial(),
+                kept.stream()
+                        .mapToObj(op -> reads.getOrDefault(op, subject.operation(op)))
+                        .toList());
+    }
+}

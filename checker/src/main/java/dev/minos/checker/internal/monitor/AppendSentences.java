@@ -1,0 +1,179 @@
+package dev.minos.checker.internal.monitor;
+
+import dev.minos.checker.internal.model.AppendModel;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Says what is wrong with a minimal violated history of reads, writes and appends. */
+final class AppendSentences {
+    private final Subject subject;
+    private final Splitter splitter;
+    /** For each read with one split: the write that it starts with, if only one can be, and its appends. */
+    private final Map<Integer, List<Integer>> contents = new TreeMap<>(Comparator.reverseOrder());
+
+    AppendSentences(Subject subject, Splitter splitter) {
+        this.subject = subject;
+        this.splitter = splitter;
+    }
+
+    /** For a read whose text no operations spell. */
+    Monitor.Violation unsplit(int read) {
+        String text = AppendModel.text(subject.operation(read).result());
+        boolean isUnwritten = splitter.split(read).ways() == Splitter.Ways.NONE;
+        int barrier = isUnwritten ? -1 : splitter.barrier(read);
+        String rest = Subject.quoted(text.substring(splitter.reached()));
+        String sentence = subject.name(read)
+                + (splitter.reached() == 0 ? " returned " : " returned a text that ends with ") + rest
+                + ", which no sequence of writes and appends produces"
+                + (isUnwritten ? "" : " before the read completed")
+                + (barrier < 0 ? "" : " and after " + subject.name(barrier) + " began");
+        return subject.violation(new int[] {barrier, read}, subject.initial(), false, read, barrier, sentence);
+    }
+
+    Monitor.Violation violation() {
+        int last = subject.size() - 1;
+        for (int op = 0; op < subject.size(); op++) {
+            last = subject.reads(op) ? op : last;
+            if (subject.reads(op) && subject.size() <= Subject.SMALL) {
+                addContents(op);
+            }
+        }
+        List<Function<Integer, Monitor.@Nullable Violation>> patterns =
+                List.of(this::misplaced, this::lacking, this::overwritten, this::disagreeing);
+        for (Function<Integer, Monitor.@Nullable Violation> pattern : patterns) {
+            for (int read : contents.keySet()) {
+                Monitor.Violation found = pattern.apply(read);
+                if (found != null) {
+                    return found;
+                }
+            }
+        }
+        return subject.unexplained(last);
+    }
+
+    private void addContents(int read) {
+        Splitter.Split split = splitter.split(read);
+        if (split.ways() == Splitter.Ways.ONE) {
+            int[] writers = splitter.writers(read, split.base());
+            boolean isKnown = writers.length == 1 && split.base() != Splitter.INITIAL;
+            IntStream base = isKnown ? Arrays.stream(writers) : IntStream.empty();
+            contents.put(
+                    read,
+                    IntStream.concat(base, Arrays.stream(split.appends()))
+                            .boxed()
+                            .toList());
+        }
+    }
+
+    private List<Integer> of(int read) {
+        return Objects.requireNonNull(contents.get(read));
+    }
+
+    private String text(int op) {
+        return Subject.quoted(splitter.argument(op));
+    }
+
+    private String whose(int op) {
+        return text(op) + ", whose " + subject.operation(op).f() + " by process "
+                + subject.operation(op).process();
+    }
+
+    private Monitor.Violation says(int read, int evidence, String predicate) {
+        return subject.violation(read, evidence, subject.name(read) + " " + predicate);
+    }
+
+    private Monitor.@Nullable Violation misplaced(int read) {
+        List<Integer> parts = of(read);
+        for (int i = 0; i < parts.size(); i++) {
+            int op = parts.get(i);
+            if (subject.precedes(read, op)) {
+                return says(read, op, "contains " + whose(op) + " began only after the read completed");
+            }
+            for (int before : parts.subList(0, i)) {
+                if (before == op) {
+                    return says(read, op, "contains " + text(op) + " twice, but it was appended once");
+                }
+                if (subject.precedes(op, before)) {
+                    return says(
+                            read,
+                            op,
+                            "has " + text(before) + " before " + whose(op) + " had completed before the "
+                                    + subject.operation(before).f() + " of " + text(before) + " began");
+                }
+            }
+        }
+        return null;
+    }
+
+    private Monitor.@Nullable Violation lacking(int read) {
+        for (int op = 0; op < subject.size(); op++) {
+            if (!splitter.isAppend(op) || of(read).contains(op)) {
+                continue;
+            }
+            if (subject.precedes(op, read)) {
+                return says(read, op, "lacks " + whose(op) + " had completed before the read began");
+            }
+            for (int other : contents.keySet()) {
+                if (subject.precedes(other, read) && of(other).contains(op)) {
+                    return says(
+                            read,
+                            other,
+                            "lacks " + text(op) + ", which " + subject.name(other)
+                                    + " had returned before this read began");
+                }
+            }
+            for (int later : of(read)) {
+                if (splitter.isAppend(later) && subject.precedes(op, later)) {
+                    return says(
+                            read,
+                            op,
+                            "contains " + text(later) + " but lacks " + whose(op) + " had completed before "
+                                    + text(later) + " was appended");
+                }
+            }
+        }
+        return null;
+    }
+
+    private Monitor.@Nullable Violation overwritten(int read) {
+        String returned = AppendModel.text(subject.operation(read).result());
+        for (int op = 0; op < subject.size(); op++) {
+            if (splitter.isWrite(op) && subject.precedes(op, read) && !returned.startsWith(splitter.argument(op))) {
+                return says(read, op, "does not start with " + whose(op) + " had completed before the read began");
+            }
+            for (int other : contents.keySet()) {
+                if (splitter.isWrite(op)
+                        && subject.precedes(other, read)
+                        && of(other).contains(op)
+                        && !of(read).contains(op)) {
+                    return says(
+                            read,
+                            other,
+                            "does not start with " + text(op) + ", which " + subject.name(other)
+                                    + " had returned before this read began");
+                }
+            }
+        }
+        return null;
+    }
+
+    private Monitor.@Nullable Violation disagreeing(int read) {
+        for (int other : contents.keySet()) {
+            for (int op : of(read)) {
+                int there = of(other).indexOf(op);
+                if (there >= 0 && !of(other).subList(0, there).equals(of(read).subList(0, of(read).indexOf(op)))) {
+                    return says(
+                            read, other, "and " + subject.name(other) + " disagree on what comes before " + text(op));
+                }
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,51 @@
+package dev.minos.checker.internal.monitor;
+
+import dev.minos.checker.Finding;
+import dev.minos.history.Operation;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A near-linear engine for one key of one built-in model. It is used once, by one thread. */
+interface Monitor {
+    /**
+     * YES with an order that may leave out operations without an effect, NO with operations that look involved, or
+     * UNKNOWN if the history is outside the class that this engine decides.
+     */
+    Finding decide();
+
+    /** After NO: what is impossible. It is about the whole history, unless the engine has narrowed it down itself. */
+    Violation violation();
+
+    /** After NO: true if {@link #violation} is about the whole history, which {@link #project} can make smaller. */
+    default boolean projects() {
+        return false;
+    }
+
+    /**
+     * The history reduced to {@code seeds} (ascending) and what they depend on, with all other values erased from the
+     * responses. The projection of a linearizable history is linearizable.
+     */
+    default Part project(int[] seeds) {
+        throw new UnsupportedOperationException();
+    }
+
+    /**
+     * A history that can be checked by itself.
+     *
+     * @param initial its initial state, as a value for {@code Model.state}
+     */
+    record Part(Object initial, List<Operation> operations) {}
+
+    /**
+     * A part that is not linearizable, and why.
+     *
+     * @param resumed whether the initial state of the part replaces earlier operations
+     * @param sentence starts in lower case
+     */
+    record Violation(
+            Part part,
+            boolean resumed,
+            Operation culprit,
+            @Nullable Operation evidence,
+            String sentence) {}
+}

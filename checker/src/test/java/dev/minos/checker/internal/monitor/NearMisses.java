@@ -1,0 +1,160 @@
+package dev.minos.checker.internal.monitor;
+
+import dev.minos.checker.Model;
+import dev.minos.checker.Models;
+import dev.minos.checker.NilRead;
+import dev.minos.checker.internal.monitor.Oracle.Call;
+import dev.minos.history.Operation;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Small histories that are linearizable or nearly so: a sequential run whose calls get sloppy intervals and results. */
+final class NearMisses {
+    private final String name;
+    private final Random random;
+    /** Whether values may repeat, and texts may split in several ways. */
+    private final boolean repeats;
+
+    private final int alphabet;
+
+    private final List<@Nullable Object> elements = new ArrayList<>();
+    private final List<Call> calls = new ArrayList<>();
+    private String text = "";
+    private long count;
+    private int values;
+
+    NearMisses(String name, Random random) {
+        this.name = name;
+        this.random = random;
+        this.repeats = random.nextInt(name.equals("kv-append") ? 2 : 4) == 0;
+        this.alphabet = 2 + random.nextInt(6);
+    }
+
+    /** Call this first: it chooses the initial state. */
+    Model<?> model() {
+        Model<?> model = Models.withNilRead(random.nextInt(8) == 0 ? NilRead.ANY : NilRead.ABSENT, Models.named(name));
+        if (random.nextInt(4) > 0) {
+            return model;
+        }
+        text = token();
+        count = 1;
+        elements.add(element());
+        elements.add(element());
+        return Models.beginningWith(
+                switch (name) {
+                    case "kv-append" -> text;
+                    case "counter" -> (Object) count;
+                    case "mutex" -> (Object) true;
+                    default -> new ArrayList<>(elements);
+                },
+                model);
+    }
+
+    private String token() {
+        return repeats
+                ? List.of("a", "b", "a", "", "ab", "c", "ca").get(random.nextInt(alphabet))
+                : "" + (char) ('a' + values++);
+    }
+
+    private @Nullable Object element() {
+        long value = repeats ? random.nextInt(5) : ++values;
+        return value == 0 ? null : (Object) value;
+    }
+
+    List<Operation> history(int size) {
+        while (calls.size() < size) {
+            calls.add(call(random.nextInt(20)));
+        }
+        if (random.nextInt(5) == 0) {
+            calls.remove(random.nextInt(size));
+        }
+        int width = 1 + random.nextInt(4);
+        int crashes = random.nextInt(4);
+        Map<Double, Integer> events = new TreeMap<>();
+        for (int k = 0; k < calls.size(); k++) {
+            double at = random.nextInt(5) == 0 ? random.nextDouble() * size : k;
+            events.put(at - random.nextDouble() * random.nextDouble() * width, k);
+            if (random.nextInt(10) >= crashes) {
+                events.put(at + random.nextDouble() * random.nextDouble() * width, ~k);
+            }
+        }
+        return Oracle.operations(calls, new ArrayList<>(events.values()));
+    }
+
+    private Call call(int dice) {
+        return switch (name) {
+            case "kv-append" -> text(dice);
+            case "set" -> set(dice);
+            case "queue" -> queue(dice);
+            case "mutex" ->
+                dice == 0
+                        ? new Call("acquire", null, false)
+                        : new Call(count++ % 2 == 0 ? "acquire" : "release", null, null);
+            default -> {
+                long amount = dice < 10 || dice == 19 ? 0 : repeats && dice == 18 ? 1 : -2;
+                count += amount;
+                yield dice < 10
+                        ? new Call("read", null, dice == 0 ? null : (Object) count)
+                        : new Call("add", amount, null);
+            }
+        };
+    }
+
+    private Call text(int dice) {
+        if (dice < 8) {
+            List<String> letters = new ArrayList<>(List.of(text.split("", -1)));
+            return new Call("read", null, text.isEmpty() ? null : String.join("", damaged(letters)));
+        }
+        String token = dice == 8 ? "" : token();
+        text = dice < 12 ? token : text + token;
+        return new Call(dice < 12 ? "write" : "append", token, null);
+    }
+
+    private Call set(int dice) {
+        if (dice < 8) {
+            return new Call("read", null, elements.isEmpty() ? null : damaged(new ArrayList<>(elements)));
+        }
+        Object element = element();
+        boolean isNew = !elements.contains(element);
+        elements.add(element);
+        return new Call("add", element, dice < 13 ? (Object) (isNew != (dice == 8 && repeats)) : null);
+    }
+
+    private Call queue(int dice) {
+        if (dice < 9) {
+            Object element = element();
+            elements.add(element);
+            return new Call("enqueue", element, null);
+        }
+        if (dice == 9) {
+            return repeats ? new Call("enqueue", 9L, false) : new Call("dequeue", null, (long) values);
+        }
+        if (dice < 17) {
+            return new Call("dequeue", null, elements.isEmpty() ? null : elements.remove(0));
+        }
+        List<@Nullable Object> all = damaged(new ArrayList<>(elements));
+        elements.clear();
+        if (all.size() > 1 && random.nextBoolean()) {
+            calls.add(new Call("dequeue", null, all.remove(random.nextInt(all.size()))));
+        }
+        return new Call("drain", null, dice == 17 ? new HashSet<>(all) : all);
+    }
+
+    private <T extends @Nullable Object> List<T> damaged(List<T> list) {
+        if (!list.isEmpty() && random.nextInt(5) == 0) {
+            T moved = list.get(random.nextInt(list.size()));
+            if (random.nextInt(4) > 0) {
+                list.remove(moved);
+            }
+            if (random.nextBoolean()) {
+                list.add(random.nextInt(list.size() + 1), moved);
+            }
+        }
+        return list;
+    }
+}
