@@ -40,13 +40,15 @@ import picocli.CommandLine.Spec;
         name = "check",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Judges recorded histories: is what the clients saw linearizable?",
+        description = "Check recorded histories for linearizability.",
         footer = {
             "",
             "Exit codes: 0 linearizable, or as the run expected; 1 violated, or an expected",
-            "violation not seen; 2 unknown; 64 wrong usage; 65 unreadable input."
+            "violation not seen; 2 unknown; 64 usage error; 65 unreadable input."
         })
 public final class CheckCommand implements Callable<Integer> {
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(1);
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -87,7 +89,7 @@ public final class CheckCommand implements Callable<Integer> {
             description = "Exit 2 (unknown) if nothing was observed, for instance because every read failed.")
     private boolean failOnVacuous;
 
-    @Option(names = "--independent", description = "Values are Jepsen's [key value].")
+    @Option(names = "--independent", description = "Read values as Jepsen's [key value] tuples.")
     private boolean independent;
 
     @Option(
@@ -95,56 +97,65 @@ public final class CheckCommand implements Callable<Integer> {
             description = "Ignore :key and key fields: all operations are on one object, as in Knossos.")
     private boolean singleKey;
 
-    @Option(names = "--mode", paramLabel = "M", description = "Judge the reads of this mode only (all, side by side).")
+    @Option(
+            names = "--mode",
+            paramLabel = "M",
+            description = "Read mode to check. Default: every mode, each separately.")
     private @Nullable String mode;
 
     @Option(
             names = "--engine",
             paramLabel = "E",
             defaultValue = "auto",
-            description = "auto, zones, versions, search, knossos or all (${DEFAULT-VALUE}).")
+            description = "Engine: auto, zones, versions, search, knossos or all. Default: ${DEFAULT-VALUE}.")
     private String engine = "auto";
 
     @Option(
             names = "--format",
             paramLabel = "F",
             defaultValue = "auto",
-            description =
-                    "auto, jsonl, json, csv, jepsen-edn, jepsen-log, jepsen-txt or porcupine-kv (${DEFAULT-VALUE}).")
+            description = "File format: auto, jsonl, json, csv, jepsen-edn, jepsen-log, jepsen-txt or porcupine-kv."
+                    + " Default: ${DEFAULT-VALUE}.")
     private String format = "auto";
 
     @Option(
             names = "--failed-cas",
             paramLabel = "observe|ignore",
-            description = "Whether every failed cas saw a different value, or none (those that say so did).")
+            description = "Treat every failed CAS as an observation (observe) or none (ignore)."
+                    + " Default: only those that report a mismatch.")
     private @Nullable String failedCas;
 
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
             defaultValue = "60s",
-            description = "For each verdict; what is not decided by then is unknown (${DEFAULT-VALUE}).")
+            description =
+                    "Time limit for each verdict; keys not decided by then are unknown. Default: ${DEFAULT-VALUE}.")
     private String timeout = "60s";
 
     @Option(
-            names = "--measure",
-            description = "Say as well how far each mode is from linearizable: staleness, delta, gamma, k, sequential"
-                    + " consistency, session guarantees, lost writes (docs/design/measures.md; register models).")
-    private boolean measure;
+            names = "--exhaustive",
+            description =
+                    "Decide every key within --timeout. Default: once a key is violated, the other keys get one more second.")
+    private boolean exhaustive;
 
     @Option(
-            names = "--witness",
-            description =
-                    "Say of what is linearizable in which order it can have taken effect, operation by operation.")
+            names = "--measure",
+            description = "Measure how far each mode is from linearizable: staleness, delta, gamma, k, sequential"
+                    + " consistency, session guarantees, lost writes (docs/design/measures.md; register models)."
+                    + " Implies --exhaustive.")
+    private boolean measure;
+
+    @Option(names = "--witness", description = "Print a linearization of each linearizable key.")
     private boolean witness;
 
-    @Option(names = "--json", description = "One JSON object a file.")
+    @Option(names = "--json", description = "Print one JSON object per file.")
     private boolean json;
 
     @Option(
             names = "--report",
             paramLabel = "FILE.html",
-            description = "Write one HTML page with the verdict of every history and its counterexamples drawn.")
+            description = "Write one HTML page with the verdict of every history and its counterexamples.")
     private @Nullable Path report;
 
     @Option(
@@ -153,14 +164,14 @@ public final class CheckCommand implements Callable<Integer> {
             arity = "0..1",
             fallbackValue = "5",
             defaultValue = "0",
-            description = "Measure reading, deciding and explaining N times (5) and print the medians; with Knossos"
-                    + " beside them if MINOS_KNOSSOS_CLASSPATH says where it is.")
+            description = "Time reading, deciding and explaining N times and print the medians. Knossos is timed"
+                    + " too if MINOS_KNOSSOS_CLASSPATH is set. Default for N: 5.")
     private int bench;
 
     @Option(
             names = "--peer",
             paramLabel = "COMMAND",
-            description = "With --bench: time this checker, too; {file} in it stands for the history.")
+            description = "Command of another checker to time with --bench; {file} is replaced by the history.")
     private @Nullable String peer;
 
     @Override
@@ -174,7 +185,7 @@ public final class CheckCommand implements Callable<Integer> {
                 return bench(judge, files);
             }
             if (peer != null) {
-                throw usage("--peer is measured by --bench, which is missing.");
+                throw usage("--peer needs --bench.");
             }
             CheckSession.Output output =
                     new CheckSession.Output(out(), spec.commandLine().getErr(), json, witness);
@@ -208,7 +219,8 @@ public final class CheckCommand implements Callable<Integer> {
             CheckOptions options = CheckOptions.defaults()
                     .withEngine(Engine.named(engine))
                     .withFailedCas(failedCas())
-                    .withTimeout(timeout());
+                    .withTimeout(timeout())
+                    .withGracePeriod(exhaustive || measure ? null : GRACE_PERIOD);
             return new HistoryJudge(
                     reading,
                     new ModelChoice(model, initial == null ? null : InitialOption.parse(initial), nilRead()),

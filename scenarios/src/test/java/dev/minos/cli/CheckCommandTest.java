@@ -138,7 +138,7 @@ class CheckCommandTest {
         assertEquals(1, check(directory.toString()));
         Files.delete(directory.resolve("verdict.json"));
         assertEquals(2, check(directory.toString()));
-        assertTrue(out.toString().contains("did not come to its end"), out.toString());
+        assertTrue(out.toString().contains("did not finish"), out.toString());
         expect("any", "any");
         assertEquals(0, check("--json", directory.toString()));
         assertEquals(true, json().path("expected").asBoolean());
@@ -281,7 +281,7 @@ class CheckCommandTest {
     void emptyFileProvesNothing() throws IOException {
         Files.createFile(history);
         assertEquals(2, check(history.toString()));
-        assertTrue(out.toString().contains("nothing to judge"), out.toString());
+        assertTrue(out.toString().contains("nothing to check"), out.toString());
     }
 
     @Test

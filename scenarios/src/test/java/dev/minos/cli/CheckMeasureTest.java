@@ -59,7 +59,7 @@ class CheckMeasureTest {
         String text = out.toString();
         assertTrue(text.contains("1 of 1 (p50 30.0 ms, p99 30.0 ms, max 30.0 ms), 1 versions missed at most"), text);
         assertTrue(text.contains("0 of 1 (p50 0 ms, p99 0 ms, max 0 ms)"), text);
-        assertTrue(text.contains("read your writes     broken 1 times, in 1 sessions"), text);
+        assertTrue(text.contains("read your writes     violated by 1 operation in 1 session"), text);
     }
 
     @Test

@@ -83,7 +83,7 @@ class CheckOptionsTest {
     void unusableValuesOfTheOptionsAreWrongUsage() throws IOException {
         String file = history(ok("read", "nil", "1"));
         assertEquals(64, check(file, "--model", "counter", "--initial", "many"));
-        assertSays("--initial: a counter begins as a whole number");
+        assertSays("--initial: the initial value of a counter must be an integer");
         assertEquals(64, check(file, "--initial", "{:x 0}"));
         assertSays("is not JSON");
         assertEquals(64, check(file, "--nil-read", "maybe"));

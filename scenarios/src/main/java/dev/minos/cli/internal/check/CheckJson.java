@@ -149,6 +149,10 @@ public final class CheckJson {
     private static void found(ObjectNode json, JudgedMode mode) {
         json.put("reason", mode.reason());
         texts(json, "hints", mode.remarks().hints());
+        texts(
+                json,
+                "undecidedKeys",
+                mode.undecided().stream().map(key -> String.valueOf(key.key())).toList());
         ArrayNode operations = json.putArray("operations");
         mode.result().anomalies().stream()
                 .limit(1)

@@ -81,6 +81,10 @@ public final class CheckReport {
         for (JudgedMode mode : judged.modes()) {
             String name = mode.mode() == null ? "" : " (" + mode.mode() + ")";
             mode.warnings().forEach(warning -> warnings.add(warning + name));
+            String undecided = mode.undecidedNote();
+            if (undecided != null) {
+                notes.add(undecided + name);
+            }
             mode.remarks().hints().forEach(hint -> notes.add("hint" + name + ": " + hint));
         }
         int code = judged.exitCode();

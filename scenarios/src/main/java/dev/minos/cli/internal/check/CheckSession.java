@@ -55,7 +55,7 @@ public final class CheckSession {
                     file + " does not fit into the heap; give the JVM more memory (MINOS_JAVA_OPTS=-Xmx8g)",
                     ExitCode.UNKNOWN);
         } catch (StackOverflowError e) {
-            return unchecked(file, file + " could not be judged: the checker ran out of stack", ExitCode.UNKNOWN);
+            return unchecked(file, file + " could not be checked: the checker ran out of stack", ExitCode.UNKNOWN);
         } catch (IllegalArgumentException e) {
             return unchecked(file, file + ": " + e.getMessage(), ExitCode.USAGE);
         }

@@ -71,6 +71,10 @@ public final class CheckText {
         } else {
             AnomalyText.lines(anomalies, judged.history()).forEach(line -> out.println(indented(line)));
         }
+        String undecided = mode.undecidedNote();
+        if (undecided != null) {
+            out.println("    " + undecided);
+        }
         AnomalyText.details(mode.result().details()).forEach(line -> out.println(indented(line)));
         mode.remarks().hints().forEach(hint -> out.println("    hint: " + hint));
         mode.warnings().forEach(warning -> out.println("    warning: " + warning));
@@ -133,7 +137,7 @@ public final class CheckText {
         return mode == null ? "" : mode;
     }
 
-    private static String count(int n, String noun) {
+    static String count(long n, String noun) {
         return String.format(Locale.ROOT, "%,d %s%s", n, noun, n == 1 ? "" : "s");
     }
 }

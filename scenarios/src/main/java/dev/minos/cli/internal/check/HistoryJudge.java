@@ -100,7 +100,7 @@ public record HistoryJudge(
             notes.add(chosen.model().name() + " checks an invariant that is weaker than linearizability");
         }
         if (depth == Depth.MEASURES && (promising != null || !Models.register(chosen.model()))) {
-            notes.add("--measure says nothing here: it knows registers, and this is '"
+            notes.add("--measure applies only to registers, and this is '"
                     + (promising == null
                             ? chosen.model().name()
                             : promising.kind().word()) + "'");
@@ -109,7 +109,7 @@ public record HistoryJudge(
                 && format != Format.JSONL
                 && !chosen.model().name().startsWith("set")
                 && looksIndependent(history)) {
-            notes.add("every value read is a pair; if these are Jepsen's [key value], judge with --independent");
+            notes.add("every value read is a pair; if these are Jepsen's [key value], use --independent");
         }
         judged.sort(Comparator.comparingInt(one -> expectations.rank(one.mode())));
         String model =
@@ -120,8 +120,8 @@ public record HistoryJudge(
     /** Each promise of a run whose clients used the store as something else than keys that hold values. */
     private List<JudgedMode> promises(History history, RecordedWorkload workload, RunExpectations expectations) {
         if (mode != null && !expectations.promises().contains(mode)) {
-            throw new IllegalArgumentException("nothing of mode " + mode + " is judged; only "
-                    + String.join(", ", expectations.promises()) + " is");
+            throw new IllegalArgumentException(
+                    "the mode " + mode + " is not checked; only " + String.join(", ", expectations.promises()) + " is");
         }
         List<JudgedMode> judged = new ArrayList<>();
         for (String each : expectations.promises()) {
@@ -208,7 +208,9 @@ public record HistoryJudge(
         if (mode != null) {
             if (!modes.contains(mode)) {
                 throw new IllegalArgumentException("no read has the mode " + mode
-                        + (modes.isEmpty() ? "; they name none" : "; their modes are " + String.join(", ", modes)));
+                        + (modes.isEmpty()
+                                ? "; the reads have no modes"
+                                : "; their modes are " + String.join(", ", modes)));
             }
             return List.of(mode);
         }
@@ -224,7 +226,7 @@ public record HistoryJudge(
         CheckOptions fitting = options.withModel(chosen.model());
         int keys = history.byKey().size();
         Verdict verdict = history.size() == 0
-                ? new Verdict.Unknown("there is nothing to judge: the file holds no operation", List.of(), 0)
+                ? new Verdict.Unknown("there is nothing to check: the file holds no operation", List.of(), 0)
                 : Linearizability.check(history, fitting, progress.checking(named, keys));
         progress.doing("measuring");
         ModeConsistency measures = depth == Depth.VERDICT || !Models.register(fitting.model())
@@ -272,6 +274,6 @@ public record HistoryJudge(
                 observers, fitting.withModel(Models.withNilRead(NilRead.ABSENT, fitting.model())))) {
             return "every read returned nil, which says nothing with --nil-read any";
         }
-        return named == null ? "nothing that reads or compares was answered" : "no read of this mode was answered";
+        return named == null ? "no read or CAS completed" : "no read of this mode completed";
     }
 }

@@ -3,12 +3,14 @@ package dev.minos.cli.internal.check;
 import dev.minos.checker.CheckResult;
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.KeyResult;
+import dev.minos.checker.Limit;
 import dev.minos.checker.Validity;
 import dev.minos.checker.Verdict;
 import dev.minos.checker.measure.ModeConsistency;
 import dev.minos.cli.ExitCode;
 import dev.minos.history.History;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,7 +86,7 @@ public record JudgedMode(
         if (!vacuous() || result.validity() != Validity.VALID) {
             return this;
         }
-        Verdict unknown = new Verdict.Unknown("there is nothing to judge: " + remarks.vacuous(), keyResults(), nanos);
+        Verdict unknown = new Verdict.Unknown("there is nothing to check: " + remarks.vacuous(), keyResults(), nanos);
         return new JudgedMode(
                 mode, operations, keys, CheckResult.of(unknown), nanos, expectation, good, measures, history, remarks);
     }
@@ -119,6 +121,34 @@ public record JudgedMode(
     List<KeyResult> keyResults() {
         Verdict verdict = result.verdict();
         return verdict == null ? List.of() : verdict.keys();
+    }
+
+    /** The keys without a verdict of their own, if another key is violated. */
+    List<KeyResult> undecided() {
+        return violated()
+                ? keyResults().stream()
+                        .filter(key -> key.decision() == KeyResult.Decision.UNKNOWN)
+                        .toList()
+                : List.of();
+    }
+
+    /** A sentence about {@link #undecided}; null if there are none. */
+    @Nullable
+    String undecidedNote() {
+        List<KeyResult> undecided = undecided();
+        if (undecided.isEmpty()) {
+            return null;
+        }
+        String names = undecided.stream()
+                .limit(KEYS_WARNED_OF)
+                .map(key -> String.valueOf(key.key()))
+                .collect(Collectors.joining(", "));
+        boolean stopped = undecided.stream().anyMatch(key -> key.limit() == Limit.GRACE_PERIOD);
+        return undecided.size() + " of " + keys + " keys left undecided (" + names
+                + (undecided.size() > KEYS_WARNED_OF ? ", ..." : "") + "): "
+                + (stopped
+                        ? Limit.GRACE_PERIOD.reason() + "; use --exhaustive to check them"
+                        : undecided.get(0).reason());
     }
 
     /** The engines that decided, with commas; empty if none did. */

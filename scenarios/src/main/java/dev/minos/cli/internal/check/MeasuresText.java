@@ -34,8 +34,8 @@ final class MeasuresText {
         for (Sessions.Tally tally : measured.sessions().guarantees()) {
             String broken = tally.operations() == 0
                     ? "no violation seen"
-                    : String.format(
-                            Locale.ROOT, "broken %,d times, in %,d sessions", tally.operations(), tally.sessions());
+                    : "violated by " + CheckText.count(tally.operations(), "operation") + " in "
+                            + CheckText.count(tally.sessions(), "session");
             line(tally.guarantee().words(), broken, tally.evidence());
         }
         Losses losses = measured.losses();
@@ -98,7 +98,7 @@ final class MeasuresText {
 
     private static String sequential(Sequential sequential) {
         return switch (sequential.answer()) {
-            case YES -> "yes, each key by itself";
+            case YES -> "yes, for each key separately";
             case NO -> "no";
             case UNKNOWN -> "unknown: " + sequential.reason();
         };

@@ -82,7 +82,7 @@ record RunExpectations(
                         .valueStream()
                         .allMatch(mode -> mode.path("met").asBoolean());
         return isOtherwise
-                ? "the run itself was not as expected, and not for what was read: "
+                ? "the run was not as expected, for a reason other than its reads: "
                         + said.path("sentence").asText()
                 : null;
     }
@@ -110,7 +110,7 @@ record RunExpectations(
     /** What keeps the run from meaning all it could; null when it came to its end. */
     private static @Nullable String trouble(JsonNode said) {
         if (said.isMissingNode()) {
-            return "the run did not come to its end; what it was to show may not have come yet";
+            return "the run did not finish, so an expected violation may be missing";
         }
         String outcome = said.path("outcome").asText();
         boolean sound = !outcome.equals("unknown") && !outcome.equals("failed");

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Trials {
     private static final Duration LEAST = Duration.ofSeconds(5);
+    private static final Duration LEAST_IF_NOT_EXHAUSTIVE = Duration.ofSeconds(2);
 
     /** How many times the time of the check itself its hints may take. */
     private static final int FACTOR = 3;
@@ -47,9 +48,10 @@ final class Trials {
         this.history = history;
         this.format = format;
         this.partition = history.byKey();
-        this.options = options.withEngine(Engine.AUTO);
+        this.options = options.withEngine(Engine.AUTO).withGracePeriod(null);
         this.keys = verdict.keys();
-        long nanos = Math.min(options.timeout().toNanos(), Math.max(LEAST.toNanos(), FACTOR * verdict.nanos()));
+        Duration least = options.gracePeriod() == null ? LEAST : LEAST_IF_NOT_EXHAUSTIVE;
+        long nanos = Math.min(options.timeout().toNanos(), Math.max(least.toNanos(), FACTOR * verdict.nanos()));
         this.deadline = System.nanoTime() + nanos;
         this.violated = IntStream.range(0, keys.size())
                 .filter(part -> keys.get(part).decision() == Decision.VIOLATED)
