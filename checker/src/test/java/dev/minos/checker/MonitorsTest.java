@@ -102,6 +102,18 @@ final class MonitorsTest {
     }
 
     @Test
+    void aWriteOfATextThatWasAppendedEarlierNeedsNoSearch() {
+        HistoryBuilder clients = History.builder()
+                .invoke(1, "append", null, "a")
+                .ok(1)
+                .invoke(1, "append", null, "b")
+                .ok(1);
+        clients.invoke(2, "write", null, "b").invoke(1, "read", null).ok(1, "b").ok(2);
+        Verdict verdict = check(clients.build(), "kv-append");
+        assertEquals("linearizable by monitor", verdict.word() + " by " + verdict.engines());
+    }
+
+    @Test
     void aReadWithTwoSplitsGoesToTheSearch() {
         HistoryBuilder clients =
                 History.builder().invoke(1, "append", null, "a").invoke(2, "append", null, "b");

@@ -32,8 +32,8 @@ final class AppendSentences {
         String sentence = subject.name(read)
                 + (splitter.reached() == 0 ? " returned " : " returned a text that ends with ") + rest
                 + ", which no sequence of writes and appends produces"
-                + (isUnwritten ? "" : " before the read completed")
-                + (barrier < 0 ? "" : " and after " + subject.name(barrier) + " began");
+                + (isUnwritten ? "" : " in an order that real time allows")
+                + (barrier < 0 ? "" : ", given " + subject.name(barrier));
         return subject.violation(new int[] {barrier, read}, subject.initial(), false, read, barrier, sentence);
     }
 

@@ -112,9 +112,7 @@ final class QueueMonitor implements Monitor {
             moved[op] = take(op, operation.result());
         } else if (byValue.containsKey(null)) {
             // It took a null element or found the queue empty.
-            byValue.get(null).isRepeated = true;
-            byValue.get(null).dequeue = op;
-            isRelaxed = true;
+            take(op, null);
         } else {
             empty(op);
         }

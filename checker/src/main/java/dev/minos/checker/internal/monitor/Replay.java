@@ -126,7 +126,9 @@ final class Replay {
 
         private static boolean same(Collection<?> result, List<@Nullable Object> taken) {
             return result.size() == taken.size()
-                    && (result instanceof Set<?> set ? set.equals(new HashSet<>(taken)) : taken.equals(result));
+                    && (result instanceof Set<?> set
+                            ? set.equals(new HashSet<>(taken))
+                            : taken.equals(new ArrayList<>(result)));
         }
     }
 }

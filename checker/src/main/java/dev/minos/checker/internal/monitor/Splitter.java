@@ -109,11 +109,11 @@ final class Splitter {
             via = new int[prefixes.length];
         }
         TextIndex.hashPrefixes(text, prefixes);
-        int found = count(text, -1, Integer.MAX_VALUE);
+        int found = countAll(text);
         if (found == 0) {
             return new Split(Ways.NONE, -1, new int[0]);
         }
-        found = found == 1 ? 1 : count(text, visibleFrom(read), subject.history().completed[read]);
+        found = found == 1 ? 1 : countVisible(text, read);
         if (found == 0) {
             return new Split(Ways.NONE_VISIBLE, -1, new int[0]);
         }
@@ -145,18 +145,50 @@ final class Splitter {
         return first < 0 ? from : Math.max(from, subject.history().begun[writes.member(first)]);
     }
 
-    /** The number of splits, at most 2, into texts of operations that complete after {@code after} and begin before {@code before}. */
-    private int count(String text, int after, int before) {
-        Arrays.fill(ways, 0, text.length() + 1, (byte) 0);
-        TextIndex bases = writes.index();
-        for (int k = 0; k < bases.lengths() && bases.length(k) <= text.length(); k++) {
-            int base = bases.find(text, prefixes, 0, k);
-            if (base >= 0
-                    && ((base == INITIAL && after < 0)
-                            || writes.countAfter(writes.lastBefore(base, before), after) > 0)) {
-                ways[bases.length(k)] = 1;
-                via[bases.length(k)] = ~base;
+    /** The bases that the text starts with, the shortest first. */
+    private int[] basesOf(String text) {
+        TextIndex index = writes.index();
+        IntList bases = new IntList();
+        for (int k = 0; k < index.lengths() && index.length(k) <= text.length(); k++) {
+            int base = index.find(text, prefixes, 0, k);
+            if (base >= 0) {
+                bases.add(base);
             }
+        }
+        return bases.toArray();
+    }
+
+    private int countAll(String text) {
+        return count(text, basesOf(text), -1, Integer.MAX_VALUE);
+    }
+
+    /** Counts only operations that the read can have seen, and leaves a split with the longest base in {@link #via}. */
+    private int countVisible(String text, int read) {
+        int from = visibleFrom(read);
+        int to = subject.history().completed[read];
+        int found = 0;
+        int longest = -1;
+        for (int base : basesOf(text)) {
+            boolean isVisible =
+                    (base == INITIAL && from < 0) || writes.countAfter(writes.lastBefore(base, to), from) > 0;
+            int splits = isVisible ? count(text, new int[] {base}, earliestStart(read, base), to) : 0;
+            found += splits;
+            longest = splits > 0 ? base : longest;
+        }
+        if (longest >= 0) {
+            count(text, new int[] {longest}, earliestStart(read, longest), to);
+        } else {
+            reached = 0;
+        }
+        return found;
+    }
+
+    /** The number of splits, at most 2, with appends that complete after one time and begin before another. */
+    private int count(String text, int[] bases, int after, int before) {
+        Arrays.fill(ways, 0, text.length() + 1, (byte) 0);
+        for (int base : bases) {
+            ways[baseText(base).length()] = 1;
+            via[baseText(base).length()] = ~base;
         }
         reached = 0;
         for (int from = 0; from < text.length(); from++) {
