@@ -1,0 +1,39 @@
+package dev.minos.checker.txn;
+
+import dev.minos.checker.txn.internal.decide.Decision;
+import dev.minos.checker.txn.internal.observe.Observations;
+import dev.minos.history.History;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Checks which isolation levels a history of transactions satisfies. Valid means proved. Thread-safe.
+ *
+ * <pre>{@code
+ * IsolationResult found = Isolation.check(
+ *         history, TransactionModel.LIST_APPEND, List.of(IsolationLevel.SERIALIZABLE), Duration.ofMinutes(1));
+ * found.result().anomalies().forEach(anomaly -> System.out.println(anomaly.description()));
+ * }</pre>
+ */
+public final class Isolation {
+    private Isolation() {}
+
+    /**
+     * Checks the operations whose value is a list of steps, such as {@code [["append", 1, 2], ["r", 1, [2]]]}.
+     *
+     * @param levels the levels that must all hold. The others are decided too, with a small, fixed effort.
+     * @param timeout the limit for searches; a level that one of them leaves open is unknown
+     * @throws IllegalArgumentException if a step does not fit the model, or a value goes to a key twice
+     */
+    public static IsolationResult check(
+            History history, TransactionModel model, List<IsolationLevel> levels, Duration timeout) {
+        if (levels.isEmpty()) {
+            throw new IllegalArgumentException("at least one isolation level is needed");
+        }
+        if (timeout.isNegative() || timeout.isZero()) {
+            throw new IllegalArgumentException("the timeout must be positive, but is " + timeout);
+        }
+        Observations seen = Observations.of(history, model);
+        return new IsolationResult(seen, levels, Decision.of(seen, levels, timeout));
+    }
+}

@@ -1,0 +1,106 @@
+package dev.minos.checker.txn;
+
+import dev.minos.checker.Anomaly;
+import dev.minos.checker.CheckResult;
+import dev.minos.checker.Validity;
+import dev.minos.checker.txn.internal.decide.Decision;
+import dev.minos.checker.txn.internal.observe.Observations;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What {@link Isolation#check} found. Immutable. */
+public final class IsolationResult {
+    private final List<IsolationLevel> requested;
+    private final Map<IsolationLevel, Validity> verdicts;
+    private final List<Anomaly> anomalies;
+    private final @Nullable String reason;
+    private final int transactions;
+    private final int keys;
+    private final boolean vacuous;
+
+    IsolationResult(Observations seen, List<IsolationLevel> requested, Decision decision) {
+        this.requested = List.copyOf(requested);
+        verdicts = decision.verdicts();
+        anomalies = decision.anomalies();
+        reason = decision.reason();
+        transactions = seen.okTransactions();
+        keys = seen.keys();
+        vacuous = !seen.hasReads();
+    }
+
+    /**
+     * The verdict for all requested levels together, with the anomalies that they forbid: one cycle for each name, and
+     * at most ten of any other name. It is unknown if the history {@link #isVacuous}. Its details are {@code holds},
+     * {@code not} and {@code undecided}.
+     */
+    public CheckResult result() {
+        return vacuous
+                ? CheckResult.unknown("there is nothing to check: no ok transaction reads")
+                : resultEvenIfVacuous();
+    }
+
+    /** The same, but a history without reads is valid. */
+    public CheckResult resultEvenIfVacuous() {
+        CheckResult result = reason == null ? CheckResult.of(transactions, anomalies) : CheckResult.unknown(reason);
+        return transactions == 0
+                ? result
+                : result.withDetail("holds", texts(strongestHolding()))
+                        .withDetail("not", texts(weakestRefuted()))
+                        .withDetail("undecided", texts(undecided()));
+    }
+
+    /** Whether no ok transaction reads, so that any store would pass. */
+    public boolean isVacuous() {
+        return vacuous;
+    }
+
+    /** How many keys the transactions use. */
+    public int keys() {
+        return keys;
+    }
+
+    /** The verdict for one level, requested or not. */
+    public Validity validity(IsolationLevel level) {
+        return verdicts.getOrDefault(level, Validity.UNKNOWN);
+    }
+
+    /** The levels that hold and that no other such level implies. */
+    public List<IsolationLevel> strongestHolding() {
+        List<IsolationLevel> all = levels(Validity.VALID);
+        return all.stream()
+                .filter(level -> all.stream().noneMatch(other -> other != level && other.implies(level)))
+                .toList();
+    }
+
+    /** Among the decided and the requested levels, those that are refuted and imply no other such level. */
+    public List<IsolationLevel> weakestRefuted() {
+        List<IsolationLevel> all = levels(Validity.INVALID);
+        return all.stream()
+                .filter(level -> all.stream().noneMatch(other -> other != level && level.implies(other)))
+                .toList();
+    }
+
+    /** Among the decided and the requested levels, those that are unknown. */
+    public List<IsolationLevel> undecided() {
+        return levels(Validity.UNKNOWN);
+    }
+
+    /** The names of the anomalies, sorted, each once. */
+    public List<String> anomalyTypes() {
+        return anomalies.stream().map(Anomaly::name).distinct().sorted().toList();
+    }
+
+    private List<IsolationLevel> levels(Validity validity) {
+        List<IsolationLevel> decided = IsolationLevel.decided();
+        return Arrays.stream(IsolationLevel.values())
+                .filter(level -> decided.contains(level) || requested.contains(level))
+                .filter(level -> validity(level) == validity)
+                .toList();
+    }
+
+    private static List<String> texts(List<IsolationLevel> levels) {
+        return levels.stream().map(IsolationLevel::text).toList();
+    }
+}

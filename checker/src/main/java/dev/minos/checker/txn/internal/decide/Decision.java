@@ -1,0 +1,187 @@
+package dev.minos.checker.txn.internal.decide;
+
+import dev.minos.checker.Anomaly;
+import dev.minos.checker.Validity;
+import dev.minos.checker.txn.IsolationLevel;
+import dev.minos.checker.txn.internal.graph.Criterion;
+import dev.minos.checker.txn.internal.graph.Criterion.Cycles;
+import dev.minos.checker.txn.internal.graph.Cycle;
+import dev.minos.checker.txn.internal.graph.DependencyGraph;
+import dev.minos.checker.txn.internal.graph.View;
+import dev.minos.checker.txn.internal.observe.Finding;
+import dev.minos.checker.txn.internal.observe.Observations;
+import dev.minos.checker.txn.internal.search.Effort;
+import dev.minos.checker.txn.internal.search.VersionSearch;
+import dev.minos.checker.txn.internal.search.Visibility;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides all levels, cheapest means first: anomalies that need no graph, cycles that every version order has, a short search
+ * for each level that is still open, and a search until the deadline for the requested ones. A level that holds settles all
+ * below it, and a refuted one all above it. One thread.
+ */
+public final class Decision {
+    private static final long SHORT_SEARCH_STEPS = 10_000_000;
+    private static final long SHORT_SEARCH_STEPS_PER_VERSION = 300;
+    private static final Duration LONGEST = Duration.ofDays(36_500);
+
+    private final Observations seen;
+    private final List<IsolationLevel> requested;
+    private final List<IsolationLevel> strongestFirst = new ArrayList<>(IsolationLevel.decided());
+    private final Map<IsolationLevel, Validity> verdicts = new EnumMap<>(IsolationLevel.class);
+    private final DependencyGraph graph;
+    private final Counterexamples counterexamples;
+    private List<Finding> findings = List.of();
+
+    private Decision(Observations seen, List<IsolationLevel> requested) {
+        this.seen = seen;
+        this.requested = requested;
+        Collections.reverse(strongestFirst);
+        graph = new DependencyGraph(seen);
+        counterexamples = new Counterexamples(seen, graph, requested);
+    }
+
+    public static Decision of(Observations seen, List<IsolationLevel> requested, Duration timeout) {
+        long deadlineNanos = System.nanoTime() + (timeout.compareTo(LONGEST) > 0 ? LONGEST : timeout).toNanos();
+        Decision decision = new Decision(seen, requested);
+        decision.decide(deadlineNanos);
+        return decision;
+    }
+
+    private void decide(long deadlineNanos) {
+        seen.findings().forEach(finding -> finding.refuted().forEach(this::refute));
+        strongestFirst.forEach(this::decideByGraph);
+        long steps = SHORT_SEARCH_STEPS + SHORT_SEARCH_STEPS_PER_VERSION * seen.versions();
+        strongestFirst.forEach(level -> search(level, new Effort(steps, deadlineNanos)));
+        List<IsolationLevel> wanted = strongestFirst.stream().filter(this::isWanted).toList();
+        for (int i = 0; i < wanted.size(); i++) {
+            long now = System.nanoTime();
+            search(wanted.get(i), new Effort(Long.MAX_VALUE, now + (deadlineNanos - now) / (wanted.size() - i)));
+        }
+        findings = counterexamples.list();
+        findings.forEach(finding -> finding.refuted().forEach(this::refute));
+    }
+
+    private void decideByGraph(IsolationLevel level) {
+        Criterion criterion = Criterion.of(level);
+        if (verdicts.containsKey(level) || criterion == null) {
+            return;
+        }
+        if (graph.hasCycle(criterion)) {
+            refute(level);
+        } else if (seen.isCoherent() && !dependsOnOpenOrders(criterion)) {
+            hold(level);
+        }
+    }
+
+    /** Elsewhere, any topological order of the graph also orders the open chains without a cycle. */
+    private boolean dependsOnOpenOrders(Criterion criterion) {
+        return (seen.areLists() ? criterion.cycles() == Cycles.NONADJACENT : criterion.hasAntiDependencies())
+                && seen.hasOpenOrder();
+    }
+
+    /** Whether the level is open, and is requested or could refute a requested level that has no check of its own. */
+    private boolean isWanted(IsolationLevel level) {
+        return !verdicts.containsKey(level)
+                && requested.stream()
+                        .filter(asked -> !verdicts.containsKey(asked))
+                        .anyMatch(asked -> asked == level || (!strongestFirst.contains(asked) && asked.implies(level)));
+    }
+
+    private void search(IsolationLevel level, Effort effort) {
+        if (verdicts.containsKey(level) || !seen.isCoherent()) {
+            return;
+        }
+        Criterion criterion = Criterion.of(level);
+        try {
+            if (criterion == null) {
+                searchVisibility(level, effort);
+            } else {
+                searchVersions(level, criterion, effort);
+            }
+        } catch (Effort.Exhausted e) {
+            // The level stays unknown.
+        }
+    }
+
+    private void searchVersions(IsolationLevel level, Criterion criterion, Effort effort) {
+        List<Cycle> cycles = new VersionSearch(seen, graph.view(criterion), effort).refutation();
+        if (cycles.isEmpty()) {
+            hold(level);
+            return;
+        }
+        counterexamples.refutedBySearch(criterion, cycles);
+        refute(criterion.level());
+    }
+
+    private void searchVisibility(IsolationLevel level, Effort effort) {
+        View view = graph.view(new Criterion(Cycles.WRITES_AND_READS, Criterion.Time.NONE));
+        Visibility.Reach reach = level == IsolationLevel.READ_ATOMIC ? Visibility.Reach.DIRECT : Visibility.Reach.TRANSITIVE;
+        Cycle cycle = new Visibility(seen, view, reach, effort).violation();
+        if (cycle == null) {
+            hold(level);
+            return;
+        }
+        counterexamples.refutedByVisibility(level, cycle);
+        refute(level);
+    }
+
+    private void hold(IsolationLevel level) {
+        strongestFirst.stream().filter(level::implies).forEach(weaker -> settle(weaker, Validity.VALID));
+    }
+
+    private void refute(IsolationLevel level) {
+        for (IsolationLevel stronger : IsolationLevel.values()) {
+            if (stronger.implies(level)) {
+                settle(stronger, Validity.INVALID);
+            }
+        }
+    }
+
+    private void settle(IsolationLevel level, Validity validity) {
+        Validity earlier = verdicts.put(level, validity);
+        if (earlier != null && earlier != validity) {
+            throw new IllegalStateException(level.text() + " was both proved and refuted");
+        }
+    }
+
+    /** The levels that are not unknown. */
+    public Map<IsolationLevel, Validity> verdicts() {
+        return Map.copyOf(verdicts);
+    }
+
+    /** The anomalies that the requested levels forbid. */
+    public List<Anomaly> anomalies() {
+        return findings.stream().map(Finding::anomaly).toList();
+    }
+
+    /** Why the requested levels together are unknown; null if one is refuted or all hold. */
+    public @Nullable String reason() {
+        if (requested.stream().anyMatch(level -> verdicts.get(level) == Validity.INVALID)) {
+            if (findings.isEmpty()) {
+                throw new IllegalStateException("a level was refuted without an anomaly");
+            }
+            return null;
+        }
+        return requested.stream()
+                .filter(level -> !verdicts.containsKey(level))
+                .map(this::whyUnknown)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private String whyUnknown(IsolationLevel level) {
+        if (!strongestFirst.contains(level)) {
+            return "Minos cannot prove " + level.text() + ", and found no anomaly that refutes it";
+        }
+        return seen.isCoherent()
+                ? "the search for " + level.text() + " reached the time limit"
+                : level.text() + " depends on the order of appends, on which the reads disagree";
+    }
+}

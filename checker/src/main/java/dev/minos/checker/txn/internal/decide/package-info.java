@@ -1,0 +1,5 @@
+/** Decides each isolation level and chooses the anomalies to report. Start with {@code Decision}. Not API. */
+@NullMarked
+package dev.minos.checker.txn.internal.decide;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** The dependency graph of transactions and its cycles. Start with {@code DependencyGraph}. Not API. */
+@NullMarked
+package dev.minos.checker.txn.internal.graph;
+
+import org.jspecify.annotations.NullMarked;

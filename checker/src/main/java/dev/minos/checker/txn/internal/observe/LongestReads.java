@@ -1,0 +1,159 @@
+package dev.minos.checker.txn.internal.observe;
+
+import dev.minos.history.History;
+import dev.minos.history.Outcome;
+import java.util.Arrays;
+import java.util.BitSet;
+
+/** The longest read of each list, which is the order of its appends. One thread. */
+final class LongestReads {
+    private final History history;
+    private final Symbols symbols;
+    private final Writes writes;
+    private final DirectAnomalies anomalies;
+    private final long[][] lists;
+    private final int[] lengths;
+    private final int[] readers;
+    private final BitSet disputed = new BitSet();
+
+    /** By key and length, the version that a read of that length saw. */
+    private final int[][] versions;
+
+    /** By write, the length of the list that ends with it; 0 if no read contains it. */
+    private final int[] lengthAt;
+
+    /** By write, the number of the last list in which {@link #examine} met it. */
+    private final int[] metIn;
+
+    private int examined;
+
+    LongestReads(History history, Symbols symbols, Writes writes, DirectAnomalies anomalies) {
+        this.history = history;
+        this.symbols = symbols;
+        this.writes = writes;
+        this.anomalies = anomalies;
+        lists = new long[symbols.keys()][];
+        Arrays.fill(lists, new long[0]);
+        lengths = new int[symbols.keys()];
+        readers = new int[symbols.keys()];
+        versions = new int[symbols.keys()][];
+        lengthAt = new int[writes.size()];
+        metIn = new int[writes.size()];
+    }
+
+    /** Takes a read. False if it contradicts an earlier one, which is reported. */
+    boolean offer(int row, int key, long[] list, int length) {
+        int common = Math.min(length, lengths[key]);
+        int difference = Arrays.mismatch(list, 0, common, lists[key], 0, common);
+        if (difference >= 0) {
+            if (!disputed.get(key)) {
+                anomalies.incompatible(
+                        around(readers[key], key, lists[key], lengths[key], difference),
+                        around(row, key, list, length, difference));
+            }
+            disputed.set(key);
+            examine(row, key, list, length);
+            return false;
+        }
+        if (length > common) {
+            if (length > lists[key].length) {
+                lists[key] = Arrays.copyOf(lists[key], length + (length >> 1));
+            }
+            System.arraycopy(list, common, lists[key], common, length - common);
+            lengths[key] = length;
+            readers[key] = row;
+        }
+        return true;
+    }
+
+    /** After the last read: links the versions of each key, and counts their authors as committed. */
+    void resolve(int[] next, BitSet committed) {
+        for (int key = 0; key < lists.length; key++) {
+            int[] appends = examine(readers[key], key, lists[key], lengths[key]);
+            int[] seen = new int[appends.length + 1];
+            seen[0] = writes.initial(key);
+            for (int i = 0; i < appends.length; i++) {
+                int write = appends[i];
+                seen[i + 1] = write == Writes.NONE ? seen[i] : write;
+                if (write != Writes.NONE) {
+                    next[seen[i]] = write;
+                    lengthAt[write] = i + 1;
+                    committed.set(writes.transaction(write));
+                }
+            }
+            versions[key] = seen;
+        }
+    }
+
+    /** Reports what is wrong with one list. Returns its appends, with {@link Writes#NONE} for those that must not be there. */
+    private int[] examine(int row, int key, long[] list, int length) {
+        int[] appends = Ints.filled(length, Writes.NONE);
+        int failed = Writes.NONE;
+        examined++;
+        for (int i = 0; i < length; i++) {
+            int write = writes.find(key, list[i]);
+            if (write == Writes.NONE) {
+                anomalies.unwritten(around(row, key, list, length, i), symbols.valueText(list[i]));
+                continue;
+            }
+            if (metIn[write] == examined) {
+                anomalies.duplicate(around(row, key, list, length, i), write);
+                continue;
+            }
+            metIn[write] = examined;
+            if (writes.hasFailed(write)) {
+                anomalies.aborted(around(row, key, list, length, i), write);
+                failed = write;
+                continue;
+            }
+            if (writes.previous(write) != Writes.NONE && metIn[writes.previous(write)] != examined) {
+                anomalies.reordered(around(row, key, list, length, i), write);
+            }
+            if (failed != Writes.NONE && history.outcome(writes.transaction(write)) == Outcome.OK) {
+                anomalies.dirtyUpdate(around(row, key, list, length, i), failed, write);
+                failed = Writes.NONE;
+            }
+            appends[i] = write;
+        }
+        return appends;
+    }
+
+    /** A read, shown up to a little after the element of interest. */
+    private DirectAnomalies.Read around(int row, int key, long[] list, int length, int element) {
+        int shown = Math.min(length, element + 3);
+        return new DirectAnomalies.Read(row, key, () -> {
+            String text = symbols.listText(list, shown);
+            return shown == length ? text : text.substring(0, text.length() - 1) + " ...]";
+        });
+    }
+
+    /** A read of the first elements. */
+    DirectAnomalies.Read prefix(int row, int key, int length) {
+        return around(row, key, lists[key], length, length);
+    }
+
+    int version(int key, int length) {
+        return versions[key][length];
+    }
+
+    /** The last version of a key that was read. */
+    int end(int key) {
+        return version(key, lengths[key]);
+    }
+
+    int lengthAt(int version) {
+        return writes.isInitial(version) ? 0 : lengthAt[version];
+    }
+
+    boolean contains(int write) {
+        return lengthAt[write] > 0;
+    }
+
+    boolean isDisputed(int key) {
+        return disputed.get(key);
+    }
+
+    boolean isAnyDisputed() {
+        return !disputed.isEmpty();
+    }
+}

@@ -1,0 +1,104 @@
+package dev.minos.checker.txn.internal.observe;
+
+import dev.minos.history.History;
+import dev.minos.history.internal.column.StepCursor;
+import java.util.BitSet;
+
+/**
+ * The reads of registers. A value names its write, but tells nothing of the order. A transaction that reads a key and then
+ * writes it installs the very next version, at every level that forbids lost updates; that links versions into chains.
+ */
+final class RegisterScan extends ReadScan {
+    /** By key, whether the current transaction has read it, and what it saw last. */
+    private final boolean[] hasRead;
+
+    private final long[] lastRead;
+    private final BitSet linked = new BitSet();
+
+    RegisterScan(History history, Symbols symbols, Writes writes, Names names) {
+        super(history, symbols, writes, names);
+        hasRead = new boolean[symbols.keys()];
+        lastRead = new long[symbols.keys()];
+    }
+
+    @Override
+    void begin(int key) {
+        hasRead[key] = false;
+    }
+
+    @Override
+    void write(int key, int write) {}
+
+    @Override
+    void read(int row, int key, StepCursor.Item result) {
+        long value = result.isNil() ? Symbols.NIL : symbols.code(result);
+        int own = ownWrite[key];
+        if (own != Writes.NONE ? writes.value(own) == value : hasRead[key] && lastRead[key] == value) {
+            return;
+        }
+        if (own != Writes.NONE) {
+            anomalies.missedOwnWrite(described(row, key, value), own);
+        } else if (hasRead[key]) {
+            anomalies.unrepeatable(described(row, key, value), symbols.valueText(lastRead[key]));
+        }
+        hasRead[key] = true;
+        lastRead[key] = value;
+        if (value == Symbols.NIL) {
+            record(row, key, writes.initial(key));
+        } else {
+            readWritten(row, key, value);
+        }
+    }
+
+    private void readWritten(int row, int key, long value) {
+        int write = writes.find(key, value);
+        if (write == Writes.NONE) {
+            anomalies.unwritten(described(row, key, value), symbols.valueText(value));
+        } else if (writes.transaction(write) == row) {
+            if (write > ownWrite[key]) {
+                anomalies.future(described(row, key, value), write);
+            }
+        } else if (writes.hasFailed(write)) {
+            anomalies.aborted(described(row, key, value), write);
+        } else if (writes.isIntermediate(write)) {
+            anomalies.intermediate(described(row, key, value), write);
+        } else {
+            committed.set(writes.transaction(write));
+            record(row, key, write);
+        }
+    }
+
+    private DirectAnomalies.Read described(int row, int key, long value) {
+        return new DirectAnomalies.Read(row, key, () -> symbols.valueText(value));
+    }
+
+    @Override
+    void order() {
+        int[] last = new int[writes.size()];
+        for (int write = writes.size() - 1; write >= 0; write--) {
+            if (!writes.isIntermediate(write)) {
+                last[write] = write;
+            }
+            if (writes.previous(write) != Writes.NONE) {
+                last[writes.previous(write)] = last[write];
+            }
+        }
+        for (int i = 0; i < updates.size(); i += 2) {
+            int version = reads.version(updates.get(i));
+            if (next[version] == Writes.NONE) {
+                next[version] = last[updates.get(i + 1)];
+                linked.set(next[version]);
+            }
+        }
+    }
+
+    @Override
+    boolean isOpen(int write) {
+        return !linked.get(write) && !writes.isIntermediate(write) && committed.get(writes.transaction(write));
+    }
+
+    @Override
+    boolean isCoherent() {
+        return true;
+    }
+}

@@ -1,0 +1,87 @@
+package dev.minos.checker.txn.internal.observe;
+
+import dev.minos.checker.internal.text.Phrases;
+import dev.minos.checker.txn.TransactionModel;
+import dev.minos.history.History;
+import dev.minos.history.Outcome;
+import dev.minos.history.Values;
+import dev.minos.history.internal.column.PackedSteps;
+import dev.minos.history.internal.column.StepCursor;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the steps of the operations of a history. */
+public final class Steps {
+    private static final String TXN = "txn";
+
+    /** A history of transactions has one among its first operations, unless it calls them {@code txn}. */
+    private static final int LOOKED_AT = 100;
+
+    private Steps() {}
+
+    /** The first step that writes decides. Without one, a read of a list does. */
+    public static @Nullable TransactionModel recognize(History history) {
+        TransactionModel guess = null;
+        boolean named = history.functions().contains(TXN);
+        for (int row = 0; row < history.size() && (named || guess != null || row < LOOKED_AT); row++) {
+            PackedSteps steps = history.key(row) == History.NONE ? PackedSteps.of(value(history, row)) : null;
+            if (steps == null) {
+                continue;
+            }
+            for (StepCursor step = steps.cursor(); step.next(); ) {
+                if (step.function() != StepCursor.Function.READ) {
+                    return modelOf(step.function());
+                }
+                boolean list = guess == TransactionModel.LIST_APPEND || step.value().object() instanceof List;
+                guess = list ? TransactionModel.LIST_APPEND : TransactionModel.RW_REGISTER;
+            }
+        }
+        return guess;
+    }
+
+    static TransactionModel modelOf(StepCursor.Function write) {
+        return write == StepCursor.Function.APPEND ? TransactionModel.LIST_APPEND : TransactionModel.RW_REGISTER;
+    }
+
+    /**
+     * The steps of an ok completion, or else of the invocation; null if the operation has none.
+     *
+     * @throws IllegalArgumentException if it is called {@code txn} and has something else
+     */
+    static @Nullable StepCursor of(History history, int row) {
+        Object value = value(history, row);
+        PackedSteps steps = PackedSteps.of(value);
+        if (steps != null) {
+            if (history.key(row) != History.NONE) {
+                throw malformed(history, row, "has a key of its own; keys belong into the steps");
+            }
+            return steps.cursor();
+        }
+        if ((history.f(row).equals(TXN) || isInvokedWithSteps(history, row))
+                && !(value instanceof List<?> list && list.isEmpty())) {
+            throw malformed(
+                    history,
+                    row,
+                    "has the value " + Phrases.shortened(Phrases.value(value))
+                            + "; expected a list of steps [:r key value], [:append key value] or [:w key value]");
+        }
+        return null;
+    }
+
+    /** Whether the completion repeats the steps, so that they tell what was read. */
+    static boolean hasResult(History history, int row) {
+        return history.outcome(row) == Outcome.OK && history.result(row) != Values.NULL;
+    }
+
+    static IllegalArgumentException malformed(History history, int row, String problem) {
+        return new IllegalArgumentException("the transaction at index " + history.index(row) + " " + problem);
+    }
+
+    private static boolean isInvokedWithSteps(History history, int row) {
+        return PackedSteps.of(history.values().get(history.argument(row))) != null;
+    }
+
+    private static @Nullable Object value(History history, int row) {
+        return history.values().get(hasResult(history, row) ? history.result(row) : history.argument(row));
+    }
+}

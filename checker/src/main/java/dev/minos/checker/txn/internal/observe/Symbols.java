@@ -1,0 +1,104 @@
+package dev.minos.checker.txn.internal.observe;
+
+import dev.minos.checker.internal.text.Phrases;
+import dev.minos.history.internal.column.StepCursor;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/** Numbers the keys from 0, and gives each value a code: a whole number is its own code. One thread. */
+final class Symbols {
+    /** The code of nil. */
+    static final long NIL = Long.MIN_VALUE;
+
+    /** Codes below this stand for objects. */
+    private static final long LEAST_WHOLE = Long.MIN_VALUE + Integer.MAX_VALUE;
+
+    private static final int SMALL_KEYS = 1 << 22;
+    private static final int ELEMENTS_SHOWN = 8;
+
+    private final Numbering keys = new Numbering();
+    private final Numbering objects = new Numbering();
+
+    /** The number + 1 of each small whole key, which spares a boxed look-up. */
+    private int[] smallKeys = new int[64];
+
+    Symbols() {
+        objects.number(null);
+    }
+
+    int keys() {
+        return keys.all.size();
+    }
+
+    int key(StepCursor.Item item) {
+        if (!item.isWhole() || item.whole() < 0 || item.whole() >= SMALL_KEYS) {
+            return keys.number(item.object());
+        }
+        int small = (int) item.whole();
+        if (small >= smallKeys.length) {
+            smallKeys = Arrays.copyOf(smallKeys, 2 * small);
+        }
+        if (smallKeys[small] == 0) {
+            smallKeys[small] = keys.number(item.object()) + 1;
+        }
+        return smallKeys[small] - 1;
+    }
+
+    long code(StepCursor.Item item) {
+        return item.isWhole() && item.whole() >= LEAST_WHOLE ? item.whole() : code(item.object());
+    }
+
+    long code(@Nullable Object value) {
+        return value instanceof Long whole && whole >= LEAST_WHOLE ? whole : NIL + objects.number(value);
+    }
+
+    /** Replaces whole numbers by their codes. */
+    void encode(long[] wholes, int count) {
+        for (int i = 0; i < count; i++) {
+            if (wholes[i] < LEAST_WHOLE) {
+                wholes[i] = code(wholes[i]);
+            }
+        }
+    }
+
+    /** "key 5". */
+    String keyText(int key) {
+        return "key " + text(keys.all.get(key));
+    }
+
+    String valueText(long code) {
+        return code >= LEAST_WHOLE ? Long.toString(code) : text(objects.all.get((int) (code - NIL)));
+    }
+
+    /** The end of the first {@code length} elements. */
+    String listText(long[] codes, int length) {
+        StringJoiner text = new StringJoiner(" ", length > ELEMENTS_SHOWN ? "[... " : "[", "]");
+        for (int i = Math.max(0, length - ELEMENTS_SHOWN); i < length; i++) {
+            text.add(valueText(codes[i]));
+        }
+        return text.toString();
+    }
+
+    private static String text(@Nullable Object value) {
+        return value == null ? "nil" : Phrases.shortened(Phrases.value(value));
+    }
+
+    private static final class Numbering {
+        private final Map<@Nullable Object, Integer> numbers = new HashMap<>();
+        private final List<@Nullable Object> all = new ArrayList<>();
+
+        int number(@Nullable Object value) {
+            Integer known = numbers.putIfAbsent(value, all.size());
+            if (known != null) {
+                return known;
+            }
+            all.add(value);
+            return all.size() - 1;
+        }
+    }
+}

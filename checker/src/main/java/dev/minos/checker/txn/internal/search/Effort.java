@@ -1,0 +1,36 @@
+package dev.minos.checker.txn.internal.search;
+
+/** The steps and the time that one search may spend. One thread. */
+public final class Effort {
+    private static final int STEPS_PER_LOOK = 1 << 16;
+
+    /** Nothing is left. */
+    public static final class Exhausted extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        Exhausted() {
+            super(null, null, false, false);
+        }
+    }
+
+    private final long steps;
+    private final long deadlineNanos;
+    private long spent;
+    private long nextLook;
+
+    /** @param deadlineNanos a value of {@link System#nanoTime} */
+    public Effort(long steps, long deadlineNanos) {
+        this.steps = steps;
+        this.deadlineNanos = deadlineNanos;
+    }
+
+    void spend(int more) {
+        spent += more;
+        if (spent >= nextLook) {
+            nextLook = spent + STEPS_PER_LOOK;
+            if (spent > steps || System.nanoTime() - deadlineNanos >= 0) {
+                throw new Exhausted();
+            }
+        }
+    }
+}

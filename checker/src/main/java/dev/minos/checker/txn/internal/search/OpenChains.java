@@ -1,0 +1,104 @@
+package dev.minos.checker.txn.internal.search;
+
+import dev.minos.checker.txn.internal.graph.View;
+import dev.minos.checker.txn.internal.observe.Groups;
+import dev.minos.checker.txn.internal.observe.Ints;
+import dev.minos.checker.txn.internal.observe.Observations;
+import dev.minos.checker.txn.internal.observe.Writes;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+
+/** Where the open chains, each known by its first write, lie in a topological order. One thread. */
+final class OpenChains {
+    /** Two chains of a key that are neighbours in the order, the second starting at {@code position}. */
+    record Pair(int first, int second, int position) {}
+
+    private final Observations seen;
+    private final Writes writes;
+    private final Groups readers;
+    private final View view;
+    private final TopologicalOrder order;
+    private final Effort effort;
+    private final int[] last;
+
+    OpenChains(Observations seen, View view, TopologicalOrder order, Effort effort) {
+        this.seen = seen;
+        this.view = view;
+        this.order = order;
+        this.effort = effort;
+        writes = seen.writes();
+        readers = seen.readsByVersion();
+        last = new int[writes.size()];
+        for (int write = 0; write < last.length; write++) {
+            last[write] = seen.isOpen(write) ? seen.endOfChain(write) : Writes.NONE;
+        }
+    }
+
+    /** The commit of the transaction that ends a chain. */
+    Ints lastWriter(int chain) {
+        return Ints.of(view.commit(writes.transaction(last[chain])));
+    }
+
+    /** The starts of the transactions, but for one, that read the end of a chain. */
+    Ints lastReaders(int chain, int except) {
+        Ints starts = new Ints();
+        for (int i = 0; i < readers.size(last[chain]); i++) {
+            if (reader(chain, i) != except) {
+                starts.add(view.start(reader(chain, i)));
+            }
+        }
+        effort.spend(starts.size());
+        return starts;
+    }
+
+    private int reader(int chain, int index) {
+        return seen.reads().transaction(readers.member(last[chain], index));
+    }
+
+    /** Whether all edges that put one chain before another already point forward. */
+    boolean precedes(int earlier, int later) {
+        int writer = writes.transaction(later);
+        if (order.position(view.commit(writes.transaction(last[earlier]))) >= order.position(view.start(writer))) {
+            return false;
+        }
+        int count = readers.size(last[earlier]);
+        effort.spend(count);
+        for (int i = 0; i < count; i++) {
+            if (order.position(view.start(reader(earlier, i))) > order.position(view.commit(writer))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The neighbours that overlap, earliest first. Keys without any are removed from the set. */
+    List<Pair> overlaps(BitSet keys) {
+        List<Pair> pairs = new ArrayList<>();
+        effort.spend(1 + seen.keys() / Long.SIZE);
+        for (int key = keys.nextSetBit(0); key >= 0; key = keys.nextSetBit(key + 1)) {
+            int before = pairs.size();
+            addOverlaps(key, pairs);
+            keys.set(key, pairs.size() > before);
+        }
+        pairs.sort(Comparator.comparingInt(Pair::position));
+        return pairs;
+    }
+
+    private void addOverlaps(int key, List<Pair> pairs) {
+        long[] sorted = new long[seen.openByKey().size(key)];
+        effort.spend(sorted.length);
+        for (int i = 0; i < sorted.length; i++) {
+            int chain = seen.openByKey().member(key, i);
+            sorted[i] = (long) order.position(view.commit(writes.transaction(chain))) << 32 | chain;
+        }
+        Arrays.sort(sorted);
+        for (int i = 1; i < sorted.length; i++) {
+            if (!precedes((int) sorted[i - 1], (int) sorted[i])) {
+                pairs.add(new Pair((int) sorted[i - 1], (int) sorted[i], (int) (sorted[i] >>> 32)));
+            }
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Searches the version orders that a history leaves open. Start with {@code VersionSearch}. Not API. */
+@NullMarked
+package dev.minos.checker.txn.internal.search;
+
+import org.jspecify.annotations.NullMarked;
