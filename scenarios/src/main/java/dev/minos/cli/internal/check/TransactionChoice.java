@@ -1,0 +1,79 @@
+package dev.minos.cli.internal.check;
+
+import dev.minos.checker.CheckResult;
+import dev.minos.checker.txn.Bank;
+import dev.minos.checker.txn.Isolation;
+import dev.minos.checker.txn.IsolationLevel;
+import dev.minos.checker.txn.IsolationResult;
+import dev.minos.checker.txn.TransactionModel;
+import dev.minos.history.History;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options that choose and set up a check of transactions.
+ *
+ * @param levels empty for the default
+ */
+public record TransactionChoice(List<IsolationLevel> levels, Bank.Options bank) {
+    /** No such option was given. */
+    public static final TransactionChoice DEFAULTS = new TransactionChoice(List.of(), Bank.Options.defaults());
+
+    /** The names for {@code --model}. */
+    public static final List<String> MODELS = List.of("list-append", "rw-register", "bank");
+
+    private static final String BANK = "bank";
+
+    /**
+     * The model for a history; null if it is to be checked for linearizability.
+     *
+     * @throws IllegalArgumentException if an option does not apply to that model
+     */
+    @Nullable
+    String model(ModelChoice models, History history) {
+        String name = models.name() != null ? models.name() : recognize(history);
+        String model = name != null && MODELS.contains(name) ? name : null;
+        if (!levels.isEmpty() && (model == null || model.equals(BANK))) {
+            throw new IllegalArgumentException("--consistency applies only to the models list-append and rw-register");
+        }
+        if (!bank.equals(Bank.Options.defaults()) && !BANK.equals(model)) {
+            throw new IllegalArgumentException("--total and --negative-balances apply only to the model bank");
+        }
+        if (model != null && models.initial() != null) {
+            throw new IllegalArgumentException("--initial does not apply to the model " + model);
+        }
+        return model;
+    }
+
+    private static @Nullable String recognize(History history) {
+        TransactionModel model = TransactionModel.recognize(history);
+        return model != null ? model.text() : history.functions().contains("transfer") ? BANK : null;
+    }
+
+    JudgedMode check(String model, History history, Duration timeout) {
+        long start = System.nanoTime();
+        if (model.equals(BANK)) {
+            CheckResult result = Bank.check(history, bank);
+            boolean alone = result.operations() == 1 && bank.total() == null;
+            return judged(result, 0, start, JudgedMode.VALID, alone ? "one read has no total to be compared with" : null);
+        }
+        TransactionModel kind = Arrays.stream(TransactionModel.values())
+                .filter(each -> each.text().equals(model))
+                .findFirst()
+                .orElseThrow();
+        List<IsolationLevel> wanted = levels.isEmpty() ? List.of(IsolationLevel.STRICT_SERIALIZABLE) : levels;
+        IsolationResult found = Isolation.check(history, kind, wanted, timeout);
+        String good = wanted.stream().map(IsolationLevel::text).distinct().collect(Collectors.joining(", "));
+        return judged(
+                found.resultEvenIfVacuous(), found.keys(), start, good, found.isVacuous() ? "no ok transaction reads" : null);
+    }
+
+    private static JudgedMode judged(CheckResult result, int keys, long start, String good, @Nullable String vacuous) {
+        long nanos = System.nanoTime() - start;
+        JudgedMode.Remarks remarks = new JudgedMode.Remarks(vacuous, List.of());
+        return new JudgedMode(null, (int) result.operations(), keys, result, nanos, null, good, null, null, remarks);
+    }
+}
