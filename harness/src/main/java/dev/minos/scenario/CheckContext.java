@@ -14,4 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param keys the scenario's number of keys; 0 if it is not known
  * @param options the limits of time, memory and threads
  */
-public record CheckContext(String mode, @Nullable String level, Guarantee claimed, int keys, CheckOptions options) {}
+public record CheckContext(String mode, @Nullable String level, Guarantee claimed, int keys, CheckOptions options) {
+    /** The name of the detail of a result that says which level was checked, if the workload has levels. */
+    public static final String LEVEL = "level";
+}

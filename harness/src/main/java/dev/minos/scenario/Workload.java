@@ -2,6 +2,7 @@ package dev.minos.scenario;
 
 import dev.minos.scenario.internal.workload.RegisterWorkload;
 import dev.minos.system.ReadMode;
+import dev.minos.system.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -123,6 +124,9 @@ public record Workload(
         if (kind.promises().contains(mode)) {
             return mode;
         }
+        if (kind.modalOperations().equals(Set.of(Transaction.F))) {
+            return mode + " transactions";
+        }
         boolean onlyReads = operations().stream()
                 .noneMatch(operation -> mode.equals(operation.mode()) && operation.verb() != OperationKind.Verb.READ);
         return mode + (onlyReads ? " reads" : " operations");
@@ -131,6 +135,11 @@ public record Workload(
     /** This workload on a system with these read modes. */
     public Workload on(List<ReadMode> modes) {
         return new Workload(kind, keys, timeout, groups, levels, modes);
+    }
+
+    /** This workload with no level named, so that each mode is checked against its claim. */
+    public Workload withoutLevels() {
+        return new Workload(kind, keys, timeout, groups, Map.of(), systemModes);
     }
 
     /** This workload with other clients. */

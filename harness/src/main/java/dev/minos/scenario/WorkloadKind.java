@@ -101,7 +101,7 @@ public interface WorkloadKind {
         };
     }
 
-    /** Whether the checker relies on one log of all changes, which a cluster of several Raft groups does not have. */
+    /** Whether the workload relies on one log of all changes, which a cluster of several Raft groups does not have. */
     default boolean needsOneLog() {
         return false;
     }
@@ -133,6 +133,11 @@ public interface WorkloadKind {
     /** The consistency levels that a scenario's {@code expect} may name; see {@link CheckContext#level}. */
     default Set<String> levels() {
         return Set.of();
+    }
+
+    /** Whether a mode that claims this must pass the check in a scenario that is adapted to its system. */
+    default boolean isRequiredBy(Guarantee claim) {
+        return claim.impliesLinearizability();
     }
 
     /** The word for a valid result: {@code KEPT}, or {@code LINEARIZABLE} if that is what the checker proves. */

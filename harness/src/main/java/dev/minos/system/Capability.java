@@ -19,7 +19,7 @@ public record Capability(String name) {
     public static final Capability TTL = new Capability("ttl");
     /** {@link SystemUnderTest#watch}. */
     public static final Capability WATCH = new Capability("watch");
-    /** Atomic requests over several keys. */
+    /** {@link Transaction}: atomic requests over several keys. */
     public static final Capability TRANSACTIONS = new Capability("transactions");
     /** {@link Request.Once}: a write takes effect once, however often it is sent. */
     public static final Capability IDEMPOTENT_WRITES = new Capability("idempotent-writes");

@@ -315,7 +315,8 @@ public final class OutsideWorkloadTest {
         assertEquals(
                 Map.of("repeatable-read", "serializable"), recorded.workload().levels());
         assertEquals(Expectation.VIOLATION, recorded.expected("repeatable-read"));
-        Files.writeString(run.verdict(), Files.readString(run.verdict()).replace("Expected a violation in", "Reworded"));
+        Files.writeString(
+                run.verdict(), Files.readString(run.verdict()).replace("Expected a violation in", "Reworded"));
         assertNull(SoughtFailure.of(run, recorded));
     }
 
@@ -353,7 +354,7 @@ public final class OutsideWorkloadTest {
         assertMistake(SCENARIO, "did not load: Provider example.Missing not found");
         assertMistake(SCENARIO, "no licence");
         assertEquals(
-                List.of("registers", "counter", "set", "lock", "watch", "pages"),
+                List.of("registers", "counter", "set", "lock", "watch", "pages", "list-append", "rw-register", "bank"),
                 WorkloadKind.all().stream().map(WorkloadKind::word).toList());
         provide();
         assertMistake(SCENARIO, "needs that jar on the class path (MINOS_CLASSPATH)");

@@ -130,7 +130,9 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
                     + " change 'evidence'");
         }
         boolean isBuiltIn = Swarm.hasDrawn(scenario)
-                || (builtIn != null && builtIn.expectations().equals(ModeMapping.standardExpectations(scenario)));
+                || (builtIn != null
+                        && builtIn.expectations().equals(ModeMapping.standardExpectations(scenario))
+                        && builtIn.workload().levels().equals(ModeMapping.standardLevels(scenario)));
         ModeMapping mapping = new ModeMapping(scenario, readModes, isBuiltIn);
         Set<String> leftOut = new LinkedHashSet<>();
         Workload workload = workload(mapping, leftOut);
@@ -227,7 +229,8 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
         if (workload.readModes().isEmpty() && !written.readModes().isEmpty()) {
             throw new UnfitException("this system supports none of the reads of " + scenario.name());
         }
-        return workload.on(readModes);
+        // The levels in built-in scenarios are those of Minos' own nodes; another system is held to its claims.
+        return (mapping.isBuiltIn() && !hasMinosNodes() ? workload.withoutLevels() : workload).on(readModes);
     }
 
     private Map<String, String> nodeOptions(Scenario scenario, boolean isBuiltIn, Set<String> leftOut) {

@@ -5,7 +5,7 @@ suites:
     description: A first look in about a minute. Five scenarios, with three read modes checked side by side.
     scenarios: [healthy, isolated-leader, paused-leader, kill-leader, halves]
   - name: standard
-    description: For CI, 15 to 20 minutes. Partitions, kills, pauses, restarts, membership, snapshots, disk, link and overlapping faults, and five more workloads.
+    description: For CI, 15 to 20 minutes. Partitions, kills, pauses, restarts, membership, snapshots, disk, link and overlapping faults, five more workloads, and transactions.
     scenarios:
       # On one cluster of three nodes.
       - healthy
@@ -43,9 +43,16 @@ suites:
       - lock
       - watch
       - pages
+      - list-append
+      - rw-register
+      - bank
+      - stale-transactions
   - name: workloads
     description: Counters, sets, locks, watches and range scans under faults.
     scenarios: [counter, set, lock, watch, pages]
+  - name: transactions
+    description: Transactions under partitions and kills, checked against isolation levels.
+    scenarios: [list-append, rw-register, bank, stale-transactions]
   - name: raft
     description: Raft-specific faults (leadership, membership, snapshots, individual message types) on Minos' own nodes.
     scenarios:

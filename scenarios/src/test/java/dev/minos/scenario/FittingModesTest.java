@@ -166,6 +166,30 @@ final class FittingModesTest {
     }
 
     @Test
+    void theTransactionsOfEachModeAreHeldToItsClaim() {
+        ReadMode snapshot = new ReadMode("snapshot", Guarantee.SNAPSHOT_ISOLATION, Role.STRONGEST);
+        ReadMode committed = new ReadMode("committed", Guarantee.READ_COMMITTED, Role.OTHER);
+        Scenario stale = builtIn("stale-transactions");
+        assertEquals(
+                Map.of("snapshot", KEPT, "committed", KEPT, "local", Expectation.ANY),
+                expected(stale, snapshot, committed, LOCAL));
+        assertEquals(Map.of(), with(snapshot).of(stale).scenario().workload().levels());
+        assertEquals(Map.of("snapshot", KEPT), expected(builtIn("bank"), snapshot));
+        assertEquals(
+                Map.of("committed", Expectation.ANY),
+                expected(builtIn("bank"), new ReadMode("committed", Guarantee.READ_COMMITTED, Role.STRONGEST)));
+
+        String copy = ScenarioYaml.text(builtIn("list-append")).replace(": strict-serializable", ": serializable");
+        assertEquals(
+                Map.of("snapshot", "serializable"),
+                with(snapshot)
+                        .of(ScenarioFile.parse("copy.yaml", copy))
+                        .scenario()
+                        .workload()
+                        .levels());
+    }
+
+    @Test
     void eachCapabilityIsNeededSeparately() {
         assertUnfit("capability watch", without(Capability.WATCH, QUORUM), builtIn("watch"));
         assertUnfit("capability membership", without(Capability.MEMBERSHIP, QUORUM), builtIn("membership"));

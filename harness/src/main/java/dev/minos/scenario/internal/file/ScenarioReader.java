@@ -6,6 +6,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Step;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.Workload;
+import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
@@ -161,7 +162,10 @@ public final class ScenarioReader {
                 throw map.mistake(
                         "groups",
                         "The workload '" + workload.kind().word()
-                                + "' is checked against a single log of changes, but 'groups' creates several.");
+                                + (workload.kind().needs().contains(Capability.TRANSACTIONS)
+                                        ? "' needs all its keys in one Raft group"
+                                        : "' is checked against a single log of changes")
+                                + ", but 'groups' creates several.");
             }
             map.keys().forEach(key -> options.put(key, map.text(key)));
         }

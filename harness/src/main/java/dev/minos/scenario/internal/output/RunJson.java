@@ -21,6 +21,7 @@ import dev.minos.scenario.Suite;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.file.AtomicFiles;
+import dev.minos.scenario.internal.text.VerdictText;
 import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
@@ -110,8 +111,9 @@ public final class RunJson {
         Workload workload = result.scenario().workload();
         for (ModeResult mode : result.modes()) {
             ObjectNode json = mode(mode).put("promise", workload.kind().claim(mode.mode()));
-            if (workload.levels().containsKey(mode.mode())) {
-                json.put("level", workload.levels().get(mode.mode()));
+            String level = VerdictText.level(workload, mode);
+            if (level != null) {
+                json.put("level", level);
             }
             modes.set(mode.mode(), json);
         }

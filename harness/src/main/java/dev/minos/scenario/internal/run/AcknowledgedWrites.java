@@ -3,7 +3,9 @@ package dev.minos.scenario.internal.run;
 import dev.minos.history.Operation;
 import dev.minos.history.RecordedEvent;
 import dev.minos.scenario.WorkloadKind;
+import dev.minos.system.Transaction;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -25,9 +27,17 @@ final class AcknowledgedWrites implements Consumer<RecordedEvent> {
     @Override
     public void accept(RecordedEvent event) {
         // A transaction has a mode and writes too.
-        if (event.mode() == null ? !event.f().equals(Operation.READ) : kind.writes(event.f())) {
+        boolean writes = event.mode() == null ? !event.f().equals(Operation.READ) : kind.writes(event.f());
+        if (writes && !isReadOnlyTransaction(event)) {
             write(event);
         }
+    }
+
+    private static boolean isReadOnlyTransaction(RecordedEvent event) {
+        return event.type() == RecordedEvent.Type.INVOKED
+                && event.f().equals(Transaction.F)
+                && event.value() instanceof List<?> steps
+                && steps.stream().allMatch(step -> step instanceof List<?> parts && parts.indexOf("r") == 0);
     }
 
     private synchronized void write(RecordedEvent event) {

@@ -1,8 +1,12 @@
 package dev.minos.scenario.internal.text;
 
+import dev.minos.scenario.CheckContext;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.Workload;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The verdict of a mode in the terms that the terminal and JUnit XML share. JSON files keep their own values. */
 public final class VerdictText {
@@ -20,6 +24,14 @@ public final class VerdictText {
 
     public static String of(ModeResult.Word verdict) {
         return verdict == ModeResult.Word.KEPT ? "holds" : verdict.text();
+    }
+
+    /** The consistency level that a mode was checked against; null if the workload has none. */
+    public static @Nullable String level(Workload workload, ModeResult mode) {
+        List<String> reported = mode.details().getOrDefault(CheckContext.LEVEL, List.of());
+        return reported.size() == 1 && workload.kind().levels().containsAll(reported)
+                ? reported.get(0)
+                : workload.levels().get(mode.mode());
     }
 
     /** What a violation is under this expectation: {@code unexpected}, {@code expected} or {@code allowed}. */

@@ -32,6 +32,10 @@ public record TrafficKinds(Set<String> all, Set<String> writing, Set<String> nod
         }
         Set<String> nodeLocal = new TreeSet<>(workload.readModes());
         nodeLocal.removeIf(mode -> workload.role(mode) != ReadMode.Role.NODE_LOCAL);
+        if (!nodeLocal.containsAll(writing)) {
+            // A node-local transaction that only reads succeeds during a write outage.
+            writing.removeAll(nodeLocal);
+        }
         return new TrafficKinds(all, writing, nodeLocal);
     }
 

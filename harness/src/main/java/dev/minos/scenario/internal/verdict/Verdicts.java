@@ -139,7 +139,7 @@ public final class Verdicts {
             return sentence("linearizability violation in " + title + ": "
                     + first.description().replaceFirst("^The ", "the "));
         }
-        String level = workload.levels().get(mode.mode());
+        String level = VerdictText.level(workload, mode);
         String guarantee = level == null ? title + " " + workload.kind().claim(mode.mode()) : title + " are " + level;
         return sentence("guarantee violated (" + guarantee + "). Anomaly " + first.name() + ": " + first.description());
     }
@@ -195,7 +195,7 @@ public final class Verdicts {
     private static String expected(Workload workload, List<ModeResult> modes) {
         List<String> parts = new ArrayList<>();
         for (ModeResult mode : modes) {
-            String level = workload.levels().get(mode.mode());
+            String level = VerdictText.level(workload, mode);
             parts.add(mode.mode() + (level == null ? "" : " (" + level + ")") + ": "
                     + VerdictText.of(mode, LostWrites.NONE));
         }

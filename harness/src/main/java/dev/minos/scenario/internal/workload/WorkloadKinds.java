@@ -71,7 +71,7 @@ public final class WorkloadKinds {
 
     /** Whether a workload is one of Minos' own, which send only the standard requests. */
     public static boolean isBuiltIn(WorkloadKind kind) {
-        return kind.getClass().getPackageName().equals(WorkloadKinds.class.getPackageName());
+        return kind.getClass().getPackageName().startsWith(WorkloadKinds.class.getPackageName());
     }
 
     private void add(WorkloadKind kind) {

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.history.RecordedEvent;
 import dev.minos.scenario.internal.workload.RegisterWorkload;
+import dev.minos.scenario.internal.workload.txn.ListAppendWorkload;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class AcknowledgedWritesTest {
@@ -33,6 +35,17 @@ final class AcknowledgedWritesTest {
                 RecordedEvent.Type.OK);
         events(2, "read", RecordedEvent.Type.INVOKED, RecordedEvent.Type.OK);
         assertEquals(2, writes.count());
+    }
+
+    @Test
+    void aTransactionCountsOnlyIfItWrites() {
+        AcknowledgedWrites transactions = new AcknowledgedWrites(new ListAppendWorkload());
+        for (String step : List.of("r", "append", "r")) {
+            Object steps = List.of(List.of("r", "k", 1), List.of(step, "k", 2));
+            transactions.accept(new RecordedEvent(RecordedEvent.Type.INVOKED, 0, "txn", null, steps, "stale"));
+            transactions.accept(new RecordedEvent(RecordedEvent.Type.OK, 0, "txn", null, steps, "stale"));
+        }
+        assertEquals(1, transactions.count());
     }
 
     @Test

@@ -23,6 +23,7 @@ public final class WorkloadListing {
             Stream<String> modes = kind.modalOperations().isEmpty() ? Stream.of() : Stream.of("MODE");
             row(out, "mix:", Stream.concat(sorted(kind.operations(), name -> name), modal));
             row(out, "expect:", Stream.concat(sorted(kind.promises(), name -> name), modes));
+            row(out, "levels:", sorted(kind.levels(), name -> name));
             row(out, "settings:", sorted(kind.settings().entrySet(), one -> one.getKey() + ": " + one.getValue()));
             row(out, "needs:", sorted(kind.needs(), Capability::name));
         }

@@ -96,16 +96,18 @@ final class Matrix {
     }
 
     private static String word(RunResult result, ModeResult mode) {
+        String level = VerdictText.level(result.scenario().workload(), mode);
         if (mode.verdict() != ModeResult.Word.VIOLATED) {
-            return VerdictText.of(mode.verdict());
+            return level != null && mode.verdict().isGood() ? level : VerdictText.of(mode.verdict());
         }
         if (result.lostWrites().isEmpty()
                 && mode.violations().isEmpty()
                 && !mode.anomalies().isEmpty()) {
             List<String> names =
                     mode.anomalies().stream().map(Anomaly::name).distinct().toList();
-            return "violated: " + AnomalyText.plain(names.get(0)) + (names.size() > 1 ? " +" + (names.size() - 1) : "")
-                    + " (" + VerdictText.label(mode.expectation()) + ")";
+            return (level == null ? "violated" : "not " + level) + ": " + AnomalyText.plain(names.get(0))
+                    + (names.size() > 1 ? " +" + (names.size() - 1) : "") + " (" + VerdictText.label(mode.expectation())
+                    + ")";
         }
         return VerdictText.of(mode, result.lostWrites());
     }

@@ -2,6 +2,8 @@ package dev.minos.scenario.internal.fit;
 
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.Workload;
+import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
 import dev.minos.system.ReadMode.Role;
@@ -55,7 +57,7 @@ public record Expectations(ModeMapping mapping, boolean knowsViolations, Consume
         if (!mapping.isBuiltIn() && strict(mode) != Expectation.LINEARIZABLE) {
             return written;
         }
-        if (mode.guarantee().impliesLinearizability() || !written.isStrict()) {
+        if (isRequired(mode) || !written.isStrict()) {
             return claimed(mode);
         }
         // A scenario requires this of leader-local reads only if it keeps the leader, which is all that the role
@@ -63,8 +65,11 @@ public record Expectations(ModeMapping mapping, boolean knowsViolations, Consume
         if (mode.role() == Role.LEADER_LOCAL && mode.guarantee() == Guarantee.NONE) {
             return written;
         }
-        leftOut.accept("requiring linearizability of " + mode.name() + " reads (guarantee: "
-                + mode.guarantee().text() + ")");
+        Workload workload = mapping.scenario().workload();
+        String required = workload.kind().needs().contains(Capability.TRANSACTIONS)
+                ? "requiring anything of " + workload.title(mode.name())
+                : "requiring linearizability of " + mode.name() + " reads";
+        leftOut.accept(required + " (guarantee: " + mode.guarantee().text() + ")");
         return Expectation.ANY;
     }
 
@@ -72,15 +77,18 @@ public record Expectations(ModeMapping mapping, boolean knowsViolations, Consume
     private void holdToClaims(Map<String, Expectation> decided) {
         List<ReadMode> modes = mapping.modes();
         for (ReadMode mode : modes) {
-            if (mode.guarantee().impliesLinearizability()
-                    && decided.replace(mode.name(), Expectation.ANY, strict(mode))) {
+            if (isRequired(mode) && decided.replace(mode.name(), Expectation.ANY, strict(mode))) {
                 leftOut.accept("a stronger read mode (" + mode.name() + " reads must be linearizable instead)");
             }
         }
     }
 
     private Expectation claimed(ReadMode mode) {
-        return mode.guarantee().impliesLinearizability() ? strict(mode) : Expectation.ANY;
+        return isRequired(mode) ? strict(mode) : Expectation.ANY;
+    }
+
+    private boolean isRequired(ReadMode mode) {
+        return mapping.scenario().workload().kind().isRequiredBy(mode.guarantee());
     }
 
     private Expectation strict(ReadMode mode) {

@@ -28,6 +28,12 @@ public record ModeMapping(Scenario scenario, List<ReadMode> modes, boolean isBui
         return expectations;
     }
 
+    /** The same for its levels. */
+    public static Map<String, String> standardLevels(Scenario scenario) {
+        ModeMapping mapping = new ModeMapping(scenario, ReadMode.STANDARD, false);
+        return scenario.workload().withModesRenamed(mapping::name).levels();
+    }
+
     /** Empty if the system has no such mode, and for a guarantee of the workload's own. */
     public Optional<ReadMode> mode(String word) {
         if (isOfWorkload(word)) {

@@ -7,6 +7,9 @@ import dev.minos.system.HttpExchange;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
+import dev.minos.system.Transaction;
+import dev.minos.system.internal.minos.MinosTransaction.Commit;
+import dev.minos.system.internal.minos.MinosTransaction.Form;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -40,6 +43,7 @@ public final class MinosClient implements SystemClient {
     private final InetSocketAddress homeAddress;
     private final Duration timeout;
     private final Map<InetSocketAddress, HttpExchange> exchanges = new HashMap<>();
+    private Form form = Form.OPTIMISTIC;
 
     public MinosClient(String home, InetSocketAddress homeAddress, Duration timeout) {
         this.home = home;
@@ -49,6 +53,11 @@ public final class MinosClient implements SystemClient {
 
     @Override
     public Reply execute(Request request) {
+        if (request instanceof Transaction transaction) {
+            // Both forms in turn, so that a run tests gets and compares alike.
+            form = form == Form.ATOMIC ? Form.OPTIMISTIC : Form.ATOMIC;
+            return new MinosTransaction(transaction, form, this::execute).run();
+        }
         if (!isKnown(request)) {
             return Reply.unsupported(request);
         }
@@ -89,6 +98,9 @@ public final class MinosClient implements SystemClient {
             boolean absent = status == 404 && error(answer).equals(NOT_FOUND);
             return absent ? Reply.ok(null, version, node) : Reply.fail(error(answer), node);
         }
+        if (status >= 200 && status < 300 && request instanceof Commit) {
+            return Reply.ok(answer.body(), -1, node);
+        }
         if (status >= 200 && status < 300) {
             return Reply.ok(null, version < 0 ? versionInBody(answer) : version, node);
         }
@@ -106,6 +118,7 @@ public final class MinosClient implements SystemClient {
                 || request instanceof Request.Page
                 || request instanceof Request.Write
                 || request instanceof Request.Delete
+                || request instanceof Commit
                 || isConditional(request);
     }
 
@@ -187,6 +200,9 @@ public final class MinosClient implements SystemClient {
     }
 
     private static String path(Request request) {
+        if (request instanceof Commit) {
+            return "/txn";
+        }
         if (request instanceof Request.Page page) {
             String after = page.after() == null ? "" : "&after=" + encoded(page.after());
             return "/key?prefix=" + encoded(page.key()) + after + "&limit=" + page.limit() + "&level=" + page.mode();
@@ -218,6 +234,12 @@ public final class MinosClient implements SystemClient {
             ClassicHttpRequest named = http(once.write(), path);
             named.setHeader("Idempotency-Key", once.name());
             return named;
+        }
+        if (request instanceof Commit commit) {
+            ClassicHttpRequest post = new BasicClassicHttpRequest("POST", path);
+            post.setEntity(
+                    new ByteArrayEntity(commit.body().getBytes(StandardCharsets.UTF_8), ContentType.APPLICATION_JSON));
+            return post;
         }
         if (request instanceof Request.Page) {
             return new BasicClassicHttpRequest("GET", path);

@@ -9,6 +9,7 @@ import dev.minos.history.Outcome;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
+import dev.minos.system.Transaction;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -166,6 +167,24 @@ final class MinosClientTest {
             closing.join(5_000);
             assertEquals(List.of("accepted"), asked);
         }
+    }
+
+    @Test
+    void aTransactionIsOkFailedOrIndeterminate() {
+        Request write = new Transaction(List.of(Transaction.Step.append("k1", 1)), "consistent");
+        Request read = new Transaction(List.of(Transaction.Step.readList("k1")), "consistent");
+        serving(exchange -> send(exchange, 200, "{\"succeeded\":true,\"results\":[{\"value\":\"1,\"}]}"));
+        assertEquals(Outcome.OK, ask(write).outcome());
+        assertEquals(List.of(List.of(1L)), ask(read).data());
+        assertEquals(List.of("POST /txn", "POST /txn"), asked);
+        serving(exchange -> send(exchange, 503, "{\"error\":\"no_leader\",\"definite\":true}"));
+        assertEquals(Outcome.FAIL, ask(write).outcome());
+        serving(exchange -> send(exchange, 504, "{\"error\":\"timeout\",\"definite\":false}"));
+        assertEquals(Outcome.INFO, ask(write).outcome());
+        assertEquals(Outcome.FAIL, ask(read).outcome());
+        serving(HttpExchange::close);
+        assertEquals(Outcome.INFO, ask(write).outcome());
+        assertEquals(Outcome.FAIL, ask(read).outcome());
     }
 
     @Test

@@ -1,0 +1,121 @@
+package dev.minos.scenario.internal.workload.txn;
+
+import dev.minos.checker.txn.TransactionModel;
+import dev.minos.scenario.ClientSession;
+import dev.minos.scenario.WorkloadClients;
+import dev.minos.scenario.WorkloadRun;
+import dev.minos.system.Reply;
+import dev.minos.system.Transaction;
+import dev.minos.system.Transaction.Step;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** The clients of {@code list-append} and {@code rw-register}. Safe for use by many threads. */
+final class IsolationClients implements WorkloadClients {
+    private static final int KEYS_PER_FINAL_READ = 8;
+
+    private final WorkloadRun run;
+    private final boolean ofLists;
+    private final int maxSteps;
+    private final Map<String, KeyPool> pools = new LinkedHashMap<>();
+
+    IsolationClients(WorkloadRun run, TransactionModel model, TransactionSize size) {
+        this.run = run;
+        this.ofLists = model == TransactionModel.LIST_APPEND;
+        this.maxSteps = size.maxSteps();
+        AtomicLong next = new AtomicLong();
+        for (String mode : run.workload().readModes()) {
+            pools.put(
+                    mode,
+                    new KeyPool(
+                            () -> "k" + next.getAndIncrement(), run.workload().keys(), size.writesPerKey()));
+        }
+    }
+
+    @Override
+    public Client client(ClientSession session) {
+        return operation -> perform(session, Objects.requireNonNull(operation.mode()));
+    }
+
+    private Reply perform(ClientSession session, String mode) {
+        KeyPool pool = Objects.requireNonNull(pools.get(mode));
+        String retired = pool.takeRetired();
+        if (retired != null) {
+            // If this fails, the final reads make up for it.
+            return execute(session, reading(List.of(retired), mode));
+        }
+        List<Step> steps = randomSteps(pool, session.random());
+        Reply reply = execute(session, new Transaction(steps, mode));
+        steps.stream().filter(step -> !step.isRead()).forEach(step -> pool.completed(step.key(), reply.outcome()));
+        return reply;
+    }
+
+    private List<Step> randomSteps(KeyPool pool, SplittableRandom random) {
+        List<Step> steps = new ArrayList<>();
+        for (int left = 1 + random.nextInt(maxSteps); left > 0; left--) {
+            if (random.nextBoolean()) {
+                steps.add(read(pool.pick(random)));
+                continue;
+            }
+            KeyPool.Write write = pool.write(random);
+            String key = write.key();
+            if (!ofLists && steps.stream().noneMatch(step -> step.key().equals(key))) {
+                steps.add(read(key));
+            }
+            steps.add(ofLists ? Step.append(key, write.value()) : Step.write(key, write.value()));
+        }
+        return steps;
+    }
+
+    private Step read(String key) {
+        return ofLists ? Step.readList(key) : Step.read(key);
+    }
+
+    private Transaction reading(List<String> keys, String mode) {
+        return new Transaction(keys.stream().map(this::read).toList(), mode);
+    }
+
+    private static Reply execute(ClientSession session, Transaction transaction) {
+        return session.record(
+                ClientSession.Invocation.of(transaction),
+                () -> session.send(transaction),
+                reply -> withReads(transaction, Transactions.results(transaction, reply)));
+    }
+
+    private static Object withReads(Transaction transaction, List<?> results) {
+        List<List<@Nullable Object>> steps = transaction.argument();
+        for (int i = 0; i < steps.size(); i++) {
+            if (transaction.steps().get(i).isRead()) {
+                steps.get(i).set(2, results.get(i));
+            }
+        }
+        return steps;
+    }
+
+    /** Reads every key that was ever used: a fault may have lost the writes of a key after it was retired. */
+    @Override
+    public List<String> finish(ClientSession session) throws InterruptedException {
+        List<String> failures = new ArrayList<>(run.compareReplicas());
+        for (Map.Entry<String, KeyPool> pool : pools.entrySet()) {
+            List<String> keys = pool.getValue().all();
+            String failure = null;
+            for (int from = 0;
+                    from < keys.size() && failure == null && !run.isInterrupted();
+                    from += KEYS_PER_FINAL_READ) {
+                Transaction read =
+                        reading(keys.subList(from, Math.min(keys.size(), from + KEYS_PER_FINAL_READ)), pool.getKey());
+                failure = Transactions.finalRead(run, session, pool.getKey(), at -> execute(at, read));
+            }
+            if (failure != null) {
+                failures.add(failure);
+            }
+        }
+        return failures;
+    }
+}

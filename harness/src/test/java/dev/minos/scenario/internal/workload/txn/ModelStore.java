@@ -1,0 +1,114 @@
+package dev.minos.scenario.internal.workload.txn;
+
+import dev.minos.system.Guarantee;
+import dev.minos.system.InProcessSystem;
+import dev.minos.system.ReadMode;
+import dev.minos.system.Reply;
+import dev.minos.system.Request;
+import dev.minos.system.SystemClient;
+import dev.minos.system.Transaction;
+import dev.minos.system.Transaction.Step;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A transactional store in memory. Its time is the number of requests, so its anomalies do not depend on the machine.
+ *
+ * <ul>
+ *   <li>{@code serial} runs on the current state. Some requests are indeterminate, the first among them.
+ *   <li>{@code snapshot} runs on an older state and aborts on a write conflict.
+ *   <li>{@code unchecked} runs on an older state and never aborts.
+ *   <li>{@code read-only} rejects every write.
+ *   <li>{@code short} breaks the contract: its reply has no entries.
+ * </ul>
+ */
+final class ModelStore extends InProcessSystem {
+    private static final int LAG = 4;
+
+    private final List<Map<String, Object>> states = new ArrayList<>(List.of(Map.of()));
+    private int serialRequests;
+
+    ModelStore() {
+        super("model", 1);
+    }
+
+    @Override
+    public List<ReadMode> readModes() {
+        return List.of(
+                new ReadMode("serial", Guarantee.STRICT_SERIALIZABLE, ReadMode.Role.STRONGEST),
+                new ReadMode("snapshot", Guarantee.SNAPSHOT_ISOLATION, ReadMode.Role.OTHER),
+                new ReadMode("unchecked", Guarantee.NONE, ReadMode.Role.OTHER),
+                new ReadMode("read-only", Guarantee.NONE, ReadMode.Role.OTHER),
+                new ReadMode("short", Guarantee.NONE, ReadMode.Role.OTHER));
+    }
+
+    @Override
+    public SystemClient client(String node, Duration timeout) {
+        return new SystemClient() {
+            @Override
+            public Reply execute(Request request) {
+                return request instanceof Transaction transaction ? serve(transaction) : Reply.unsupported(request);
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    private synchronized Reply serve(Transaction transaction) {
+        Map<String, Object> current = new HashMap<>(states.get(states.size() - 1));
+        Map<String, Object> older = states.get(Math.max(0, states.size() - LAG));
+        states.add(current);
+        return switch (transaction.mode()) {
+            case "serial" -> {
+                int turn = serialRequests++ % 60;
+                Reply reply = turn == 30 ? null : run(transaction, current, current);
+                yield reply == null || turn == 0 ? Reply.info("timeout", null) : reply;
+            }
+            case "snapshot" ->
+                transaction.steps().stream()
+                                .allMatch(step ->
+                                        step.isRead() || Objects.equals(older.get(step.key()), current.get(step.key())))
+                        ? run(transaction, older, current)
+                        : Reply.mismatch(null, -1, null);
+            case "unchecked" -> run(transaction, older, current);
+            case "read-only" ->
+                transaction.changes() ? Reply.mismatch(null, -1, null) : run(transaction, current, current);
+            default -> Reply.data(List.of(), null);
+        };
+    }
+
+    private static Reply run(Transaction transaction, Map<String, Object> snapshot, Map<String, Object> target) {
+        Map<String, Object> writes = new HashMap<>();
+        List<@Nullable Object> results = new ArrayList<>();
+        for (Step step : transaction.steps()) {
+            Object value = writes.getOrDefault(step.key(), snapshot.get(step.key()));
+            results.add(step.isRead() ? value : null);
+            switch (step.kind()) {
+                case READ, READ_LIST -> {}
+                case WRITE -> writes.put(step.key(), step.value());
+                case APPEND -> {
+                    Stream<?> before = value instanceof List<?> list ? list.stream() : Stream.empty();
+                    writes.put(
+                            step.key(),
+                            Stream.concat(before, Stream.of(step.value())).toList());
+                }
+                case ADD -> {
+                    long sum = (value instanceof Long before ? before : 0) + step.value();
+                    if (sum < 0) {
+                        return Reply.mismatch(null, -1, null);
+                    }
+                    writes.put(step.key(), sum);
+                }
+            }
+        }
+        target.putAll(writes);
+        return Reply.data(results, null);
+    }
+}

@@ -1,0 +1,218 @@
+package dev.minos.scenario.internal.workload.txn;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.checker.Anomaly;
+import dev.minos.checker.CheckOptions;
+import dev.minos.checker.Validity;
+import dev.minos.history.Histories;
+import dev.minos.history.History;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
+import dev.minos.scenario.CheckContext;
+import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.Progress;
+import dev.minos.scenario.Reason;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.ScenarioFile;
+import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.WorkloadKind;
+import dev.minos.system.Guarantee;
+import dev.minos.yaml.FileMistakeException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The transaction workloads from scenario file to verdict, against a {@link ModelStore}. */
+final class TransactionWorkloadsTest {
+    @TempDir
+    private Path directory = Path.of("");
+
+    private static String scenario(String workload, String mix, String expect, String within) {
+        return """
+                name: model
+                description: A test.
+                nodes: 1
+                workload: {%s, clients: [{count: 3, rate: 1000, mix: {%s}}]}
+                warm-up: 0s
+                time: 10ms
+                schedule: [{wait: 10ms, until: {writes: 400, within: %s}}]
+                quiet: 0s
+                expect: {%s}
+                """.formatted(workload, mix, within, expect);
+    }
+
+    private RunResult run(String scenario) throws Exception {
+        Progress.Display display = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+        ScenarioRun.Setup setup = new ScenarioRun.Setup(1, null, "test", (any, run) -> new ModelStore(), display);
+        RunDirectory run = new RunDirectory(Files.createDirectories(directory.resolve("run")));
+        return new ScenarioRun(ScenarioFile.parse("f.yaml", scenario), setup, run).run();
+    }
+
+    private static History history(RunResult result) throws Exception {
+        return Histories.read(result.directory().resolve("history.jsonl"));
+    }
+
+    private static List<String> anomalies(RunResult result, String mode) {
+        return result.modes().stream()
+                .filter(one -> one.mode().equals(mode))
+                .map(ModeResult::anomalies)
+                .flatMap(List::stream)
+                .map(Anomaly::name)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"list-append", "rw-register"})
+    void aWeakModeIsRefutedAndDoesNotAffectTheStrongOneBesideIt(String kind) throws Exception {
+        RunResult result = run(scenario(
+                "kind: " + kind + ", keys: 3, writes-per-key: 8",
+                "serial-txn: 1, snapshot-txn: 2",
+                "serial: strict-serializable, snapshot: not strict-serializable",
+                "60s"));
+
+        assertEquals(Conclusion.EXPECTED, result.conclusion(), result.sentence());
+        assertTrue(result.sentence().contains("serial (strict-serializable): holds"), result.sentence());
+
+        History history = history(result);
+        WorkloadKind workload = result.scenario().workload().kind();
+        CheckContext byClaim =
+                new CheckContext("snapshot", null, Guarantee.SNAPSHOT_ISOLATION, 3, CheckOptions.defaults());
+        assertEquals(Validity.VALID, workload.check(history, byClaim).validity());
+        assertEquals(
+                List.of("snapshot-isolation"),
+                workload.check(history, byClaim).details().get(CheckContext.LEVEL));
+        assertEveryKeyIsReadAfterItsLastWrite(history);
+    }
+
+    private static void assertEveryKeyIsReadAfterItsLastWrite(History history) {
+        Set<Object> all = new HashSet<>();
+        Set<Object> unread = new HashSet<>();
+        for (int i = 0; i < history.size(); i++) {
+            Operation operation = history.operation(i);
+            if (operation.outcome() == Outcome.OK && operation.argument() instanceof List<?> steps) {
+                for (Object element : steps) {
+                    List<?> step = (List<?>) element;
+                    all.add(step.get(1));
+                    if (step.get(0).equals("r")) {
+                        unread.remove(step.get(1));
+                    } else {
+                        unread.add(step.get(1));
+                    }
+                }
+            }
+        }
+        assertEquals(Set.of(), unread);
+        assertTrue(all.size() > 30, "keys are retired: " + all);
+    }
+
+    @Test
+    void theBankShowsLostUpdatesAndSurvivesAnIndeterminateSetUp() throws Exception {
+        RunResult result = run(scenario(
+                "kind: bank, keys: 4, balance: 7",
+                "serial-txn: 1, snapshot-txn: 1, unchecked-txn: 1",
+                "serial: kept, snapshot: kept, unchecked: violation",
+                "60s"));
+
+        assertEquals(Conclusion.EXPECTED, result.conclusion(), result.sentence());
+        assertEquals(Set.of("wrong-total"), Set.copyOf(anomalies(result, "unchecked")));
+        History history = history(result);
+        History opened = history.select(i -> history.f(i).equals("open") && "serial".equals(history.mode(i)));
+        assertEquals(List.of(Outcome.INFO, Outcome.OK), List.of(opened.outcome(0), opened.outcome(1)));
+        assertTrue(opened.argument(0) != opened.argument(1), "the second attempt uses other accounts");
+
+        WorkloadKind bank = result.scenario().workload().kind();
+        assertNull(bank.vacuity(history, "serial"));
+        assertEquals(
+                "no serial transfer committed",
+                bank.vacuity(history.select(i -> !history.f(i).equals("transfer")), "serial"));
+        assertEquals(
+                "no serial read saw the effect of a transfer",
+                bank.vacuity(history.select(i -> !history.f(i).equals("read")), "serial"));
+    }
+
+    @Test
+    void aRunWithoutACommittedWriteIsUnknown() throws Exception {
+        RunResult result =
+                run(scenario("kind: list-append, keys: 2", "read-only-txn: 1", "read-only: serializable", "100ms"));
+
+        assertEquals(Conclusion.UNKNOWN, result.conclusion(), result.sentence());
+        assertTrue(result.sentence().contains("no read-only transaction committed a write"), result.sentence());
+    }
+
+    @Test
+    void readingBackAnOwnWriteProvesNothing() throws Exception {
+        String own = """
+                {"index":0,"type":"invoke","process":0,"f":"txn","mode":"m","value":[["append","k",1],["r","k",null]]}
+                {"index":1,"type":"ok","process":0,"f":"txn","mode":"m","value":[["append","k",1],["r","k",[1]]]}
+                """;
+        String other = """
+                {"index":2,"type":"invoke","process":0,"f":"txn","mode":"m","value":[["r","k",null]]}
+                {"index":3,"type":"ok","process":0,"f":"txn","mode":"m","value":[["r","k",[1]]]}
+                """;
+        Path file = directory.resolve("history.jsonl");
+        assertEquals(
+                "no m transaction read the write of another",
+                new ListAppendWorkload().vacuity(Histories.read(Files.writeString(file, own)), "m"));
+        assertNull(new ListAppendWorkload().vacuity(Histories.read(Files.writeString(file, own + other)), "m"));
+    }
+
+    @Test
+    void aMalformedReplyFailsTheRunAndBlamesNoStore() throws Exception {
+        RunResult result = run(scenario("kind: rw-register, keys: 2", "short-txn: 1", "short: serializable", "60s"));
+
+        assertEquals(Conclusion.FAILED, result.conclusion(), result.sentence());
+        assertTrue(result.sentence().contains("one entry for each of its"), result.sentence());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "kind: bank, keys: 1                        | kept         | f.yaml:4:",
+                "kind: bank, keys: 101                      | kept         | at most 100",
+                "kind: bank, keys: 2                        | serializable | There is no expectation",
+                "kind: list-append, keys: 2, max-steps: 101 | serializable | at most 100",
+                "kind: list-append, keys: 2                 | serialisable | Did you mean",
+            })
+    void badSettingsAreRejected(String workload, String expect, String words) {
+        String text = scenario(workload, "serial-txn: 1", "serial: " + expect, "1s");
+        String message = Reason.of(assertThrows(FileMistakeException.class, () -> ScenarioFile.parse("f.yaml", text)));
+        assertTrue(message.contains(words), message);
+    }
+
+    @Test
+    void aRetiredKeyIsDueOnceItsLastWriteHasCompleted() {
+        AtomicInteger next = new AtomicInteger();
+        KeyPool pool = new KeyPool(() -> "k" + next.getAndIncrement(), 1, 2);
+        SplittableRandom random = new SplittableRandom(1);
+        for (int value = 1; value <= 4; value++) {
+            assertEquals(new KeyPool.Write("k0", value), pool.write(random));
+        }
+        pool.completed("k0", Outcome.FAIL);
+        pool.completed("k0", Outcome.OK);
+        assertEquals("k0", pool.pick(random));
+        pool.completed("k0", Outcome.INFO);
+        assertEquals("k1", pool.pick(random));
+        assertNull(pool.takeRetired());
+        pool.completed("k0", Outcome.OK);
+        assertEquals("k0", pool.takeRetired());
+        assertNull(pool.takeRetired());
+        assertEquals(List.of("k0", "k1"), pool.all());
+    }
+}

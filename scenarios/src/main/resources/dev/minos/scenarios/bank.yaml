@@ -1,0 +1,19 @@
+name: bank
+description: Transfers between accounts must keep the total constant under partitions and kills.
+nodes: 3
+workload:
+  kind: bank
+  keys: 8
+  timeout: 700ms
+  clients:
+    - {count: 6, rate: 25, mix: {strongest-txn: 1}}
+warm-up: 1s
+time: 13s
+schedule:
+  # Only a new leader can acknowledge these writes.
+  - {fault: isolate leader, for: 3s, until: {writes: 30, within: 7s}}
+  - {wait: 1500ms, fault: kill leader, for: 2500ms, until: {writes: 30, within: 7s}}
+  - {wait: 2500ms, fault: partition halves, for: 2500ms, until: {writes: 30, within: 7s}}
+  - {wait: 1s}
+quiet: 1s
+expect: {strongest: kept}
