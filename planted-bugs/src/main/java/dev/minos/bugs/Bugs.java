@@ -22,6 +22,9 @@ import dev.minos.bugs.planted.SharedPlace;
 import dev.minos.bugs.planted.SnapshotLosesKeys;
 import dev.minos.bugs.planted.StaleRead;
 import dev.minos.bugs.planted.TtlByLocalClock;
+import dev.minos.bugs.planted.TxnAbortedWrites;
+import dev.minos.bugs.planted.TxnIgnoresReadCompares;
+import dev.minos.bugs.planted.TxnInParts;
 import dev.minos.bugs.planted.UnconfirmedReadIndex;
 import dev.minos.bugs.planted.UnknownCalledFailed;
 import dev.minos.bugs.planted.WatchLosesEvents;
@@ -53,6 +56,9 @@ public final class Bugs {
             new SnapshotLosesKeys(),
             new StaleRead(),
             new TtlByLocalClock(),
+            new TxnAbortedWrites(),
+            new TxnIgnoresReadCompares(),
+            new TxnInParts(),
             new UnconfirmedReadIndex(),
             new UnknownCalledFailed(),
             new WatchLosesEvents(),

@@ -4,6 +4,7 @@ import dev.minos.bugs.client.Manner;
 import dev.minos.bugs.client.Plain;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What must catch a bug.
@@ -13,8 +14,15 @@ import java.util.List;
  * @param runs within so many runs, each with another seed
  * @param manner how clients ask
  * @param catches what the run must end with
+ * @param anomaly the name of an anomaly that the mode {@code consistent} must show; null for a hunt that needs none
  */
-public record Hunt(String scenario, int nodes, int runs, Manner manner, Catch catches) {
+public record Hunt(
+        String scenario,
+        int nodes,
+        int runs,
+        Manner manner,
+        Catch catches,
+        @Nullable String anomaly) {
     /** What a run that has caught a bug says. */
     public enum Catch {
         /** The consistent reads are not linearizable. */
@@ -26,25 +34,35 @@ public record Hunt(String scenario, int nodes, int runs, Manner manner, Catch ca
     private static final int NODES = 3;
     private static final int RUNS = 3;
 
+    /** A hunt that needs no particular anomaly. */
+    public Hunt(String scenario, int nodes, int runs, Manner manner, Catch catches) {
+        this(scenario, nodes, runs, manner, catches, null);
+    }
+
     /** Three nodes, three runs, clients that read and write by one request each. */
     public static Hunt by(String scenario) {
         return new Hunt(scenario, NODES, RUNS, new Plain(), Catch.VIOLATION);
     }
 
     public Hunt within(int most) {
-        return new Hunt(scenario, nodes, most, manner, catches);
+        return new Hunt(scenario, nodes, most, manner, catches, anomaly);
     }
 
     public Hunt onNodes(int number) {
-        return new Hunt(scenario, number, runs, manner, catches);
+        return new Hunt(scenario, number, runs, manner, catches, anomaly);
     }
 
     public Hunt asking(Manner other) {
-        return new Hunt(scenario, nodes, runs, other, catches);
+        return new Hunt(scenario, nodes, runs, other, catches, anomaly);
     }
 
     public Hunt orAnyFailure() {
-        return new Hunt(scenario, nodes, runs, manner, Catch.ANY_FAILURE);
+        return new Hunt(scenario, nodes, runs, manner, Catch.ANY_FAILURE, anomaly);
+    }
+
+    /** Only a run that reports an anomaly of this name has caught the bug. */
+    public Hunt showing(String name) {
+        return new Hunt(scenario, nodes, runs, manner, catches, name);
     }
 
     boolean hasFile() {

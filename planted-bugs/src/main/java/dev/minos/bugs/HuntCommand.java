@@ -118,14 +118,14 @@ public final class HuntCommand implements Callable<Integer> {
     }
 
     private void tell(PlantedBug bug, Hunter.Trial trial) {
-        boolean caught = trial.caught(bug.hunt().catches());
+        boolean caught = trial.caught(bug.hunt());
         people.printf(
                 "%-24s %s seed %d, exit %d: %s%n",
                 bug.getClass().getSimpleName(),
                 caught ? "caught " : "escaped",
                 trial.seed(),
                 trial.exit(),
-                trial.violation().isEmpty() ? trial.sentence() : trial.violation());
+                trial.finding(bug.hunt()));
     }
 
     /** Each scenario with each kind of clients once; two bugs may be caught by the same. */

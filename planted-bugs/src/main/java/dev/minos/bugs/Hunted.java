@@ -23,7 +23,7 @@ record Hunted(PlantedBug bug, List<Hunter.Trial> trials) {
             Hunter.Trial trial = hunter.once(bug.hunt(), bug.getClass().getName(), firstSeed + run);
             trials.add(trial);
             told.accept(bug, trial);
-            if (trial.caught(bug.hunt().catches())) {
+            if (trial.caught(bug.hunt())) {
                 break;
             }
         }
@@ -35,7 +35,7 @@ record Hunted(PlantedBug bug, List<Hunter.Trial> trials) {
         List<Hunter.Trial> trials = new ArrayList<>();
         for (Hunter.Trial trial : hunter.recorded(bug.getClass().getName())) {
             trials.add(trial);
-            if (trial.caught(bug.hunt().catches())) {
+            if (trial.caught(bug.hunt())) {
                 break;
             }
         }
@@ -43,7 +43,7 @@ record Hunted(PlantedBug bug, List<Hunter.Trial> trials) {
     }
 
     boolean caught() {
-        return !trials.isEmpty() && last().caught(bug.hunt().catches());
+        return !trials.isEmpty() && last().caught(bug.hunt());
     }
 
     Hunter.Trial last() {

@@ -10,7 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,8 +36,28 @@ record Hunter(Path directory) {
      * @param exit as the shell sees it
      * @param sentence what the run says; what the command said where it did not run
      * @param violation the counterexample of the consistent reads; empty where they have none
+     * @param anomalies by name, the first description of each anomaly of the mode {@code consistent}
      */
-    record Trial(long seed, int exit, String sentence, String violation) {
+    record Trial(long seed, int exit, String sentence, String violation, Map<String, String> anomalies) {
+        Trial(long seed, int exit, String sentence, String violation) {
+            this(seed, exit, sentence, violation, Map.of());
+        }
+
+        boolean caught(Hunt hunt) {
+            return hunt.anomaly() == null
+                    ? caught(hunt.catches())
+                    : exit == VIOLATED && anomalies.containsKey(hunt.anomaly());
+        }
+
+        /** What shows the bug, or else what the run says. */
+        String finding(Hunt hunt) {
+            String description = hunt.anomaly() == null ? null : anomalies.get(hunt.anomaly());
+            if (description != null) {
+                return hunt.anomaly() + ": " + description;
+            }
+            return violation.isEmpty() ? sentence : violation;
+        }
+
         boolean caught(Hunt.Catch wanted) {
             return exit == VIOLATED && (wanted == Hunt.Catch.ANY_FAILURE || !violation.isEmpty());
         }
@@ -126,7 +148,12 @@ record Hunter(Path directory) {
                 .path(0)
                 .path("sentence")
                 .asText();
-        return new Trial(seed, exit, sentence.isEmpty() ? lastLine(told) : sentence, violation);
+        Map<String, String> anomalies = new LinkedHashMap<>();
+        for (JsonNode anomaly : run.at("/modes/consistent/anomalies")) {
+            anomalies.putIfAbsent(
+                    anomaly.path("name").asText(), anomaly.path("description").asText());
+        }
+        return new Trial(seed, exit, sentence.isEmpty() ? lastLine(told) : sentence, violation, anomalies);
     }
 
     private static String lastLine(Path file) throws IOException {

@@ -71,7 +71,7 @@ final class Table {
     }
 
     private static String scenario(Hunt hunt) {
-        return "`" + hunt.scenario() + "`";
+        return "`" + hunt.scenario() + "`" + (hunt.anomaly() == null ? "" : ", as `" + hunt.anomaly() + "`");
     }
 
     private static String cell(String text) {

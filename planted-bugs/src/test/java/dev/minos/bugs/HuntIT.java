@@ -6,9 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.bugs.client.Plain;
 import dev.minos.bugs.planted.CasWithoutCompare;
 import dev.minos.bugs.planted.ReadBeforeApply;
+import dev.minos.bugs.planted.TxnAbortedWrites;
+import dev.minos.bugs.planted.TxnIgnoresReadCompares;
+import dev.minos.bugs.planted.TxnInParts;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import net.bytebuddy.asm.Advice;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,10 +33,20 @@ final class HuntIT {
         caught(new CasWithoutCompare());
     }
 
+    @Test
+    @TakesLong
+    void eachBugInTransactionsShowsItsAnomaly() throws IOException, InterruptedException {
+        for (PlantedBug bug : List.of(new TxnAbortedWrites(), new TxnIgnoresReadCompares(), new TxnInParts())) {
+            Hunted hunted = Hunted.of(bug, new Hunter(runs), 1, (unused, trial) -> {});
+            assertTrue(hunted.caught(), hunted.trials().toString());
+        }
+    }
+
     private void caught(PlantedBug bug) throws IOException, InterruptedException {
         Hunted hunted = Hunted.of(bug, new Hunter(runs), 1, (unused, trial) -> {});
         assertTrue(hunted.caught(), hunted.trials().toString());
-        assertTrue(hunted.shownBy().contains("k"), hunted.shownBy());
+        String finding = hunted.last().finding(bug.hunt());
+        assertTrue(finding.contains("k"), finding);
     }
 
     @Test

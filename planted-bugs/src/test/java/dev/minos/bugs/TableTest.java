@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,6 +78,13 @@ final class TableTest {
     private static String said(int exit, String counterexample) {
         return "{\"exit\":" + exit + ",\"scenarios\":[{\"sentence\":\"So it went.\",\"modes\":{\"consistent\":"
                 + "{\"counterexamples\":[" + counterexample + "]}}}]}";
+    }
+
+    @Test
+    void aHuntThatNamesAnAnomalyAcceptsNoOther() {
+        Hunter.Trial trial = new Hunter.Trial(1, 1, "Guarantee violated.", "", Map.of("G1a", "An aborted read."));
+        assertTrue(trial.caught(Hunt.by("list-append").showing("G1a").within(1)));
+        assertTrue(!trial.caught(Hunt.by("list-append").showing("G0").orAnyFailure()));
     }
 
     @Test

@@ -58,7 +58,8 @@ public final class Bank {
      */
     public static CheckResult check(History history, Options options) {
         int[] reads = IntStream.range(0, history.size())
-                .filter(row -> history.outcome(row) == Outcome.OK && history.f(row).equals(Operation.READ))
+                .filter(row ->
+                        history.outcome(row) == Outcome.OK && history.f(row).equals(Operation.READ))
                 .toArray();
         if (reads.length == 0) {
             return CheckResult.unknown("there is nothing to check: no read completed");

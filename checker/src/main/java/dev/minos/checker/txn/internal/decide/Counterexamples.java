@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses and names the anomalies to report: those that the requested levels forbid, and one at least for each refuted. */
 final class Counterexamples {
-    private static final List<Shape> NAMED = List.of(Shape.G0, Shape.G1C, Shape.G_SINGLE, Shape.G_NONADJACENT, Shape.G2);
+    private static final List<Shape> NAMED =
+            List.of(Shape.G0, Shape.G1C, Shape.G_SINGLE, Shape.G_NONADJACENT, Shape.G2);
 
     private final Observations seen;
     private final DependencyGraph graph;
@@ -51,8 +52,10 @@ final class Counterexamples {
     /** Keeps the cycle that refutes read atomic or causal consistency. */
     void refutedByVisibility(IsolationLevel level, Cycle cycle) {
         Anomaly anomaly = level == IsolationLevel.READ_ATOMIC
-                ? sentences.anomaly("fractured-read", cycle, "are not atomic: one saw only a part of the other's writes")
-                : sentences.anomaly("causality-violation", cycle, "violate causality: a read misses a write in its past");
+                ? sentences.anomaly(
+                        "fractured-read", cycle, "are not atomic: one saw only a part of the other's writes")
+                : sentences.anomaly(
+                        "causality-violation", cycle, "violate causality: a read misses a write in its past");
         searched.put(level, new Finding(anomaly, List.of(level)));
     }
 
@@ -131,7 +134,8 @@ final class Counterexamples {
                 : sentences.anomaly(
                         "no-version-order",
                         cycle,
-                        "form a cycle in the only order of writes that " + criterion.level().text() + " leaves");
+                        "form a cycle in the only order of writes that "
+                                + criterion.level().text() + " leaves");
         boolean alsoRepeatableRead = criterion.level() == IsolationLevel.SNAPSHOT_ISOLATION;
         return new Finding(
                 anomaly,
@@ -142,14 +146,13 @@ final class Counterexamples {
 
     private Finding named(Cycle cycle, Time time) {
         Shape shape = cycle.shape();
-        String kind =
-                switch (shape) {
-                    case G0 -> "of overwrites (ww)";
-                    case G1C -> "of information flow (wr, ww)";
-                    case G_SINGLE -> "with one anti-dependency (rw)";
-                    case G_NONADJACENT -> "with several anti-dependencies (rw), no two in a row";
-                    default -> "with two anti-dependencies (rw) in a row";
-                };
+        String kind = switch (shape) {
+            case G0 -> "of overwrites (ww)";
+            case G1C -> "of information flow (wr, ww)";
+            case G_SINGLE -> "with one anti-dependency (rw)";
+            case G_NONADJACENT -> "with several anti-dependencies (rw), no two in a row";
+            default -> "with two anti-dependencies (rw) in a row";
+        };
         String order = time == Time.NONE ? "" : time == Time.PROCESS ? ", given process order" : ", given real time";
         return new Finding(
                 sentences.anomaly(shape.text() + time.suffix(), cycle, "form a cycle " + kind + order),
@@ -161,7 +164,8 @@ final class Counterexamples {
         if (level != IsolationLevel.SNAPSHOT_ISOLATION) {
             return List.of(level);
         }
-        return List.of(shape == Shape.G_SINGLE ? IsolationLevel.CONSISTENT_VIEW : level, IsolationLevel.REPEATABLE_READ);
+        return List.of(
+                shape == Shape.G_SINGLE ? IsolationLevel.CONSISTENT_VIEW : level, IsolationLevel.REPEATABLE_READ);
     }
 
     private boolean isForbidden(List<IsolationLevel> refuted) {

@@ -59,7 +59,8 @@ public final class Decision {
         strongestFirst.forEach(this::decideByGraph);
         long steps = SHORT_SEARCH_STEPS + SHORT_SEARCH_STEPS_PER_VERSION * seen.versions();
         strongestFirst.forEach(level -> search(level, new Effort(steps, deadlineNanos)));
-        List<IsolationLevel> wanted = strongestFirst.stream().filter(this::isWanted).toList();
+        List<IsolationLevel> wanted =
+                strongestFirst.stream().filter(this::isWanted).toList();
         for (int i = 0; i < wanted.size(); i++) {
             long now = System.nanoTime();
             search(wanted.get(i), new Effort(Long.MAX_VALUE, now + (deadlineNanos - now) / (wanted.size() - i)));
@@ -122,7 +123,8 @@ public final class Decision {
 
     private void searchVisibility(IsolationLevel level, Effort effort) {
         View view = graph.view(new Criterion(Cycles.WRITES_AND_READS, Criterion.Time.NONE));
-        Visibility.Reach reach = level == IsolationLevel.READ_ATOMIC ? Visibility.Reach.DIRECT : Visibility.Reach.TRANSITIVE;
+        Visibility.Reach reach =
+                level == IsolationLevel.READ_ATOMIC ? Visibility.Reach.DIRECT : Visibility.Reach.TRANSITIVE;
         Cycle cycle = new Visibility(seen, view, reach, effort).violation();
         if (cycle == null) {
             hold(level);

@@ -34,7 +34,8 @@ final class Sentences {
     Anomaly anomaly(String name, Cycle cycle, String predicate) {
         List<Evidence> evidence = cycle.edges().stream()
                 .map(edge -> new Evidence(
-                        sentence(edge) + (edge.inferred() ? " (inferred: the opposite order also leads to a cycle)" : ""),
+                        sentence(edge)
+                                + (edge.inferred() ? " (inferred: the opposite order also leads to a cycle)" : ""),
                         List.of(history.index(edge.from()), history.index(edge.to())),
                         edge.kind().text()))
                 .toList();

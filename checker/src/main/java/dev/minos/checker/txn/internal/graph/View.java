@@ -30,12 +30,11 @@ public final class View {
         int writes = graph.seen.areLists() || criterion.hasAntiDependencies() ? Kind.WW.bit() : 0;
         int reads = criterion.cycles() == Criterion.Cycles.WRITES ? 0 : Kind.WR.bit();
         int anti = criterion.hasAntiDependencies() ? Kind.RW.bit() | Kind.RW_ONWARD.bit() : 0;
-        int time =
-                switch (criterion.time()) {
-                    case NONE -> 0;
-                    case PROCESS -> Kind.PROCESS.bit();
-                    case REALTIME -> Kind.REALTIME.bit() | Kind.REALTIME_ONWARD.bit();
-                };
+        int time = switch (criterion.time()) {
+            case NONE -> 0;
+            case PROCESS -> Kind.PROCESS.bit();
+            case REALTIME -> Kind.REALTIME.bit() | Kind.REALTIME_ONWARD.bit();
+        };
         mask = writes | reads | anti | time;
     }
 

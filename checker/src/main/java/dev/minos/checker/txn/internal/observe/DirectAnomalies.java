@@ -119,7 +119,8 @@ final class DirectAnomalies {
             String after = writes.isInitial(version)
                     ? " after it read the initial state"
                     : " after it read the version in which " + names.write(version);
-            Anomaly anomaly = Anomaly.of("lost-update", text, names.writeFact(one, after), names.writeFact(other, after));
+            Anomaly anomaly =
+                    Anomaly.of("lost-update", text, names.writeFact(one, after), names.writeFact(other, after));
             add(anomaly, CURSOR_STABILITY, UPDATE_ATOMIC);
         }
     }

@@ -102,7 +102,9 @@ final class ListScan extends ReadScan {
         }
         if (!(result.object() instanceof List<?> elements)) {
             throw Steps.malformed(
-                    history, row, "read " + symbols.valueText(symbols.code(result)) + "; list-append expects a list or nil");
+                    history,
+                    row,
+                    "read " + symbols.valueText(symbols.code(result)) + "; list-append expects a list or nil");
         }
         reserve(elements.size());
         for (int i = 0; i < elements.size(); i++) {
@@ -134,7 +136,8 @@ final class ListScan extends ReadScan {
         }
         for (int write = 0; write < writes.size(); write++) {
             if (longest.contains(write) && longest.lengthAt(write) <= readBefore[write]) {
-                anomalies.future(longest.prefix(writes.transaction(write), writes.key(write), readBefore[write]), write);
+                anomalies.future(
+                        longest.prefix(writes.transaction(write), writes.key(write), readBefore[write]), write);
             }
         }
     }

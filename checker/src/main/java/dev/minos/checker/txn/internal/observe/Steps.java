@@ -32,7 +32,8 @@ public final class Steps {
                 if (step.function() != StepCursor.Function.READ) {
                     return modelOf(step.function());
                 }
-                boolean list = guess == TransactionModel.LIST_APPEND || step.value().object() instanceof List;
+                boolean list =
+                        guess == TransactionModel.LIST_APPEND || step.value().object() instanceof List;
                 guess = list ? TransactionModel.LIST_APPEND : TransactionModel.RW_REGISTER;
             }
         }

@@ -61,7 +61,8 @@ public final class Writes {
             }
             if (Steps.modelOf(step.function()) != model) {
                 String name = step.function() == StepCursor.Function.APPEND ? ":append" : ":w";
-                throw Steps.malformed(history, row, "has a step " + name + ", which " + model.text() + " does not have");
+                throw Steps.malformed(
+                        history, row, "has a step " + name + ", which " + model.text() + " does not have");
             }
             if (step.value().isNil()) {
                 throw Steps.malformed(history, row, "writes nil, which stands for a key that was never written");

@@ -4,7 +4,6 @@ import dev.minos.checker.txn.internal.graph.Cycle;
 import dev.minos.checker.txn.internal.graph.Dependency;
 import dev.minos.checker.txn.internal.graph.Kind;
 import dev.minos.checker.txn.internal.graph.View;
-import dev.minos.checker.txn.internal.observe.Ints;
 import dev.minos.checker.txn.internal.observe.Observations;
 import dev.minos.checker.txn.internal.observe.Reads;
 import dev.minos.checker.txn.internal.observe.Writes;
@@ -110,7 +109,8 @@ public final class VersionSearch {
             latest = List.of(reversed);
             blamed.addAll(guessesOf(latest));
         }
-        refutation = latest.stream().map(obstacle -> Cycle.within(obstacle.walk())).toList();
+        refutation =
+                latest.stream().map(obstacle -> Cycle.within(obstacle.walk())).toList();
     }
 
     private TreeSet<Choice> guessesOf(List<Obstacle> obstacles) {

@@ -197,7 +197,8 @@ public final class Visibility {
         for (int row = writer; row != reader; row = reads.transaction(metBy[row])) {
             edges.add(new Dependency(Kind.WR, row, reads.transaction(metBy[row]), reads.key(metBy[row]), false));
         }
-        edges.add(new Dependency(Kind.RW, reader, writer, key, !seen.areLists() && !writes.isInitial(versionRead[key])));
+        edges.add(
+                new Dependency(Kind.RW, reader, writer, key, !seen.areLists() && !writes.isInitial(versionRead[key])));
         return new Cycle(edges);
     }
 }
