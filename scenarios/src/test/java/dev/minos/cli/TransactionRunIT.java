@@ -39,7 +39,7 @@ final class TransactionRunIT {
                 expect: {consistent: strict-serializable, stale: not serializable}
                 """);
 
-        String output = runAndCheckAgain(file.toString(), "appends");
+        String output = runAndCheckAgain(file.toString());
 
         assertTrue(
                 output.lines().anyMatch(line -> line.matches("appends +strict-serializable +not serializable: .*")),
@@ -50,16 +50,16 @@ final class TransactionRunIT {
     @TakesLong
     @ValueSource(strings = {"list-append", "rw-register", "bank", "stale-transactions"})
     void theBuiltInScenariosEndAsExpected(String name) throws IOException, InterruptedException {
-        assertTrue(runAndCheckAgain(name, name).contains("as expected"));
+        assertTrue(runAndCheckAgain(name).contains("as expected"));
     }
 
-    private String runAndCheckAgain(String scenario, String name) throws IOException, InterruptedException {
+    private String runAndCheckAgain(String scenario) throws IOException, InterruptedException {
         Path runs = directory.resolve("runs");
         try (CommandProcess run = CommandProcess.start(directory, "run", scenario, "--out", runs.toString())) {
             assertEquals(ExitCode.AS_EXPECTED, run.exitCode(), run::output);
             StringWriter said = new StringWriter();
             PrintWriter out = new PrintWriter(said, true);
-            String recorded = runs.resolve("latest").resolve(name).toString();
+            String recorded = runs.resolve("latest").toString();
             assertEquals(ExitCode.AS_EXPECTED, Main.execute(out, out, "check", recorded), said::toString);
             return run.output();
         }
