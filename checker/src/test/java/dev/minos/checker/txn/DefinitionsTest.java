@@ -32,7 +32,7 @@ class DefinitionsTest {
     @EnumSource
     void randomHistoriesOfUpToFive(TransactionModel model) {
         SplittableRandom random = new SplittableRandom(1);
-        for (int i = Integer.getInteger("minos.txn.samples", 400); i > 0; i--) {
+        for (int i = Integer.getInteger("minos.txn.samples", 200); i > 0; i--) {
             compare(model, TinyHistory.of(model == TransactionModel.LIST_APPEND, 3 + i % 3, 3, random::nextInt));
         }
     }

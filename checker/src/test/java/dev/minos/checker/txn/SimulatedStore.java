@@ -1,5 +1,6 @@
 package dev.minos.checker.txn;
 
+import dev.minos.history.EdnText;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 public final class SimulatedStore {
     private static final int PROCESSES = 10;
     private static final int LAG = 12;
+    private static final EdnText READ = new EdnText(":r");
+    private static final EdnText WRITE = new EdnText(":w");
+    private static final EdnText APPEND = new EdnText(":append");
 
     private record Version(long value, int commit) {}
 
@@ -103,8 +107,8 @@ public final class SimulatedStore {
             }
             steps.add(
                     random.nextBoolean()
-                            ? Arrays.asList("r", live[slot], null)
-                            : Arrays.asList(lists ? "append" : "w", live[slot], ++written[slot]));
+                            ? Arrays.asList(READ, live[slot], null)
+                            : Arrays.asList(lists ? APPEND : WRITE, live[slot], ++written[slot]));
         }
         return steps;
     }
@@ -129,9 +133,11 @@ public final class SimulatedStore {
             boolean fresh = level == IsolationLevel.STRONG_READ_COMMITTED && mine.isEmpty();
             int upTo = fresh ? random.nextInt(client.began, commits + 1) : snapshot;
             List<Long> state = new ArrayList<>();
-            stored.stream().filter(version -> version.commit() <= upTo).forEach(version -> state.add(version.value()));
+            for (int i = 0; i < stored.size() && stored.get(i).commit() <= upTo; i++) {
+                state.add(stored.get(i).value());
+            }
             mine.forEach(version -> state.add(version.value()));
-            response.add(Arrays.asList("r", step.get(1), state.isEmpty() ? null : lists ? state : state.get(state.size() - 1)));
+            response.add(Arrays.asList(READ, step.get(1), state.isEmpty() ? null : lists ? state : state.get(state.size() - 1)));
         }
         own.forEach((key, mine) -> versions.computeIfAbsent(key, k -> new ArrayList<>()).addAll(mine));
         client.ownCommit = ++commits;

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -98,12 +99,14 @@ public final class VersionSearch {
 
     private void backtrack(List<Obstacle> conflict) {
         List<Obstacle> latest = conflict;
-        TreeSet<Choice> blamed = guessesOf(conflict);
+        NavigableSet<Choice> blamed = guessesOf(conflict);
         for (Choice wrong = blamed.pollLast(); wrong != null; wrong = blamed.pollLast()) {
             wrong.retract();
-            Obstacle reversed = obstacle(wrong.later, wrong.earlier);
+            int first = wrong.later;
+            int second = wrong.earlier;
+            Obstacle reversed = obstacle(first, second);
             if (reversed == null) {
-                impose(Choice.forced(wrong.key, wrong.later, wrong.earlier, blamed));
+                impose(Choice.forced(wrong.key, first, second, blamed));
                 return;
             }
             latest = List.of(reversed);
@@ -113,8 +116,8 @@ public final class VersionSearch {
                 latest.stream().map(obstacle -> Cycle.within(obstacle.walk())).toList();
     }
 
-    private TreeSet<Choice> guessesOf(List<Obstacle> obstacles) {
-        TreeSet<Choice> all = new TreeSet<>(Comparator.comparingLong(guess -> guess.number));
+    private NavigableSet<Choice> guessesOf(List<Obstacle> obstacles) {
+        NavigableSet<Choice> all = new TreeSet<>(Comparator.comparingLong(guess -> guess.number));
         for (Obstacle obstacle : obstacles) {
             effort.spend(obstacle.walk().size());
             for (Choice choice : obstacle.choices()) {
