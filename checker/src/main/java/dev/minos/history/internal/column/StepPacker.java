@@ -33,7 +33,7 @@ public final class StepPacker {
     public void item(@Nullable Object value) {
         Object canonical = value instanceof List<?> list && areLongs(list) ? value : Values.canonical(value);
         if (canonical == null) {
-            put(PackedSteps.NIL);
+            nil();
         } else if (canonical instanceof Long number) {
             whole(number);
         } else if (canonical instanceof List<?> list && areLongs(list)) {
@@ -50,6 +50,10 @@ public final class StepPacker {
             size += encoded.length;
             end();
         }
+    }
+
+    public void nil() {
+        put(PackedSteps.NIL);
     }
 
     /** An item that is a whole number. */
