@@ -85,7 +85,9 @@ final class Definitions {
         }
         for (int set = 0; set < 1 << at; set++) {
             visible[at] = set;
-            if (isLegal(at, visible, level, precedes) && explains(at, set) && canSee(at + 1, visible, level, precedes)) {
+            if (isLegal(at, visible, level, precedes)
+                    && explains(at, set)
+                    && canSee(at + 1, visible, level, precedes)) {
                 return true;
             }
         }
@@ -98,7 +100,8 @@ final class Definitions {
         boolean serial = level.name().contains("SERIALIZABLE") || level == IsolationLevel.REPEATABLE_READ;
         for (int i = 0; i < at; i++) {
             Txn other = order.get(i);
-            boolean required = serial || precedes.test(other, order.get(at)) || (snapshot && conflict(other, order.get(at)));
+            boolean required =
+                    serial || precedes.test(other, order.get(at)) || (snapshot && conflict(other, order.get(at)));
             boolean sees = (set >> i & 1) != 0;
             if (sees ? level == IsolationLevel.CAUSAL_CERONE && (visible[i] & ~set) != 0 : required) {
                 return false;
@@ -108,7 +111,8 @@ final class Definitions {
     }
 
     private static boolean conflict(Txn one, Txn other) {
-        return one.steps().stream().anyMatch(step -> step.value() > 0 && !other.writes(step.key()).isEmpty());
+        return one.steps().stream()
+                .anyMatch(step -> step.value() > 0 && !other.writes(step.key()).isEmpty());
     }
 
     private boolean explains(int at, int set) {

@@ -58,7 +58,10 @@ class KnownLevelsTest {
                     TransactionModel.LIST_APPEND,
                     List.of(IsolationLevel.named(cells[1])),
                     Duration.ofMinutes(1));
-            assertEquals(cells[2].equals("true") ? Validity.VALID : Validity.INVALID, found.result().validity(), row);
+            assertEquals(
+                    cells[2].equals("true") ? Validity.VALID : Validity.INVALID,
+                    found.result().validity(),
+                    row);
             for (String name : cells[3].isEmpty() ? new String[0] : cells[3].split(",")) {
                 // A cycle with real time is left out where the same shape occurs without it.
                 List<String> ours = found.anomalyTypes();

@@ -55,8 +55,10 @@ public final class SimulatedStore {
     }
 
     public static void main(String[] args) throws IOException {
-        TransactionModel model = args[0].equals("list-append") ? TransactionModel.LIST_APPEND : TransactionModel.RW_REGISTER;
-        History history = run(model, IsolationLevel.named(args[1]), Integer.parseInt(args[2]), Integer.parseInt(args[3]), 1);
+        TransactionModel model =
+                args[0].equals("list-append") ? TransactionModel.LIST_APPEND : TransactionModel.RW_REGISTER;
+        History history =
+                run(model, IsolationLevel.named(args[1]), Integer.parseInt(args[2]), Integer.parseInt(args[3]), 1);
         Histories.writeEdn(history, Path.of(args[4]));
     }
 
@@ -137,9 +139,11 @@ public final class SimulatedStore {
                 state.add(stored.get(i).value());
             }
             mine.forEach(version -> state.add(version.value()));
-            response.add(Arrays.asList(READ, step.get(1), state.isEmpty() ? null : lists ? state : state.get(state.size() - 1)));
+            response.add(Arrays.asList(
+                    READ, step.get(1), state.isEmpty() ? null : lists ? state : state.get(state.size() - 1)));
         }
-        own.forEach((key, mine) -> versions.computeIfAbsent(key, k -> new ArrayList<>()).addAll(mine));
+        own.forEach((key, mine) ->
+                versions.computeIfAbsent(key, k -> new ArrayList<>()).addAll(mine));
         client.ownCommit = ++commits;
         return response;
     }

@@ -33,7 +33,9 @@ record TinyHistory(boolean lists, List<Txn> all) {
             for (int left = 1 + choose.applyAsInt(mostSteps); left > 0; left--) {
                 steps.add(new Step(choose.applyAsInt(2), choose.applyAsInt(2) == 0 ? 0 : ++value, List.of()));
             }
-            boolean follows = i > 0 && all.get(i - 1).completed() < 10 * i && !all.get(i - 1).indeterminate();
+            boolean follows = i > 0
+                    && all.get(i - 1).completed() < 10 * i
+                    && !all.get(i - 1).indeterminate();
             int process = follows && choose.applyAsInt(2) == 0 ? all.get(i - 1).process() : i;
             int end = choose.applyAsInt(size > 2 ? 7 : 3);
             all.add(new Txn(process, 10 * i, 10 * i + (end % 2 == 0 ? 1 : 12 * end + i), end == 2, steps));
@@ -56,7 +58,9 @@ record TinyHistory(boolean lists, List<Txn> all) {
             if (txn.indeterminate() || txn.steps().stream().noneMatch(step -> step.key() == key && step.value() == 0)) {
                 continue;
             }
-            List<Txn> others = writers.stream().filter(other -> other.invoked() != txn.invoked()).toList();
+            List<Txn> others = writers.stream()
+                    .filter(other -> other.invoked() != txn.invoked())
+                    .toList();
             List<Long> state = new ArrayList<>();
             others.subList(0, choose.applyAsInt(others.size() + 1)).forEach(other -> state.addAll(other.writes(key)));
             for (int i = 0; i < txn.steps().size(); i++) {
@@ -77,11 +81,13 @@ record TinyHistory(boolean lists, List<Txn> all) {
 
     History history() {
         Map<Integer, Txn> events = new HashMap<>();
-        all.forEach(txn -> events.putAll(Map.of(100 * txn.invoked(), txn, 100 * txn.completed() + all.indexOf(txn) + 1, txn)));
+        all.forEach(txn ->
+                events.putAll(Map.of(100 * txn.invoked(), txn, 100 * txn.completed() + all.indexOf(txn) + 1, txn)));
         HistoryBuilder builder = History.builder();
         events.keySet().stream().sorted().forEach(time -> {
             Txn txn = events.getOrDefault(time, all.get(0));
-            List<List<@Nullable Object>> steps = txn.steps().stream().map(this::value).toList();
+            List<List<@Nullable Object>> steps =
+                    txn.steps().stream().map(this::value).toList();
             if (time == 100 * txn.invoked()) {
                 builder.invoke(txn.process(), "txn", null, steps);
             } else if (txn.indeterminate()) {
@@ -97,6 +103,9 @@ record TinyHistory(boolean lists, List<Txn> all) {
         if (step.value() > 0) {
             return Arrays.asList(lists ? "append" : "w", step.key(), step.value());
         }
-        return Arrays.asList("r", step.key(), step.read().isEmpty() ? null : lists ? step.read() : step.read().get(0));
+        return Arrays.asList(
+                "r",
+                step.key(),
+                step.read().isEmpty() ? null : lists ? step.read() : step.read().get(0));
     }
 }

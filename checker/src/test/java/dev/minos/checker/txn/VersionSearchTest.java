@@ -32,7 +32,8 @@ class VersionSearchTest {
         for (int i = 0; i < samples; i++) {
             List<Txn> all = shuffled(16, 8, random);
             boolean expected = canRun(all, 0, new int[KEYS], new HashSet<>());
-            assertEquals(expected ? Validity.VALID : Validity.INVALID, check(all, Duration.ofMinutes(1)), "sample " + i);
+            assertEquals(
+                    expected ? Validity.VALID : Validity.INVALID, check(all, Duration.ofMinutes(1)), "sample " + i);
             valid += expected ? 1 : 0;
         }
         assertTrue(valid > samples / 10 && valid < samples * 9 / 10, valid + " are valid");
@@ -51,11 +52,13 @@ class VersionSearchTest {
         int[] before = new int[KEYS];
         List<Txn> all = new ArrayList<>();
         for (int number = 1; number <= size; number++) {
-            int[] reads = random.ints(0, KEYS).distinct().limit(random.nextInt(3)).toArray();
+            int[] reads =
+                    random.ints(0, KEYS).distinct().limit(random.nextInt(3)).toArray();
             int[] saw = Arrays.stream(reads)
                     .map(key -> random.nextInt(rarity) == 0 ? before[key] : state[key])
                     .toArray();
-            int[] writes = random.ints(0, KEYS).distinct().limit(2 - reads.length / 2).toArray();
+            int[] writes =
+                    random.ints(0, KEYS).distinct().limit(2 - reads.length / 2).toArray();
             for (int key : writes) {
                 before[key] = state[key];
                 state[key] = number;
@@ -75,7 +78,10 @@ class VersionSearchTest {
         }
         for (int i = 0; i < all.size(); i++) {
             Txn txn = all.get(i);
-            if ((done >> i & 1) == 0 && Arrays.equals(txn.saw(), Arrays.stream(txn.reads()).map(key -> state[key]).toArray())) {
+            if ((done >> i & 1) == 0
+                    && Arrays.equals(
+                            txn.saw(),
+                            Arrays.stream(txn.reads()).map(key -> state[key]).toArray())) {
                 int[] after = state.clone();
                 Arrays.stream(txn.writes()).forEach(key -> after[key] = txn.number());
                 if (!losesAVersion(all, done | 1 << i, after) && canRun(all, done | 1 << i, after, tried)) {
@@ -106,7 +112,8 @@ class VersionSearchTest {
         HistoryBuilder history = History.builder();
         all.forEach(txn -> history.invoke(txn.number(), "txn", null, steps(txn)));
         all.forEach(txn -> history.ok(txn.number(), steps(txn)));
-        return Isolation.check(history.build(), TransactionModel.RW_REGISTER, List.of(IsolationLevel.SERIALIZABLE), timeout)
+        return Isolation.check(
+                        history.build(), TransactionModel.RW_REGISTER, List.of(IsolationLevel.SERIALIZABLE), timeout)
                 .result()
                 .validity();
     }

@@ -58,7 +58,8 @@ public record TransactionChoice(List<IsolationLevel> levels, Bank.Options bank) 
         if (model.equals(BANK)) {
             CheckResult result = Bank.check(history, bank);
             boolean alone = result.operations() == 1 && bank.total() == null;
-            return judged(result, 0, start, JudgedMode.VALID, alone ? "one read has no total to be compared with" : null);
+            return judged(
+                    result, 0, start, JudgedMode.VALID, alone ? "one read has no total to be compared with" : null);
         }
         TransactionModel kind = Arrays.stream(TransactionModel.values())
                 .filter(each -> each.text().equals(model))
@@ -68,7 +69,11 @@ public record TransactionChoice(List<IsolationLevel> levels, Bank.Options bank) 
         IsolationResult found = Isolation.check(history, kind, wanted, timeout);
         String good = wanted.stream().map(IsolationLevel::text).distinct().collect(Collectors.joining(", "));
         return judged(
-                found.resultEvenIfVacuous(), found.keys(), start, good, found.isVacuous() ? "no ok transaction reads" : null);
+                found.resultEvenIfVacuous(),
+                found.keys(),
+                start,
+                good,
+                found.isVacuous() ? "no ok transaction reads" : null);
     }
 
     private static JudgedMode judged(CheckResult result, int keys, long start, String good, @Nullable String vacuous) {
