@@ -5,6 +5,8 @@ import dev.minos.checker.Engine;
 import dev.minos.checker.FailedCas;
 import dev.minos.checker.Models;
 import dev.minos.checker.NilRead;
+import dev.minos.checker.txn.Bank;
+import dev.minos.checker.txn.IsolationLevel;
 import dev.minos.cli.internal.bench.CheckBench;
 import dev.minos.cli.internal.bench.PeerCommand;
 import dev.minos.cli.internal.check.CheckProgress;
@@ -15,6 +17,7 @@ import dev.minos.cli.internal.check.HistoryJudge;
 import dev.minos.cli.internal.check.HistoryJudge.Depth;
 import dev.minos.cli.internal.check.InitialOption;
 import dev.minos.cli.internal.check.ModelChoice;
+import dev.minos.cli.internal.check.TransactionChoice;
 import dev.minos.cli.internal.support.Terminal;
 import dev.minos.history.Format;
 import dev.minos.history.ReadOptions;
@@ -40,7 +43,7 @@ import picocli.CommandLine.Spec;
         name = "check",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Check recorded histories for linearizability.",
+        description = "Check recorded histories for linearizability or transaction isolation.",
         footer = {
             "",
             "Exit codes: 0 linearizable, or as the run expected; 1 violated, or an expected",
@@ -65,8 +68,26 @@ public final class CheckCommand implements Callable<Integer> {
             description =
                     "Model: kv, register, cas-register, kv-append, mutex, counter, set, queue or multi-register; or the"
                             + " weaker counter-bounds or set-final (Jepsen's checker/counter and checker/set)."
+                            + " For transactions: list-append, rw-register or bank, which are also recognized."
                             + " Default: kv; for Porcupine's logs kv-append.")
     private @Nullable String model;
+
+    @Option(
+            names = "--consistency",
+            paramLabel = "LEVEL",
+            split = ",",
+            description = "Isolation levels that transactions must satisfy, by Elle's names, such as read-committed,"
+                    + " snapshot-isolation or serializable. Default: strict-serializable.")
+    private List<String> consistency = new ArrayList<>();
+
+    @Option(
+            names = "--total",
+            paramLabel = "N",
+            description = "Sum of all balances of a bank. Default: the sum that most reads have.")
+    private @Nullable Long total;
+
+    @Option(names = "--negative-balances", description = "Allow negative balances in a bank.")
+    private boolean negativeBalances;
 
     @Option(
             names = "--initial",
@@ -194,6 +215,9 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     private int bench(HistoryJudge judge, List<Path> files) throws IOException {
+        if (!consistency.isEmpty() || (model != null && TransactionChoice.MODELS.contains(model))) {
+            throw usage("--bench times only checks of linearizability.");
+        }
         if (report != null) {
             throw usage("--report and --bench exclude each other.");
         }
@@ -213,9 +237,7 @@ public final class CheckCommand implements Callable<Integer> {
                 throw new IllegalArgumentException("--independent and --single-key exclude each other.");
             }
             reading = independent ? reading.independent() : singleKey ? reading.singleKey() : reading;
-            if (model != null) {
-                Models.named(model);
-            }
+            requireKnownModel();
             CheckOptions options = CheckOptions.defaults()
                     .withEngine(Engine.named(engine))
                     .withFailedCas(failedCas())
@@ -224,6 +246,9 @@ public final class CheckCommand implements Callable<Integer> {
             return new HistoryJudge(
                     reading,
                     new ModelChoice(model, initial == null ? null : InitialOption.parse(initial), nilRead()),
+                    new TransactionChoice(
+                            consistency.stream().map(IsolationLevel::named).toList(),
+                            new Bank.Options(total, negativeBalances)),
                     options,
                     mode,
                     measure ? Depth.MEASURES : Depth.VERDICT,
@@ -231,6 +256,18 @@ public final class CheckCommand implements Callable<Integer> {
                     progress);
         } catch (IllegalArgumentException e) {
             throw usage(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void requireKnownModel() {
+        if (model == null || TransactionChoice.MODELS.contains(model)) {
+            return;
+        }
+        try {
+            Models.named(model);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    e.getMessage() + " (for transactions: " + String.join(", ", TransactionChoice.MODELS) + ")", e);
         }
     }
 

@@ -43,6 +43,10 @@ public final class ValueCodec {
     private ValueCodec() {}
 
     public static byte[] encode(@Nullable Object value) {
+        PackedSteps steps = PackedSteps.of(value);
+        if (steps != null) {
+            return steps.bytes;
+        }
         ByteArrayOutputStream out = new ByteArrayOutputStream(32);
         encode(value, out);
         return out.toByteArray();
@@ -172,6 +176,7 @@ public final class ValueCodec {
             case EDN -> new EdnText(text(bytes, content, to));
             case LIST -> Collections.unmodifiableList(elements(bytes, content, to));
             case SET -> Collections.unmodifiableSet(new LinkedHashSet<>(elements(bytes, content, to)));
+            case PackedSteps.TAG -> new PackedSteps(Arrays.copyOfRange(bytes, from, to));
             case MAP -> map(elements(bytes, content, to));
             default -> throw new IllegalStateException("no value has the tag " + bytes[from]);
         };

@@ -63,6 +63,7 @@ final class EdnEventScanner implements Block.Scanner<EdnEventScanner.Scanned> {
                 yield raw.index == index;
             }
             case "type", "f", "mode", "node" -> put(field, edn.name(), raw);
+            case "value" -> put(field, edn.value(), raw);
             default -> put(field, edn.form(), raw);
         };
     }

@@ -59,7 +59,11 @@ public final class FormatDetection {
             return null;
         }
         if (JSON_OBJECT.matcher(sample).lookingAt()) {
-            return firstSpansLines || wrapped || JsonHistoryReader.isRow(first) ? Format.JSON : Format.JSONL;
+            boolean abbreviated = AbbreviatedEvents.startsWith(
+                    first.get("type"), first.get("process"), first.get("f"), first.get("value"));
+            return abbreviated || firstSpansLines || wrapped || JsonHistoryReader.isRow(first)
+                    ? Format.JSON
+                    : Format.JSONL;
         }
         if (JSON_DOCUMENT.matcher(sample).lookingAt()) {
             return Format.JSON;

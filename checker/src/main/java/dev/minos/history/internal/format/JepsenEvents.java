@@ -39,6 +39,9 @@ final class JepsenEvents {
 
     private int indexed;
 
+    /** Not null if the first event of a client is an abbreviated transaction. */
+    private @Nullable AbbreviatedEvents abbreviated;
+
     /** What an event's field {@code key} means in a format. */
     enum KeyField {
         ALWAYS_THE_KEY,
@@ -123,6 +126,9 @@ final class JepsenEvents {
     }
 
     HistoryDraft build() {
+        if (abbreviated != null) {
+            abbreviated.replay(this::addInFull);
+        }
         if (keyFields != null && keys == ReadOptions.Keys.NONE) {
             keyFields.settle();
         }
@@ -153,6 +159,19 @@ final class JepsenEvents {
     }
 
     void add(Raw raw) {
+        if (abbreviated == null
+                && to.size() == 0
+                && AbbreviatedEvents.startsWith(raw.type, raw.process, raw.f, raw.value)) {
+            abbreviated = new AbbreviatedEvents();
+        }
+        if (abbreviated == null) {
+            addInFull(raw);
+        } else {
+            abbreviated.add(raw);
+        }
+    }
+
+    private void addInFull(Raw raw) {
         String type = name(raw.type);
         String f = raw.f == null ? null : name(raw.f);
         if (!isType(type)) {
@@ -226,6 +245,8 @@ final class JepsenEvents {
         to.at(raw.timeNanos).in(text(raw.mode)).on(text(raw.node)).version(raw.version);
         if (type.equals("ok")) {
             to.ok(process, value);
+        } else if (type.equals("info") && abbreviated != null) {
+            to.unknown(process, error);
         } else if (type.equals("info")) {
             to.info(process, error);
         } else if (raw.failedCasObserves && error == null && f.equals(Operation.CAS) && value instanceof List<?>) {

@@ -66,6 +66,15 @@ public final class CheckJson {
                 .collect(Collectors.joining(", "));
         json.put("engine", engines);
         found(json, telling);
+        if (TransactionChoice.MODELS.contains(judged.model())) {
+            ArrayNode types = json.putArray("anomalyTypes");
+            telling.result().anomalies().stream()
+                    .map(Anomaly::name)
+                    .distinct()
+                    .sorted()
+                    .forEach(types::add);
+            telling.result().details().getOrDefault("not", List.of()).forEach(json.putArray("not")::add);
+        }
         json.put("vacuous", modes.stream().anyMatch(JudgedMode::vacuous));
         texts(
                 json,

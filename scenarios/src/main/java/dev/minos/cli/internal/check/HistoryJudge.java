@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 public record HistoryJudge(
         ReadOptions reading,
         ModelChoice models,
+        TransactionChoice transactions,
         CheckOptions options,
         @Nullable String mode,
         Depth depth,
@@ -73,8 +74,15 @@ public record HistoryJudge(
         Format format = format(content);
         History history = Histories.read(content, reading, progress.reading(Files.size(content)));
         ReadOptions.Keys keysIn = reading.forFile(file).keys();
-        ModelChoice.Chosen chosen = models.forHistory(history, format, keysIn);
         RunExpectations expectations = RunExpectations.beside(file, models);
+        // A run is checked as its scenario says, unless an option asks for something else.
+        boolean asRun =
+                models.name() == null && expectations.kind() != null && transactions.equals(TransactionChoice.DEFAULTS);
+        String transactional = asRun ? null : transactions.model(models, history);
+        if (transactional != null) {
+            return judgeTransactions(file, format, transactional, history);
+        }
+        ModelChoice.Chosen chosen = models.forHistory(history, format, keysIn);
         List<JudgedMode> judged = new ArrayList<>();
         RecordedWorkload promising = models.name() == null && !(expectations.kind() instanceof RegisterWorkload)
                 ? expectations.workload()
@@ -115,6 +123,20 @@ public record HistoryJudge(
         String model =
                 promising == null ? chosen.model().name() : promising.kind().word();
         return new JudgedHistory(file, format.label(), model, history, keys, judged, notes);
+    }
+
+    private JudgedHistory judgeTransactions(Path file, Format format, String model, History history) {
+        if (mode != null) {
+            throw new IllegalArgumentException("--mode does not apply to the model " + model);
+        }
+        progress.checking(null, 0);
+        JudgedMode one = transactions.check(model, history, options.timeout());
+        List<String> notes = new ArrayList<>(history.notes());
+        if (depth == Depth.MEASURES) {
+            notes.add("--measure applies only to registers, and this is '" + model + "'");
+        }
+        List<JudgedMode> judged = List.of(format == Format.JSONL || failOnVacuous ? one.unknownIfVacuous() : one);
+        return new JudgedHistory(file, format.label(), model, history, one.keys(), judged, notes);
     }
 
     /** Each promise of a run whose clients used the store as something else than keys that hold values. */

@@ -62,9 +62,15 @@ public final class AnomalyText {
     private static void explain(Anomaly anomaly, History history, List<String> lines) {
         lines.add(plain(anomaly.name() + ": " + anomaly.description()));
         List<Anomaly.Evidence> evidence = anomaly.evidence();
-        evidence.stream().limit(MAX_EVIDENCE).forEach(fact -> lines.add("  - " + plain(fact.text()) + indexes(fact)));
-        if (evidence.size() > MAX_EVIDENCE) {
-            lines.add("  - and " + (evidence.size() - MAX_EVIDENCE) + " more; --json has them all");
+        if (CycleDrawing.isCycle(evidence)) {
+            CycleDrawing.draw(evidence).forEach(line -> lines.add("  " + line));
+        } else {
+            evidence.stream()
+                    .limit(MAX_EVIDENCE)
+                    .forEach(fact -> lines.add("  - " + plain(fact.text()) + indexes(fact)));
+            if (evidence.size() > MAX_EVIDENCE) {
+                lines.add("  - and " + (evidence.size() - MAX_EVIDENCE) + " more; --json has them all");
+            }
         }
         Set<Integer> wanted = Set.copyOf(anomaly.operations());
         List<Operation> operations = IntStream.range(0, history.size())

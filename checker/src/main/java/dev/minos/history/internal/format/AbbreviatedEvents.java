@@ -1,0 +1,92 @@
+package dev.minos.history.internal.format;
+
+import dev.minos.history.internal.column.PackedSteps;
+import dev.minos.history.internal.format.JepsenEvents.Raw;
+import dev.minos.history.internal.text.BadInput;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Completes transactions that are written like Elle's examples: without invocations, processes or {@code :f}. Nothing is
+ * assumed about time: a missing invocation is put as early as its process allows. One thread, one file.
+ */
+final class AbbreviatedEvents {
+    private final List<Raw> events = new ArrayList<>();
+
+    /** Whether a file that starts with this event is abbreviated. */
+    static boolean startsWith(
+            @Nullable Object type, @Nullable Object process, @Nullable Object f, @Nullable Object value) {
+        return type != null
+                && (process == null || f == null || !JepsenEvents.name(type).equals("invoke"))
+                && (process == null || process instanceof Long)
+                && PackedSteps.of(value) != null;
+    }
+
+    void add(Raw event) {
+        event.index = event.index < 0 ? events.size() : event.index;
+        event.f = event.f == null ? "txn" : event.f;
+        events.add(event);
+    }
+
+    /** Passes on the whole history. */
+    void replay(Consumer<Raw> to) {
+        numberProcesses();
+        // At 0, the invocations before the first event; at i + 1, the one after event i.
+        Map<Integer, List<Raw>> inserted = new HashMap<>();
+        Map<Long, Integer> latest = new HashMap<>();
+        for (int i = 0; i < events.size(); i++) {
+            Raw event = events.get(i);
+            if (event.process instanceof Long process) {
+                Integer before = latest.put(process, i);
+                if (!isInvocation(event) && (before == null || !isInvocation(events.get(before)))) {
+                    inserted.computeIfAbsent(before == null ? 0 : before + 1, at -> new ArrayList<>())
+                            .add(invocationOf(event));
+                }
+            }
+        }
+        for (int i = 0; i < events.size(); i++) {
+            inserted.getOrDefault(i, List.of()).forEach(invocation -> pass(invocation, to));
+            pass(events.get(i), to);
+        }
+    }
+
+    /** A transaction without a process gets one of its own. */
+    private void numberProcesses() {
+        long unused = 1
+                + events.stream()
+                        .mapToLong(event -> event.process instanceof Long process ? process : -1)
+                        .max()
+                        .orElse(-1);
+        for (Raw event : events) {
+            if (event.process == null) {
+                event.process = isInvocation(event) ? unused : unused++;
+            }
+        }
+    }
+
+    private static boolean isInvocation(Raw event) {
+        return JepsenEvents.name(event.type).equals("invoke");
+    }
+
+    private static Raw invocationOf(Raw completion) {
+        Raw invocation = new Raw(completion.line);
+        invocation.type = "invoke";
+        invocation.process = completion.process;
+        invocation.f = completion.f;
+        invocation.value = completion.value;
+        invocation.index = completion.index;
+        return invocation;
+    }
+
+    private static void pass(Raw event, Consumer<Raw> to) {
+        try {
+            to.accept(event);
+        } catch (IllegalArgumentException e) {
+            throw new BadInput(event.line, String.valueOf(e.getMessage()));
+        }
+    }
+}

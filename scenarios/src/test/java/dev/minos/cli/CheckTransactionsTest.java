@@ -1,0 +1,141 @@
+package dev.minos.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CheckTransactionsTest {
+    private static final String SKEW = oks("[:r :x []] [:append :y 1]; [:r :y nil] [:append :x 1]");
+
+    @TempDir
+    Path directory;
+
+    private final StringWriter out = new StringWriter();
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "PL-1 | G0 | [:append 1 1] [:append 2 1]; [:append 1 2] [:append 2 2]; [:r 1 [1 2]] [:r 2 [2 1]]",
+                "PL-1 | duplicate-elements | [:append 1 1]; [:r 1 [1 1]]",
+                "PL-1 | reordered-appends | [:append 1 1] [:append 1 2] [:append 1 3]; [:r 1 [2 1 3]]",
+                "PL-1 | unwritten-value | [:w 1 1]; [:r 1 2]",
+                "PL-2 | G1a | fail [:w 1 1]; [:r 1 1]",
+                "PL-2 | G1a dirty-update | fail [:append 1 1]; [:append 1 2]; [:r 1 [1 2]]",
+                "PL-2 | G1b | [:append 1 1] [:append 1 2]; [:r 1 [1]]",
+                "PL-2 | G1b | [:w 1 1] [:w 1 2]; [:r 1 1]",
+                "PL-2 | G1c | [:w 1 1] [:r 2 1]; [:w 2 1] [:r 1 1]",
+                "PL-2 | incompatible-order | [:append 1 :a]; [:append 1 :b]; [:r 1 [:a]]; [:r 1 [:b]]",
+                "PL-2 | future-read | [:r 1 [1]] [:append 1 1]",
+                "PL-2 | future-read | [:r 1 1] [:w 1 1]",
+                "read-atomic | internal | [:append 1 1] [:r 1 []]",
+                "read-atomic | internal | [:w 1 1]; [:r 1 nil] [:r 1 1]",
+                "read-atomic | fractured-read | info [:w 1 1] [:w 2 1]; [:r 1 1] [:r 2 nil]",
+                "prefix | causality-violation | [:w 1 1]; [:r 1 1] [:w 2 1]; [:r 2 1] [:r 1 nil]",
+                "cursor-stability | lost-update | [:r 1 nil] [:w 1 1]; [:r 1 nil] [:w 1 2]",
+                "PL-SI | G-single-item | [:r 1 []] [:append 2 1] [:append 3 1]; [:r 2 []] [:append 1 1] [:append 3 2]"
+            })
+    void anomaliesAreNamed(String level, String names, String transactions) throws IOException {
+        assertEquals(1, check(oks(transactions), "--json", "--consistency", level), out.toString());
+        assertEquals(
+                "[\"" + names.replace(" ", "\",\"") + "\"]",
+                json().get("anomalyTypes").toString());
+    }
+
+    @Test
+    void aCycleIsDrawnWithTheLevelsAroundIt() throws IOException {
+        Path page = directory.resolve("page.html");
+        assertEquals(1, check(SKEW, "--report", page.toString()));
+        for (String line : List.of(
+                "+-> T0",
+                "| rw: T0 read key :x before T1 appended 1",
+                "holds: strong-snapshot-isolation",
+                "not: repeatable-read")) {
+            assertTrue(out.toString().contains(line), out.toString());
+        }
+        assertTrue(Files.readString(page).contains("G2-item"));
+    }
+
+    @Test
+    void exitCodesFollowTheRequestedLevels() throws IOException {
+        assertEquals(0, check(SKEW, "--consistency", "snapshot-isolation,PL-2", "--json"));
+        assertEquals("[\"repeatable-read\"]", json().get("not").toString());
+        assertEquals(1, check(SKEW, "--consistency", "snapshot-isolation,serializable"));
+        assertEquals(2, check(SKEW, "--consistency", "update-serializable"));
+        assertEquals(64, check(SKEW, "--consistency", "strict"));
+        assertEquals(2, check(oks("[:append 1 1]"), "--fail-on-vacuous"));
+    }
+
+    @Test
+    void malformedTransactionsAreNamed() throws IOException {
+        assertEquals(64, check(SKEW, "--model", "rw-register"));
+        assertEquals(64, check(oks("[:append 1 1]; [:append 1 1]")));
+        assertTrue(out.toString().contains("index 1 writes 1 to key 1"), out.toString());
+    }
+
+    @Test
+    void jsonIsReadWithAndWithoutInvocations() throws IOException {
+        String write = "{\"type\":\"ok\",\"process\":0,\"f\":\"txn\",\"value\":[[\"append\",\"x\",1]]}\n";
+        String read = "{\"type\":\"ok\",\"process\":1,\"f\":\"txn\",\"value\":[[\"r\",\"x\",null]]}\n";
+        assertEquals(0, check(write + read), out.toString());
+        String timed = write.replace("ok", "invoke") + write + read.replace("ok", "invoke") + read;
+        for (String text : List.of(timed, "[" + timed.strip().replace('\n', ',') + "]")) {
+            assertEquals(1, check(text, "--json"), out.toString());
+            assertEquals(
+                    "G-single-item-realtime", json().get("anomalyTypes").get(0).asText());
+        }
+    }
+
+    @Test
+    void aBankKeepsItsTotal() throws IOException {
+        String overdrawn = reads("{1 40, 2 60}", "{1 -5, 2 105}");
+        assertEquals(1, check(overdrawn, "--model", "bank"));
+        assertEquals(0, check(overdrawn, "--model", "bank", "--negative-balances"));
+        assertEquals(1, check(overdrawn, "--model", "bank", "--negative-balances", "--total", "90"));
+        assertEquals(1, check(reads("[40 57]", "[40 60]", "[0 100]"), "--model", "bank"));
+        assertTrue(out.toString().contains("a total of 97, not 100"), out.toString());
+    }
+
+    private static String reads(String... results) {
+        StringBuilder text = new StringBuilder();
+        for (String result : results) {
+            text.append("{:type :invoke :process 0 :f :read}\n{:type :ok :process 0 :f :read :value " + result + "}\n");
+        }
+        return text.toString();
+    }
+
+    /** Completions without invocations or processes; ok unless they say otherwise. */
+    private static String oks(String transactions) {
+        StringBuilder text = new StringBuilder();
+        for (String one : transactions.split("; ")) {
+            String type = one.startsWith("[") ? "ok" : one.substring(0, 4);
+            text.append("{:type :" + type + " :value [" + one.substring(one.indexOf('[')) + "]}\n");
+        }
+        return text.toString();
+    }
+
+    private int check(String history, String... options) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of("check"));
+        arguments.add(Files.writeString(directory.resolve("history"), history).toString());
+        arguments.addAll(List.of(options));
+        out.getBuffer().setLength(0);
+        return Main.execute(new PrintWriter(out, true), new PrintWriter(out, true), arguments.toArray(String[]::new));
+    }
+
+    private JsonNode json() throws IOException {
+        return new ObjectMapper().readTree(out.toString());
+    }
+}
