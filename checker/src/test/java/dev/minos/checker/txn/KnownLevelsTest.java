@@ -29,6 +29,7 @@ class KnownLevelsTest {
                 "strong-snapshot-isolation",
                 "strong-session-snapshot-isolation",
                 "snapshot-isolation",
+                "causal-cerone",
                 "strong-read-committed"
             })
     void aSimulatedStorePassesItsLevelAndFailsAllStrongerOnes(String name) {

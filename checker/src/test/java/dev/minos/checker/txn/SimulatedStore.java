@@ -62,7 +62,7 @@ public final class SimulatedStore {
         Histories.writeEdn(history, Path.of(args[4]));
     }
 
-    /** @param level a form of serializable or snapshot isolation, or strong read committed */
+    /** @param level a form of serializable or snapshot isolation, causal, or strong read committed */
     static History run(TransactionModel model, IsolationLevel level, int transactions, int writesPerKey, long seed) {
         SimulatedStore store = new SimulatedStore(model, level, writesPerKey, seed);
         Client[] clients = new Client[PROCESSES];
@@ -124,13 +124,17 @@ public final class SimulatedStore {
             Object key = String.valueOf(step.get(1));
             List<Version> stored = versions.computeIfAbsent(key, k -> new ArrayList<>());
             List<Version> mine = own.computeIfAbsent(key, k -> new ArrayList<>());
+            boolean changed = !stored.isEmpty() && stored.get(stored.size() - 1).commit() > snapshot;
             if (step.get(2) instanceof Long value) {
-                if (!stored.isEmpty() && stored.get(stored.size() - 1).commit() > snapshot) {
+                if (changed && level != IsolationLevel.CAUSAL_CERONE) {
                     return List.of();
                 }
                 mine.add(new Version(value, commits + 1));
                 response.add(step);
                 continue;
+            }
+            if (changed && !mine.isEmpty()) {
+                return List.of();
             }
             boolean fresh = level == IsolationLevel.STRONG_READ_COMMITTED && mine.isEmpty();
             int upTo = fresh ? random.nextInt(client.began, commits + 1) : snapshot;
@@ -158,7 +162,7 @@ public final class SimulatedStore {
             case SERIALIZABLE -> writes ? commits : stale;
             case STRONG_SNAPSHOT_ISOLATION -> client.began;
             case STRONG_SESSION_SNAPSHOT_ISOLATION -> session;
-            case SNAPSHOT_ISOLATION -> stale;
+            case SNAPSHOT_ISOLATION, CAUSAL_CERONE -> stale;
             default -> throw new IllegalArgumentException("no store is simulated at " + level);
         };
     }
