@@ -21,7 +21,7 @@ final class TransactionRunIT {
 
     /** One node is enough: other transactions commit between a stale transaction's reads and its writes. */
     @Test
-    void theMatrixShowsTheLevelOfEachMode() throws IOException, InterruptedException {
+    void theMatrixShowsTheLevelOfEachModeAndTheReportDrawsACycle() throws IOException, InterruptedException {
         Path file = Files.writeString(directory.resolve("appends.yaml"), """
                 name: appends
                 description: Both kinds of transaction on two keys each.
@@ -44,6 +44,8 @@ final class TransactionRunIT {
         assertTrue(
                 output.lines().anyMatch(line -> line.matches("appends +strict-serializable +not serializable: .*")),
                 output);
+        assertTrue(
+                Files.readString(directory.resolve("runs/latest/report.html")).contains("<svg class=\"cycle\""));
     }
 
     @ParameterizedTest

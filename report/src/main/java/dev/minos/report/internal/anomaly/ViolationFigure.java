@@ -51,10 +51,11 @@ public final class ViolationFigure {
         return Markup.of(
                 """
                 <figure class="why-figure"><figcaption><p class="sentence">{}</p>{}</figcaption>
-                {}{}</figure>
+                {}{}{}</figure>
                 """,
                 caption(violation),
                 Markup.when(!testbed.isEmpty(), Markup.of("<p class=\"circumstances\">{}</p>", testbed)),
+                CycleGraph.of(violation, operations, title),
                 evidence(),
                 operations.isEmpty()
                         ? Markup.when(

@@ -45,8 +45,9 @@ public record ModeFinding(String label, Status status) {
     }
 
     public static ModeFinding of(ModeVerdict mode, VerdictFile run) {
+        String level = mode.level();
         if (mode.good()) {
-            String label = mode.verdict().equals("linearizable") ? "linearizable" : "holds";
+            String label = mode.verdict().equals("linearizable") ? "linearizable" : level == null ? "holds" : level;
             return new ModeFinding(label, mode.met() ? Status.HOLDS : Status.NOT_SEEN);
         }
         if (!mode.violated()) {
@@ -54,7 +55,7 @@ public record ModeFinding(String label, Status status) {
         }
         boolean lost = run.lostWrites() > 0;
         boolean stale = mode.staleness() != null && mode.staleness().stale() > 0 && !mode.isOfItsOwn();
-        String label = lost ? "lost writes" : stale ? "stale reads" : "violated";
+        String label = lost ? "lost writes" : stale ? "stale reads" : level == null ? "violated" : "not " + level;
         // Lost writes fail a run even if the scenario allows this mode to be violated.
         if (!mode.met() || (lost && run.outcome().equals("violated"))) {
             return new ModeFinding(label, Status.UNEXPECTED);

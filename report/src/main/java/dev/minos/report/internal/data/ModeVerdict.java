@@ -30,6 +30,8 @@ public record ModeVerdict(
         JsonNode measures,
         String promise,
         Map<String, List<String>> details) {
+    static final String LEVEL = "level checked";
+
     private static final String KEPT = "kept";
 
     public ModeVerdict {
@@ -53,6 +55,12 @@ public record ModeVerdict(
         return verdict.equals(KEPT)
                 || expectation.equals(KEPT)
                 || (!violations.isEmpty() && violations.stream().noneMatch(Violation::isCounterexample));
+    }
+
+    /** The consistency level that was checked; null if the workload has none. */
+    public @Nullable String level() {
+        List<String> level = details.getOrDefault(LEVEL, List.of());
+        return level.isEmpty() ? null : level.get(0);
     }
 
     /** The names of the anomalies, each once. */

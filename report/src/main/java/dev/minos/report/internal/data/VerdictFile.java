@@ -146,9 +146,10 @@ public record VerdictFile(
         List<Violation> violations = Violation.in(json);
         Map<String, List<String>> details = new LinkedHashMap<>();
         if (json.hasNonNull("level")) {
-            details.put("level checked", List.of(json.path("level").asText()));
+            details.put(ModeVerdict.LEVEL, List.of(json.path("level").asText()));
         }
         json.path("details").properties().forEach(one -> details.put(one.getKey(), RunInfo.texts(one.getValue())));
+        details.remove("level", details.get(ModeVerdict.LEVEL));
         return new ModeVerdict(
                 name,
                 json.path("verdict").asText("unknown"),
