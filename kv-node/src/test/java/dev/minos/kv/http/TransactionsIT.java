@@ -154,7 +154,7 @@ final class TransactionsIT {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {'sucess':[]}                                             | success
             {}                                                        | neither compares nor operations
-            []                                                        | is a JSON object
+            []                                                        | must be a JSON object
             {'success':{}}                                            | must be a list
             {'success':[{'op':'set','key':'a'}]}                      | must be one of get, put
             {'success':[{'op':'put','key':'a'}]}                      | put needs a
