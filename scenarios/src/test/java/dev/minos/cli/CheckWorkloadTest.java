@@ -61,8 +61,8 @@ final class CheckWorkloadTest {
         assertEquals(65, check("jigsaw", "{}", watched(12, -1)));
         assertTrue(
                 out.toString()
-                        .contains(
-                                "run.json:1: There is no workload 'jigsaw'. Known: registers, counter, set, lock, watch, pages."),
+                        .contains("run.json:1: There is no workload 'jigsaw'. Known: registers, counter, set, lock,"
+                                + " watch, pages, list-append, rw-register, bank."),
                 out.toString());
     }
 
