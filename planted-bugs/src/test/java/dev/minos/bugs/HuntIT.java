@@ -29,6 +29,7 @@ final class HuntIT {
     }
 
     @Test
+    @TakesLong
     void aSwapWithoutCompareIsCaught() throws IOException, InterruptedException {
         caught(new CasWithoutCompare());
     }

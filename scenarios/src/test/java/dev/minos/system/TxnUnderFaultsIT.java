@@ -46,17 +46,8 @@ class TxnUnderFaultsIT {
     private final List<Future<?>> clients = new ArrayList<>();
 
     @Test
-    void historiesOfTransactionsAndLeasesAreLinearizableWhenTheLeaderIsCutOff() throws Exception {
-        checkUnder(FAULTS.subList(0, 1));
-    }
-
-    @Test
     @TakesLong
     void historiesOfTransactionsAndLeasesAreLinearizable() throws Exception {
-        checkUnder(FAULTS);
-    }
-
-    private void checkUnder(List<String> faults) throws Exception {
         ExecutorService threads = Executors.newCachedThreadPool();
         long origin = System.nanoTime();
         try (MinosSystem system = new MinosSystem(
@@ -77,7 +68,7 @@ class TxnUnderFaultsIT {
             awaitProgress(txns, leases);
             try (FaultLog log = FaultLog.unwritten(System::nanoTime);
                     Injector injector = new Injector(system.cluster(), log, 7)) {
-                for (String fault : faults) {
+                for (String fault : FAULTS) {
                     try (Injection injection = injector.inject(Fault.parse(fault))) {
                         assertTrue(injection.isInstalled(), String.valueOf(injection.entry()));
                         awaitProgress(txns, leases);
