@@ -50,8 +50,8 @@ final class SequentialCheck {
         Sequential found = decideInOrder(key, budget);
         return found.answer() == Sequential.Answer.NO && goesOnAfterCrash(key)
                 ? Measures.sequentialUnknown(
-                        "a process went on after an operation of unknown outcome, whose place in its order"
-                                + " nobody knows")
+                        "a process continued after an indeterminate operation, so that operation's position in"
+                                + " program order is unknown")
                 : found;
     }
 

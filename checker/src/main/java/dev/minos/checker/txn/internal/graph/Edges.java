@@ -73,7 +73,7 @@ final class Edges {
         }
     }
 
-    /** The first chain, and whoever read from it, precedes every open chain. */
+    /** The first chain, with its readers, precedes every open chain. */
     private void toOpenChains(int key) {
         Groups open = seen.openByKey();
         for (int i = 0; i < open.size(key); i++) {
