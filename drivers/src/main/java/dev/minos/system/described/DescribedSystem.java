@@ -146,6 +146,9 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
         List<String> started = started();
         started.forEach(this::isUp);
         statuses.requireFit(started);
+        if (started.size() == nodes().size()) {
+            connector.bootstrap();
+        }
         if (untoldPort != null && System.nanoTime() - createdNanos > PORT_PATIENCE.toNanos()) {
             throw new DescriptionMismatchException(launch.location()
                     + ": The nodes are never told their port, which Minos picks. Pass {" + untoldPort.name()

@@ -76,6 +76,7 @@ public final class DrivenSystem extends UnbreakableCluster implements DescribedC
                 throw new IOException("The cluster is not ready: " + states() + "." + statuses.explain(nodes()));
             }
             statuses.requireFit(nodes());
+            connector.bootstrap();
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }

@@ -54,11 +54,13 @@ public final class Lines {
 
     /** A sentence or an indented block for the end of a message. */
     public static String ofStderr(Collection<String> last) {
-        return last.isEmpty()
-                ? " It wrote nothing to stderr."
-                : last.stream()
-                        .map(line -> "\n  " + Excerpt.of(line.replace('\t', ' ')))
-                        .collect(Collectors.joining("", " Its stderr ends with:", ""));
+        return last.isEmpty() ? " It wrote nothing to stderr." : indented(" Its stderr ends with:", last);
+    }
+
+    public static String indented(String heading, Collection<String> lines) {
+        return lines.stream()
+                .map(line -> "\n  " + Excerpt.of(line.replace('\t', ' ')))
+                .collect(Collectors.joining("", heading, ""));
     }
 
     /** Starts a thread that does not keep the JVM alive. */

@@ -24,6 +24,9 @@ public interface Connector extends AutoCloseable {
     /** Adds a node that has just started to the cluster of the first one. */
     default void join(String node) throws IOException {}
 
+    /** Called repeatedly while all nodes have started and the cluster is not ready, to do what it needs to form. */
+    default void bootstrap() throws IOException {}
+
     /** Runs once, when the cluster serves for the first time. */
     default void setUp() throws IOException {}
 

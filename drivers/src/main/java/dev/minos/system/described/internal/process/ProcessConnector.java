@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
 /** The process driver at work on one cluster. */
 final class ProcessConnector implements Connector {
     private static final Duration INIT_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration SETUP_PATIENCE = Duration.ofSeconds(30);
     private static final Duration STATUS_PATIENCE = Duration.ofSeconds(1);
 
     /** A program may connect as it starts, and exit because the node does not serve yet. */
@@ -35,6 +36,7 @@ final class ProcessConnector implements Connector {
     private final ProcessDriver driver;
     private final Nodes nodes;
     private final Programs programs;
+    private final Setup setup;
     private final Bodies bodies;
 
     /** The node that an {@code id} of a status stands for. */
@@ -53,12 +55,23 @@ final class ProcessConnector implements Connector {
         this.driver = driver;
         this.nodes = nodes;
         this.programs = new Programs(driver, nodes, initPatience);
+        this.setup = new Setup(driver.setup(), programs, nodes, SETUP_PATIENCE);
         this.bodies = new Bodies(Notation.strings(nodes.keyPrefix()));
     }
 
     @Override
     public ProcessClient client(String node, Duration timeout, UnexplainedTally unexplained) {
         return new ProcessClient(driver, programs, bodies, node, timeout, unexplained);
+    }
+
+    @Override
+    public void bootstrap() throws IOException {
+        setup.attempt();
+    }
+
+    @Override
+    public void setUp() throws IOException {
+        setup.finish();
     }
 
     /** Without a status request, a node is ready when it serves a read in the weakest mode. */
@@ -123,7 +136,10 @@ final class ProcessConnector implements Connector {
                         driver.location() + ": The client program for " + node + " " + mistake + ".");
             }
             ProgramException failure = failures.get(node);
-            if (failure != null && failure.kind() == Kind.EXITED && Symptoms.accepts(nodes.address(node))) {
+            if (failure != null
+                    && failure.kind() == Kind.EXITED
+                    && setup.isDone()
+                    && Symptoms.accepts(nodes.address(node))) {
                 exitingSinceNanos.putIfAbsent(node, System.nanoTime());
             } else {
                 exitingSinceNanos.remove(node);

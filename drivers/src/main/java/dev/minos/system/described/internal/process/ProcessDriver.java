@@ -12,6 +12,7 @@ import dev.minos.system.described.internal.driver.Template;
 import dev.minos.system.described.internal.launch.Placeholders;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ProcessDriver(
         List<Template> command,
+        Setup.Command setup,
         Map<String, Template> environment,
         Set<String> supports,
         List<ReadMode> modes,
@@ -61,7 +63,8 @@ record ProcessDriver(
 
     @Override
     public Set<String> placeholders() {
-        return Template.names(Stream.concat(command.stream(), environment.values().stream()));
+        return Template.names(
+                Stream.of(command, setup.words(), environment.values()).flatMap(Collection::stream));
     }
 
     @Override
@@ -71,6 +74,13 @@ record ProcessDriver(
 
     @Override
     public @Nullable String obstacle() {
+        String obstacle = obstacle(command, location + ": The client program", "command");
+        return obstacle != null || setup.words().isEmpty()
+                ? obstacle
+                : obstacle(setup.words(), setup.location() + ": The program", "setup");
+    }
+
+    private static @Nullable String obstacle(List<Template> command, String subject, String key) {
         Template first = command.get(0);
         if (!Set.of("here").containsAll(first.names())) {
             return null;
@@ -81,8 +91,8 @@ record ProcessDriver(
             return null;
         }
         String why = isPath && Files.exists(Path.of(program)) ? "is not executable" : "was not found";
-        return location + ": The client program '" + program + "' " + why + "."
-                + (program.contains(" ") ? " Write 'command' as a list, one entry for each argument." : "");
+        return subject + " '" + program + "' " + why + "."
+                + (program.contains(" ") ? " Write '" + key + "' as a list, one entry for each argument." : "");
     }
 
     @Override

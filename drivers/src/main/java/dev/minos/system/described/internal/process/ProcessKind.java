@@ -18,27 +18,35 @@ public final class ProcessKind {
     private static final List<String> OPTIONAL = List.of("cas", "delete", "txn", "status", "leader");
 
     public static final DriverKind KIND = new DriverKind(
-            "process", List.of("client"), List.of(Port.client("client"), Port.peer("raft")), ProcessKind::read);
+            "process",
+            List.of("client", "setup"),
+            List.of(Port.client("client"), Port.peer("raft")),
+            ProcessKind::read);
 
     private ProcessKind() {}
 
     private static Driver read(YamlMap file, NodeShape node) {
         YamlMap client = file.map("client").allowing(List.of("command", "environment", "supports", "modes"));
-        List<String> names = node.placeholders().contains("here")
-                ? node.placeholders()
-                : Fields.concat(node.placeholders(), List.of("here"));
-        List<Template> command = Fields.templates(client, "command", names);
-        String program = command.get(0).text();
-        if (command.size() == 1 && program.contains(" ") && !program.startsWith("/") && !program.startsWith("{")) {
-            throw client.mistake(
-                    "command", "Write 'command' as a list, one entry for each argument; no shell reads it.");
-        }
+        List<String> names = Fields.concat(node.placeholders(), List.of("here", "peers", "endpoints")).stream()
+                .distinct()
+                .toList();
         return new ProcessDriver(
-                command,
+                command(client, "command", names),
+                new Setup.Command(
+                        file.has("setup") ? command(file, "setup", names) : List.of(), file.location("setup")),
                 Fields.named(client, "environment", name -> Fields.template(client.map("environment"), name, names)),
                 supports(client),
                 modes(client),
                 client.location("command"));
+    }
+
+    private static List<Template> command(YamlMap yaml, String key, List<String> names) {
+        List<Template> command = Fields.templates(yaml, key, names);
+        String program = command.get(0).text();
+        if (command.size() == 1 && program.contains(" ") && !program.startsWith("/") && !program.startsWith("{")) {
+            throw yaml.mistake(key, "Write '" + key + "' as a list, one entry for each argument; no shell reads it.");
+        }
+        return command;
     }
 
     private static Set<String> supports(YamlMap client) {

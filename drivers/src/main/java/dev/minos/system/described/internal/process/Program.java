@@ -174,9 +174,13 @@ final class Program {
     /** Also kills what it has started. Its stderr can still be read to the end. */
     void kill() {
         isKilled = true;
+        kill(process);
+        closeInput();
+    }
+
+    static void kill(Process process) {
         List<ProcessHandle> family = process.descendants().toList();
         process.toHandle().destroyForcibly();
         family.forEach(ProcessHandle::destroyForcibly);
-        closeInput();
     }
 }

@@ -17,6 +17,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The client programs of one cluster. Idle ones are used again, because a start can take seconds. Thread-safe. */
@@ -70,13 +71,29 @@ final class Programs implements AutoCloseable {
     }
 
     private Program start(String node) throws IOException {
+        String data = nodes.values(node).get("data");
+        Path log = data == null ? null : Path.of(data).resolveSibling("client.log");
+        return new Program(start(builder(driver.command(), node)), init(node), initPatience, line -> append(log, line));
+    }
+
+    /** The process ends with the cluster at the latest. */
+    Process start(ProcessBuilder builder) throws IOException {
+        return guard().start(builder);
+    }
+
+    /** A command with the placeholders of a node and the clients' environment. */
+    ProcessBuilder builder(List<Template> command, String node) {
+        String endpoints = nodes.names().stream()
+                .map(nodes::address)
+                .map(address -> address.getHostString() + ":" + address.getPort())
+                .collect(Collectors.joining(","));
         Map<String, String> values = new HashMap<>(nodes.values(node));
         values.put("here", Placeholders.HERE);
-        ProcessBuilder builder = new ProcessBuilder(Template.fill(driver.command(), values));
+        values.putIfAbsent("endpoints", endpoints);
+        values.putIfAbsent("peers", endpoints);
+        ProcessBuilder builder = new ProcessBuilder(Template.fill(command, values));
         driver.environment().forEach((name, value) -> builder.environment().put(name, value.fill(values)));
-        String data = values.get("data");
-        Path log = data == null ? null : Path.of(data).resolveSibling("client.log");
-        return new Program(guard().start(builder), init(node), initPatience, line -> append(log, line));
+        return builder;
     }
 
     private ObjectNode init(String node) {
