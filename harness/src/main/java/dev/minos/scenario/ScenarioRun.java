@@ -49,7 +49,7 @@ public final class ScenarioRun {
     private final @Nullable SharedCluster shared;
 
     private RunConditions conditions = RunConditions.NONE;
-    private boolean isExternal;
+    private Liveness.@Nullable Rule liveness;
     private @Nullable IOException unwritten;
 
     /** Makes the cluster that a scenario needs, not yet started. */
@@ -135,7 +135,7 @@ public final class ScenarioRun {
                 ? facts.setup().systems().make(facts.scenario(), directory)
                 : shared.lease(facts.scenario(), directory)) {
             facts = facts.on(system);
-            isExternal = system.isExternal();
+            liveness = Liveness.Rule.of(facts.scenario(), system);
             AtomicFiles.write(directory.scenario(), ScenarioYaml.text(facts.scenario()));
             if (!facts.setup().drawn()) {
                 requireBearable(system.cluster());
@@ -285,9 +285,9 @@ public final class ScenarioRun {
 
     /** Times in which the cluster should have gone on and did not. */
     private Observations stalls(Observed observed) {
-        if (observed.begunNanos() == 0 || state.interrupted()) {
+        if (liveness == null || observed.begunNanos() == 0 || (state.interrupted() && liveness.isAsserted())) {
             return Observations.NONE;
         }
-        return Liveness.of(observed, facts.scenario(), isExternal);
+        return Liveness.of(observed, facts.scenario().workload(), liveness);
     }
 }

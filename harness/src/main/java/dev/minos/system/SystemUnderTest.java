@@ -17,8 +17,8 @@ public interface SystemUnderTest extends AutoCloseable {
     String networkKind();
 
     /**
-     * Whether its owner runs it, and may take it down at any time. Its outages are then reported, but are no failure of the
-     * store.
+     * Whether its owner runs it, and may take it down at any time. In a scenario without faults, its outages are then
+     * reported, but are no failure of the store.
      */
     default boolean isExternal() {
         return false;

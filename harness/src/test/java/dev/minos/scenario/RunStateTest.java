@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.scenario.internal.verdict.RunningTally;
 import dev.minos.scenario.internal.verdict.TrafficKinds;
@@ -29,7 +30,9 @@ final class RunStateTest {
         RunState state = new RunState();
         Set<String> writes = Set.of(Workload.WRITE);
         RunningTally tally = new RunningTally(
-                List.of("n1"), new TrafficKinds(writes, writes, Set.of()), writes, Duration.ofSeconds(15));
+                List.of("n1"),
+                new TrafficKinds(writes, writes, Set.of()),
+                new Liveness.Rule(writes, Duration.ofSeconds(15), true));
         tally.begin(0, new MachineLoad(() -> 0));
         state.tellOf(tally, () -> Duration.ofSeconds(60).toNanos());
         state.stopClients();

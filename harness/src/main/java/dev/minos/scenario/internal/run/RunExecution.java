@@ -18,10 +18,12 @@ import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
+import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.LivenessViolation;
 import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.scenario.internal.verdict.Observed;
 import dev.minos.scenario.internal.verdict.RunningTally;
+import dev.minos.scenario.internal.verdict.TrafficKinds;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.FailureSource;
@@ -49,6 +51,7 @@ public final class RunExecution {
     private final RunState state;
     private final NodeFailures complaints;
     private final FaultTimeline timeline;
+    private final Liveness.Rule liveness;
     /** What counts while a run without end goes on; null in others, whose history is counted afterwards. */
     private final @Nullable RunningTally tally;
 
@@ -64,12 +67,14 @@ public final class RunExecution {
         this.scenario = run.scenario();
         this.writes = new AcknowledgedWrites(scenario.workload().kind());
         this.system = system;
-        this.supervisor = new Supervisor(system, scenario.breaks());
+        this.supervisor = new Supervisor(system, scenario.breaks() && !system.isExternal());
         this.state = state;
         this.complaints = new NodeFailures(run, system, state);
         this.timeline = new FaultTimeline(scenario.timing().endless());
-        this.tally =
-                scenario.timing().endless() ? new RunningTally(system.voters(), scenario, system.isExternal()) : null;
+        this.liveness = Liveness.Rule.of(scenario, system);
+        this.tally = scenario.timing().endless()
+                ? new RunningTally(system.voters(), TrafficKinds.of(scenario.workload()), liveness)
+                : null;
     }
 
     /** How it went when the clients had stopped. */
@@ -330,7 +335,7 @@ public final class RunExecution {
             }
         }
         List<LivenessViolation> late = state.unlessInterrupted(end.late());
-        if (system.isExternal()) {
+        if (!liveness.isAsserted()) {
             // Its owner may have taken nodes down or cut them off, so the final checks prove nothing.
             late.forEach(check ->
                     untested.add("the final checks of the external cluster did not pass: " + check.sentence()));

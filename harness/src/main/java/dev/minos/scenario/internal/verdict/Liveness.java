@@ -4,6 +4,7 @@ import dev.minos.history.History;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
+import dev.minos.system.SystemUnderTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,23 +12,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Finds stalls: times longer than a bound in which a kind of request did not succeed although a majority was healthy. It
  * takes completions in the order of time, from a history ({@link #of}) or from a running cluster
  * ({@link RunningTally}), and keeps only the long gaps between them. Belongs to one thread.
- *
- * <p>Of an external cluster, Minos cannot know whether a majority was healthy. Its gaps are outages, which fail no run.
  */
 public final class Liveness {
     private static final Duration SHORTEST_OUTAGE = Duration.ofSeconds(2);
-    private static final int MOST_OUTAGES = 10;
 
     private final List<String> nodes;
-    private final Duration bound;
-    private final boolean isExternal;
+    private final Rule rule;
     /** By kind of request that is owed: when one last succeeded. */
     private final Map<String, Long> servedNanos = new TreeMap<>();
 
@@ -35,47 +31,32 @@ public final class Liveness {
 
     private record Gap(String kind, long fromNanos, long toNanos) {}
 
-    /** @param owed the kinds of request that must be served while a majority is healthy */
-    Liveness(List<String> nodes, Set<String> owed, Duration bound) {
-        this(nodes, owed, bound, false);
+    /**
+     * @param kinds the kinds of request whose gaps count
+     * @param isAsserted whether a stall is a failure; otherwise it is an outage, which is only reported
+     */
+    public record Rule(Set<String> kinds, Duration bound, boolean isAsserted) {
+        /** Of an external cluster whose faults it does not control, Minos cannot know whether a majority was healthy. */
+        public static Rule of(Scenario scenario, SystemUnderTest system) {
+            return system.isExternal() && !scenario.breaks()
+                    ? new Rule(TrafficKinds.served(scenario, 1), SHORTEST_OUTAGE, false)
+                    : new Rule(TrafficKinds.owed(scenario), scenario.timing().recoverWithin(), true);
+        }
     }
 
-    Liveness(List<String> voters, Scenario scenario, boolean isExternal) {
-        this(
-                voters,
-                TrafficKinds.owed(scenario),
-                isExternal ? SHORTEST_OUTAGE : scenario.timing().recoverWithin(),
-                isExternal);
-    }
-
-    private Liveness(List<String> nodes, Set<String> owed, Duration bound, boolean isExternal) {
+    Liveness(List<String> nodes, Rule rule) {
         this.nodes = List.copyOf(nodes);
-        this.bound = bound;
-        this.isExternal = isExternal;
-        owed.forEach(kind -> servedNanos.put(kind, 0L));
+        this.rule = rule;
+        rule.kinds().forEach(kind -> servedNanos.put(kind, 0L));
     }
 
     /** The stalls of a run that kept its history. */
-    public static Observations of(Observed observed, Scenario scenario, boolean isExternal) {
+    public static Observations of(Observed observed, Workload workload, Rule rule) {
         List<FaultTimeline.Span> faults = new ArrayList<>(observed.faults());
         faults.addAll(observed.attempts());
-        Liveness liveness = new Liveness(observed.voters(), scenario, isExternal);
-        long begunNanos = afterSetUp(observed, scenario.workload());
-        return liveness.observations(
-                liveness.stalls(observed.history(), faults, begunNanos, observed.endNanos()), observed.machine());
-    }
-
-    /** What these stalls mean for the verdict. */
-    Observations observations(List<LivenessViolation> stalls, MachineLoad machine) {
-        if (!isExternal) {
-            return LivenessViolation.observations(stalls, machine);
-        }
-        String outages = stalls.stream()
-                .limit(MOST_OUTAGES)
-                .map(stall -> "Outage: " + stall.sentence() + ".")
-                .collect(Collectors.joining(" "));
-        String more = stalls.size() > MOST_OUTAGES ? " Further outages: " + (stalls.size() - MOST_OUTAGES) + "." : "";
-        return new Observations(List.of(), List.of(), List.of(), false, outages + more);
+        List<LivenessViolation> stalls = new Liveness(observed.voters(), rule)
+                .stalls(observed.history(), faults, afterSetUp(observed, workload), observed.endNanos());
+        return Stalls.NONE.and(stalls, rule, observed.machine()).observations();
     }
 
     /** When the clients began: no request of theirs is owed while a workload's set-up still runs. */
@@ -106,7 +87,7 @@ public final class Liveness {
         Long last = servedNanos.get(operation.kind());
         long now = operation.completedNanos();
         if (last != null && operation.isOk() && now > last) {
-            if (now - last > bound.toNanos()) {
+            if (now - last > rule.bound().toNanos()) {
                 gaps.add(new Gap(operation.kind(), last, now));
             }
             servedNanos.put(operation.kind(), now);
@@ -140,11 +121,12 @@ public final class Liveness {
 
     private Stream<LivenessViolation> stallsIn(Gap gap, List<FaultTimeline.Span> faults, long knownFromNanos) {
         long from = Math.max(gap.fromNanos(), knownFromNanos);
-        if (gap.toNanos() - from <= bound.toNanos()) {
+        if (gap.toNanos() - from <= rule.bound().toNanos()) {
             return Stream.empty();
         }
         return MajorityHealth.stretches(nodes, faults, from, gap.toNanos()).stream()
-                .filter(healthy -> healthy.toNanos() - healthy.fromNanos() > bound.toNanos())
+                .filter(healthy ->
+                        healthy.toNanos() - healthy.fromNanos() > rule.bound().toNanos())
                 .map(healthy -> violation(gap.kind(), healthy.fromNanos(), healthy.toNanos()));
     }
 
@@ -156,10 +138,10 @@ public final class Liveness {
                 (toNanos - fromNanos) / 1e9,
                 fromNanos / 1e9,
                 toNanos / 1e9,
-                isExternal
-                        ? ""
-                        : ", although a majority was up and connected all the time (allowed: " + bound.toMillis() / 1e3
-                                + " s)");
+                rule.isAsserted()
+                        ? ", although a majority was up and connected all the time (allowed: "
+                                + rule.bound().toMillis() / 1e3 + " s)"
+                        : "");
         return new LivenessViolation(sentence, fromNanos, toNanos);
     }
 }

@@ -3,7 +3,6 @@ package dev.minos.scenario.internal.verdict;
 import dev.minos.fault.FaultLog;
 import dev.minos.fault.Injector;
 import dev.minos.scenario.Observations;
-import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
 import dev.minos.system.Reply;
@@ -26,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunningTally {
     private static final int MOST_WINDOWS = 200;
-    private static final int MOST_STALLS = 5;
-    private static final int LONGEST_REMARK = 1000;
     /** So long a fault may be on its way before it is one. */
     private static final Duration LONG_AT_WORK = Duration.ofSeconds(1);
     /** How long after its end a fault is watched for what it has done. */
@@ -35,6 +32,7 @@ public final class RunningTally {
 
     private final TrafficCount traffic;
     private final Liveness liveness;
+    private final Liveness.Rule rule;
     /** The latest faults and attempts at faults, by id. */
     private final Map<Integer, FaultTimeline.Span> spans = new LinkedHashMap<>();
     /** The faults that {@link #traffic} still counts. */
@@ -44,7 +42,7 @@ public final class RunningTally {
     /** The read modes that have returned a value. */
     private final Set<String> sawValues = new TreeSet<>();
 
-    private Observations stalls = Observations.NONE;
+    private Stalls stalls = Stalls.NONE;
     private @Nullable MachineLoad machine;
     private @Nullable Injector injector;
     /** No forgotten fault has an effect after this time. */
@@ -58,19 +56,10 @@ public final class RunningTally {
     private long slowestRecoveryNanos;
     private long interruptedNanos = Long.MAX_VALUE;
 
-    /** @param isExternal see {@link dev.minos.system.SystemUnderTest#isExternal} */
-    public RunningTally(List<String> nodes, Scenario scenario, boolean isExternal) {
-        this(nodes, TrafficKinds.of(scenario.workload()), new Liveness(nodes, scenario, isExternal));
-    }
-
-    /** @param owed the kinds of request that are to be served while a majority is there */
-    public RunningTally(List<String> nodes, TrafficKinds kinds, Set<String> owed, Duration bound) {
-        this(nodes, kinds, new Liveness(nodes, owed, bound));
-    }
-
-    private RunningTally(List<String> nodes, TrafficKinds kinds, Liveness liveness) {
+    public RunningTally(List<String> nodes, TrafficKinds kinds, Liveness.Rule rule) {
         this.traffic = new TrafficCount(nodes, kinds, Long.MAX_VALUE);
-        this.liveness = liveness;
+        this.liveness = new Liveness(nodes, rule);
+        this.rule = rule;
     }
 
     /** Clients start now; {@code machine} knows whom not to blame for being late. */
@@ -128,17 +117,9 @@ public final class RunningTally {
         }
     }
 
-    private Observations withStalls(List<LivenessViolation> more) {
-        if (machine == null) {
-            return stalls; // Clients never started.
-        }
-        Observations all = stalls.and(liveness.observations(more, machine));
-        return new Observations(
-                all.storeFailures().stream().limit(MOST_STALLS).toList(),
-                List.of(),
-                all.untested().stream().limit(MOST_STALLS).toList(),
-                false,
-                stalls.remark().length() > LONGEST_REMARK ? stalls.remark() : all.remark());
+    private Stalls withStalls(List<LivenessViolation> more) {
+        // Without a machine, clients never started.
+        return machine == null ? stalls : stalls.and(more, rule, machine);
     }
 
     private void retire(long nowNanos) {
@@ -199,7 +180,8 @@ public final class RunningTally {
     /** Where nothing went on although it should have; the first of them. */
     public synchronized Observations stalls() {
         stalls = withStalls(liveness.takeEnded(spans(), knownFromNanos));
-        return withStalls(liveness.ongoing(spans(), knownFromNanos, latestNanos));
+        return withStalls(liveness.ongoing(spans(), knownFromNanos, latestNanos))
+                .observations();
     }
 
     /** So far, in a few words. */

@@ -54,9 +54,14 @@ public record TrafficKinds(Set<String> all, Set<String> writing, Set<String> nod
      * of it. Only groups with a client at every node count, because a single client may be at a node that is cut off.
      */
     public static Set<String> owed(Scenario scenario) {
+        return served(scenario, scenario.nodes());
+    }
+
+    /** The same kinds, of the groups with at least so many clients. */
+    static Set<String> served(Scenario scenario, int leastClients) {
         Workload workload = scenario.workload();
         return workload.groups().stream()
-                .filter(group -> group.clients() >= scenario.nodes())
+                .filter(group -> group.clients() >= leastClients)
                 .flatMap(group -> group.mix().keySet().stream())
                 .map(TrafficKinds::of)
                 .filter(kind -> kind.equals(Workload.WRITE)

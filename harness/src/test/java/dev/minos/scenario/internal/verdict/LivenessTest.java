@@ -44,10 +44,27 @@ final class LivenessTest {
     }
 
     @Test
+    void anEndlessRunNamesItsFirstOutagesAndCountsTheOthers() {
+        long second = Duration.ofSeconds(1).toNanos();
+        RunningTally tally =
+                new RunningTally(NODES, COUNTED, new Liveness.Rule(Set.of("write"), Duration.ofSeconds(2), false));
+        tally.begin(0, new MachineLoad(() -> 0));
+        for (int i = 1; i <= 40; i++) {
+            tally.completed("write", Reply.ok(null, i, "n1"), 3 * i * second - 1, 3 * i * second);
+        }
+
+        String remark = tally.stalls().remark();
+        assertEquals(List.of(), tally.stalls().storeFailures());
+        assertTrue(remark.startsWith("Outage: no write was acknowledged for 3.0 s between 0.0 s and 3.0 s."), remark);
+        assertTrue(remark.endsWith("between 27.0 s and 30.0 s. Further outages: 30."), remark);
+    }
+
+    @Test
     void aLoneSuccessIsNoRecoveryInTheHistoryOrInTheTally() {
         long tick = Duration.ofMillis(100).toNanos();
         HistoryBuilder builder = History.builder();
-        RunningTally tally = new RunningTally(NODES, COUNTED, Set.of(), Duration.ofSeconds(15));
+        RunningTally tally =
+                new RunningTally(NODES, COUNTED, new Liveness.Rule(Set.of(), Duration.ofSeconds(15), true));
         tally.fault(entry(FaultLog.Phase.INSTALLED, 100));
         tally.fault(entry(FaultLog.Phase.HEALED, 200));
         for (int i = 1; i < 60; i++) {
@@ -91,7 +108,8 @@ final class LivenessTest {
     }
 
     private static List<LivenessViolation> stalls(List<FaultTimeline.Span> faults, Duration bound) {
-        return new Liveness(NODES, Set.of("write", "consistent"), bound).stalls(history(), faults, 0, 500);
+        return new Liveness(NODES, new Liveness.Rule(Set.of("write", "consistent"), bound, true))
+                .stalls(history(), faults, 0, 500);
     }
 
     private static History history() {
@@ -123,7 +141,8 @@ final class LivenessTest {
     @Test
     void theTallySaysTheSameWhileTheRunGoesOn() {
         try (MachineLoad machine = new MachineLoad(() -> 0)) {
-            RunningTally tally = new RunningTally(NODES, COUNTED, Set.of("write"), Duration.ofNanos(239));
+            RunningTally tally =
+                    new RunningTally(NODES, COUNTED, new Liveness.Rule(Set.of("write"), Duration.ofNanos(239), true));
             tally.begin(0, machine);
             tally.completed("write", OK, 80, 90);
             tally.fault(entry(FaultLog.Phase.INSTALLED, 100));
@@ -165,7 +184,7 @@ final class LivenessTest {
 
     /** Of one fault from 100 to 200, in which these kinds were answered. */
     private static List<Window> windowsWhenStoppedAt(long nanos, Set<String> answered) {
-        RunningTally tally = new RunningTally(NODES, COUNTED, Set.of(), Duration.ofSeconds(1));
+        RunningTally tally = new RunningTally(NODES, COUNTED, new Liveness.Rule(Set.of(), Duration.ofSeconds(1), true));
         tally.fault(entry(FaultLog.Phase.INSTALLED, 100));
         answered.forEach(kind -> tally.completed(kind, OK, 110, 120));
         tally.fault(entry(FaultLog.Phase.HEALED, 200));
