@@ -68,6 +68,8 @@ final class ArchitectureTest {
             "scenario.internal.file.ScenarioBuilder",
             "scenario.internal.file.ScenarioReader",
             "scenario.internal.run.Nemesis",
+            // Searching and shrinking run their episodes on it.
+            "scenario.internal.reuse.WarmCluster",
             // The benchmark of the testbed runs its clients without a scenario.
             "scenario.internal.client.ClientContext",
             "scenario.internal.client.Clients",

@@ -12,7 +12,7 @@ import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.result.Verdicts;
-import dev.minos.scenario.internal.reuse.SharedCluster;
+import dev.minos.scenario.internal.reuse.ClusterLease;
 import dev.minos.scenario.internal.run.LiveRun;
 import dev.minos.scenario.internal.run.RunDisplays;
 import dev.minos.scenario.internal.run.RunExecution;
@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -45,9 +46,6 @@ import org.jspecify.annotations.Nullable;
 public final class ScenarioRun {
     private RunFacts facts;
     private final RunState state = new RunState();
-    /** Null if the run has a cluster of its own. */
-    private final @Nullable SharedCluster shared;
-
     private RunConditions conditions = RunConditions.NONE;
     private Liveness.@Nullable Rule liveness;
     private @Nullable IOException unwritten;
@@ -109,11 +107,6 @@ public final class ScenarioRun {
     }
 
     public ScenarioRun(Scenario scenario, Setup setup, RunDirectory directory) {
-        this(scenario, setup, directory, null);
-    }
-
-    ScenarioRun(Scenario scenario, Setup setup, RunDirectory directory, @Nullable SharedCluster shared) {
-        this.shared = shared;
         long originNanos = System.nanoTime();
         LongSupplier clock = () -> System.nanoTime() - originNanos;
         this.facts = new RunFacts(scenario, setup, directory, Instant.now(), clock);
@@ -130,10 +123,12 @@ public final class ScenarioRun {
     public RunResult run() throws IOException, InterruptedException, CannotInjectException {
         Observed observed;
         RunDirectory directory = facts.directory();
-        List<String> earlier = shared == null ? List.of() : shared.scenarios();
-        try (SystemUnderTest system = shared == null
-                ? facts.setup().systems().make(facts.scenario(), directory)
-                : shared.lease(facts.scenario(), directory)) {
+        Optional<ClusterLease> lease;
+        try (SystemUnderTest system = facts.setup().systems().make(facts.scenario(), directory)) {
+            lease = ClusterLease.of(system);
+            List<String> earlier = lease.map(ClusterLease::earlier).orElse(List.of()).stream()
+                    .map(Scenario::name)
+                    .toList();
             facts = facts.on(system);
             liveness = Liveness.Rule.of(facts.scenario(), system);
             AtomicFiles.write(directory.scenario(), ScenarioYaml.text(facts.scenario()));
@@ -154,12 +149,8 @@ public final class ScenarioRun {
         state.enter("judging");
         RunResult result = conclude(observed);
         written(() -> AtomicFiles.write(directory.verdict(), RunJson.verdict(result)));
-        if (result.conclusion() == Conclusion.EXPECTED) {
-            if (shared == null) {
-                directory.forgetData();
-            } else {
-                shared.passed();
-            }
+        if (result.conclusion() == Conclusion.EXPECTED && lease.isEmpty()) {
+            directory.forgetData();
         }
         return result;
     }

@@ -210,12 +210,17 @@ public final class SuiteRun {
                 return skipped(scenario, own, obstacle);
             }
             long seed = scenario.seedOr(seedOf(scenario));
-            ScenarioRun run = new ScenarioRun(scenario.withSeed(seed), setup.withSeed(seed), own, shared);
+            SharedCluster cluster = shared;
+            ScenarioRun run = new ScenarioRun(
+                    scenario.withSeed(seed), cluster == null ? setup.withSeed(seed) : cluster.in(setup, seed), own);
             current = run;
             if (interrupted) {
                 run.interrupt();
             }
             RunResult result = run.run();
+            if (cluster != null) {
+                cluster.ended(result);
+            }
             if (run.unwritten() != null) {
                 unwritten.put(own.verdict(), run.unwritten());
             }

@@ -1,44 +1,128 @@
 package dev.minos.scenario.internal.reuse;
 
+import dev.minos.history.Outcome;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.WorkloadRun;
 import dev.minos.system.EventStream;
+import dev.minos.system.LogRules;
+import dev.minos.system.Reply;
+import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.UnexplainedResponses;
 import dev.minos.system.internal.spi.ForwardingSystem;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** One scenario's view of a {@link SharedCluster}: its own keys and its own logs. Closing it leaves the nodes running. */
-final class ClusterLease extends ForwardingSystem {
-    private final List<LogSplitter> logs;
-    /** Of the scenario among those on this cluster, from 1. */
-    private final int number;
+public final class ClusterLease extends ForwardingSystem {
+    private static final String ALL_CHANGES = "0";
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    ClusterLease(SystemUnderTest system, List<LogSplitter> logs, int number) {
+    private final SystemUnderTest whole;
+    private final List<LogSplitter> logs;
+    private final Scenario scenario;
+    private final List<Scenario> earlier;
+    private final KeySpace keys;
+    private final List<UnexplainedResponses> unexplainedBefore;
+    /** Null if the cluster's scenarios do not reread each other's keys. */
+    private final @Nullable SettledKeys settled;
+
+    private final ChangedKeys changed = new ChangedKeys();
+    /** Where this scenario's changes begin. The cluster may have compacted those of earlier scenarios. */
+    private volatile String firstCursor = ALL_CHANGES;
+
+    private boolean hasStarted;
+    private boolean hasFinished;
+
+    ClusterLease(
+            SystemUnderTest system,
+            List<LogSplitter> logs,
+            Scenario scenario,
+            List<Scenario> earlier,
+            @Nullable SettledKeys settled) {
         super(system);
+        this.whole = system;
         this.logs = logs;
-        this.number = number;
+        this.scenario = scenario;
+        this.earlier = List.copyOf(earlier);
+        this.keys = new KeySpace(earlier.size() + 1, ReusePolicy.hasNumericKeys(scenario));
+        this.unexplainedBefore = system.unexplained();
+        this.settled = settled;
+    }
+
+    /** Empty if the system is a cluster of the scenario's own. */
+    public static Optional<ClusterLease> of(SystemUnderTest system) {
+        return find(system, ClusterLease.class);
+    }
+
+    /** The scenarios that ran on the cluster before, in order. */
+    public List<Scenario> earlier() {
+        return earlier;
     }
 
     @Override
     public void start(Duration patience) throws IOException, InterruptedException {
-        if (number == 1) {
+        if (earlier.isEmpty()) {
             super.start(patience);
+        } else if (ReusePolicy.watches(scenario)) {
+            firstCursor = currentCursor(whole)
+                    .orElseThrow(() -> new IOException("No node of the reused cluster reports its latest change."));
         }
+        hasStarted = true;
+    }
+
+    /** The cursor after the cluster's latest change, which a range scan reports; empty if none does. */
+    static Optional<String> currentCursor(SystemUnderTest system) {
+        Request scan = new Request.Page("-", null, 1, system.readModes().get(0).name());
+        for (String node : system.members()) {
+            try (SystemClient client = system.client(node, TIMEOUT)) {
+                Reply reply = client.execute(scan);
+                if (reply.outcome() == Outcome.OK && reply.version() >= 0) {
+                    return Optional.of(String.valueOf(reply.version()));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     @Override
     public SystemClient client(String node, Duration timeout) {
-        SystemClient client = super.client(node, timeout);
-        return number == 1 ? client : new PrefixedClient(client, "s" + number + "-");
+        SystemClient client = keys.of(super.client(node, timeout));
+        return settled == null ? client : changed.following(client);
     }
 
     @Override
     public EventStream watch(String node, String prefix, String cursor, Duration patience) throws IOException {
-        if (number > 1) {
-            throw new IOException("a watch on a reused cluster would show the changes of earlier scenarios");
-        }
-        return super.watch(node, prefix, cursor, patience);
+        String from = cursor.equals(ALL_CHANGES) ? firstCursor : cursor;
+        return keys.of(super.watch(node, keys.stored(prefix), from, patience));
+    }
+
+    /** Only those since the lease began. */
+    @Override
+    public List<UnexplainedResponses> unexplained() {
+        return super.unexplained().stream()
+                .map(all -> new UnexplainedResponses(
+                        all.request(), all.status(), all.count() - countBefore(all), all.example()))
+                .filter(own -> own.count() > 0)
+                .sorted(Comparator.comparingLong(own -> -own.count()))
+                .toList();
+    }
+
+    private long countBefore(UnexplainedResponses kind) {
+        return unexplainedBefore.stream()
+                .filter(one -> one.request().equals(kind.request()) && one.status() == kind.status())
+                .mapToLong(UnexplainedResponses::count)
+                .sum();
+    }
+
+    @Override
+    public LogRules logRules() {
+        return ReusePolicy.after(earlier, super.logRules());
     }
 
     @Override
@@ -47,6 +131,24 @@ final class ClusterLease extends ForwardingSystem {
         for (LogSplitter log : logs) {
             log.flush();
         }
+    }
+
+    /**
+     * Rereads keys of earlier scenarios, and notes some of this one for later ones. To be called when the clients have
+     * stopped and the final checks have passed; a cluster whose lease ends without it is not used again.
+     */
+    public Rereads finish(WorkloadRun run) throws InterruptedException {
+        Rereads found = settled == null ? Rereads.NONE : settled.check(whole, run, scenario, keys, changed);
+        hasFinished = found.equals(Rereads.NONE);
+        return found;
+    }
+
+    boolean hasStarted() {
+        return hasStarted;
+    }
+
+    boolean hasFinished() {
+        return hasFinished;
     }
 
     @Override

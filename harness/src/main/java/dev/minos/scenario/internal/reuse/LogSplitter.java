@@ -11,9 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Splits one node's log among the scenarios that share the node. The process appends to the first scenario's file all
- * the time. Each later scenario gets a copy of its own lines, and the first file is cut back when the node has stopped.
- * Every line ends up in exactly one file. Belongs to one thread.
+ * Splits one node's log among the scenarios that share the node. The process appends to one file all the time, and each
+ * scenario gets a copy of its own lines. In a suite that file is the first scenario's, and is cut back in the end.
+ * Belongs to one thread.
  */
 final class LogSplitter {
     private final Path source;
@@ -52,9 +52,19 @@ final class LogSplitter {
         try (FileChannel log = FileChannel.open(source)) {
             assignUpTo(log, log.size());
         }
-        try (FileChannel log = FileChannel.open(source, WRITE)) {
-            log.truncate(ofFirst);
+    }
+
+    /** Leaves only the first scenario's lines in the source. The node must have stopped. */
+    void cutBack() throws IOException {
+        if (!target.equals(source) && Files.exists(source)) {
+            try (FileChannel log = FileChannel.open(source, WRITE)) {
+                log.truncate(ofFirst);
+            }
         }
+    }
+
+    long assigned() {
+        return assigned;
     }
 
     private long endOfLastLine(FileChannel log) throws IOException {

@@ -1,17 +1,23 @@
 package dev.minos.scenario.internal.reuse;
 
+import dev.minos.fault.Fault;
+import dev.minos.fault.Need;
+import dev.minos.fault.Plan;
 import dev.minos.scenario.Scenario;
 import dev.minos.system.LogRules;
 import dev.minos.system.SystemFactory;
+import dev.minos.system.SystemUnderTest;
 import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which scenarios may share a cluster. Only the Raft log, the stored keys and the warm processes may carry over.
- * Faults and workloads are listed by name, so a new one gets a fresh cluster until it is added here.
+ * Decides which scenarios may share a cluster. In a suite only the Raft log, the stored keys and the warm processes may
+ * carry over, so that a scenario's result does not depend on its place. Episodes may inherit whatever a long run would.
+ * Workloads, and the faults of suites, are listed by name, so a new one gets a fresh cluster until it is added here.
  */
 public final class ReusePolicy {
     /** Faults that leave nothing behind once healed: no change of membership, files, clocks, limits or failpoints. */
@@ -19,8 +25,14 @@ public final class ReusePolicy {
             Set.of("partition", "isolate", "cut", "slow", "pause", "kill", "stop", "restart", "roll", "transfer");
     /** Options that make a cluster's members or program change during a run. */
     private static final Set<String> STATEFUL_OPTIONS = Set.of(SystemFactory.UPGRADE_OPTION, "spares", "failpoints");
-    /** The other workloads use state that a key prefix does not separate: idempotency keys, expiry, the change log. */
-    private static final String WORKLOAD = "registers";
+    /** Options with which a cluster does not end as it began. */
+    private static final Set<String> ONE_WAY_OPTIONS = Set.of(SystemFactory.UPGRADE_OPTION, "spares");
+
+    private static final String REGISTERS = "registers";
+    private static final String MAELSTROM = "maelstrom";
+    /** Workloads whose requests {@link KeySpace} knows. */
+    private static final Set<String> SEPARABLE_WORKLOADS = Set.of(
+            REGISTERS, "counter", "set", "lock", "watch", "pages", "list-append", "rw-register", "bank", MAELSTROM);
 
     private ReusePolicy() {}
 
@@ -34,13 +46,71 @@ public final class ReusePolicy {
     }
 
     private static boolean isShareable(Scenario scenario) {
-        return scenario.workload().kind().word().equals(WORKLOAD)
+        return workload(scenario).equals(REGISTERS)
                 && !scenario.timing().endless()
                 && scenario.needs().isEmpty()
                 // The words may be logged only at start-up, or as a late effect of an earlier scenario.
                 && scenario.evidence().isEmpty()
                 && Collections.disjoint(scenario.nodeOptions().keySet(), STATEFUL_OPTIONS)
                 && TRANSIENT_FAULTS.containsAll(verbs(scenario));
+    }
+
+    /** Whether an episode may run on the cluster of these, if that is whole again. */
+    static boolean canFollow(List<Scenario> earlier, Scenario next) {
+        Scenario first = earlier.get(0);
+        return first.nodes() == next.nodes()
+                && first.nodeOptions().equals(next.nodeOptions())
+                && Collections.disjoint(next.nodeOptions().keySet(), ONE_WAY_OPTIONS)
+                && SEPARABLE_WORKLOADS.contains(workload(first))
+                && SEPARABLE_WORKLOADS.contains(workload(next))
+                && protocol(first).equals(protocol(next))
+                && !next.timing().endless()
+                && next.evidence().isEmpty()
+                // A store may remember the latest time that it has seen, and locks would expire by that.
+                && !(workload(next).equals("lock")
+                        && earlier.stream().anyMatch(one -> one.needs().contains(Need.CLOCK)));
+    }
+
+    /** A Maelstrom program is started for one task, and with the guarantee that it claims. */
+    private static List<String> protocol(Scenario scenario) {
+        return Stream.of("task", "levels")
+                .filter(setting -> hasNumericKeys(scenario))
+                .map(setting -> scenario.workload().kind().settings().getOrDefault(setting, ""))
+                .toList();
+    }
+
+    /** The faults of an episode that a cluster cannot take which was started for others. */
+    static List<Fault> unsupported(SystemUnderTest system, List<Fault> startedFor, Scenario episode) {
+        Set<Need> given =
+                startedFor.stream().flatMap(fault -> fault.needs().stream()).collect(Collectors.toSet());
+        // Any network that can lose packets will do, and says so itself.
+        return faults(episode)
+                .filter(fault -> !fault.needs().stream().allMatch(need -> need == Need.PACKETS || given.contains(need))
+                        || fault.obstacle(system.cluster()) != null)
+                .toList();
+    }
+
+    static boolean hasNumericKeys(Scenario scenario) {
+        return workload(scenario).equals(MAELSTROM);
+    }
+
+    static boolean watches(Scenario scenario) {
+        return workload(scenario).equals("watch");
+    }
+
+    private static String workload(Scenario scenario) {
+        return scenario.workload().kind().word();
+    }
+
+    /** The rules for a scenario after these: a line that their faults excuse may come late, as in one long run. */
+    static LogRules after(List<Scenario> earlier, LogRules rules) {
+        Set<String> verbs = earlier.stream().flatMap(one -> verbs(one).stream()).collect(Collectors.toSet());
+        return rules.with(
+                List.of(),
+                rules.allowed().stream()
+                        .filter(allowed -> !Collections.disjoint(allowed.faults(), verbs))
+                        .map(allowed -> new LogRules.Allowed(allowed.line(), Set.of(), false, allowed.because()))
+                        .toList());
     }
 
     /** Whether the scenario's faults excuse log lines. Such a line may come late and would fail the next scenario. */
@@ -50,11 +120,14 @@ public final class ReusePolicy {
     }
 
     private static Set<String> verbs(Scenario scenario) {
+        return faults(scenario).map(fault -> fault.line().split(" ", 2)[0]).collect(Collectors.toSet());
+    }
+
+    static Stream<Fault> faults(Scenario scenario) {
         return Stream.concat(
-                        scenario.plan().steps().stream()
-                                .map(step -> step.fault().line()),
-                        scenario.schedule().stream().flatMap(step -> step.faults().stream()))
-                .map(line -> line.strip().split("\\s+", 2)[0])
-                .collect(Collectors.toSet());
+                scenario.plan().steps().stream().map(Plan.Step::fault),
+                scenario.schedule().stream()
+                        .flatMap(step -> step.faults().stream())
+                        .map(Fault::parse));
     }
 }

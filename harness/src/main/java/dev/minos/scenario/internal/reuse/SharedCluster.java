@@ -1,13 +1,21 @@
 package dev.minos.scenario.internal.reuse;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import dev.minos.fault.Cluster;
+import dev.minos.fault.Disk;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Trees;
 import dev.minos.fault.Waiting;
+import dev.minos.scenario.Cause;
+import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.FailureSource;
+import dev.minos.system.internal.spi.UnbreakableCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,57 +24,102 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster that consecutive scenarios of a suite use in turn, which saves their start-up and warm-up. Belongs to one
- * thread.
+ * A cluster that consecutive scenarios use in turn, which saves their start-up and warm-up. Belongs to one thread.
  *
- * <p>The nodes live in the first scenario's directory. After {@link #close} every directory looks as if its scenario had
- * had a cluster of its own: it has the system's description and its part of the logs, and the nodes' data if the
- * scenario did not end as expected.
+ * <p>The nodes of a suite live in the first scenario's directory, those of {@linkplain WarmCluster episodes} in one of
+ * their own. After {@link #close} every run directory looks as if its scenario had had a cluster of its own: it has the
+ * system's description and its part of the logs, and the nodes' data if the scenario did not pass.
  */
-public final class SharedCluster implements AutoCloseable {
+public final class SharedCluster implements ScenarioRun.Systems, AutoCloseable {
     private static final Duration READY_WITHIN = Duration.ofSeconds(5);
     private static final String LOG = "node.log";
+    /** A node's log since the cluster started, in the directory of an episode that failed. */
+    private static final String WHOLE_LOG = "cluster.log";
+
     private static final String DATA = "data";
     /** What a replay needs to make the same system. */
     private static final List<Function<RunDirectory, Path>> DESCRIPTIONS =
             List.of(RunDirectory::system, RunDirectory::systemClass, RunDirectory::hosts);
 
     private final ScenarioRun.Systems systems;
-    private final List<Use> uses = new ArrayList<>();
+    private final List<Scenario> scenarios = new ArrayList<>();
     private final Map<String, LogSplitter> logs = new LinkedHashMap<>();
-    private @Nullable SystemUnderTest system;
+    /** Null in a suite. */
+    private final @Nullable RunDirectory ownHome;
+
+    private final @Nullable SettledKeys settled;
+    private @Nullable Running running;
+    private @Nullable Use last;
     private boolean lastPassed;
 
-    private record Use(Scenario scenario, RunDirectory directory) {}
+    private record Running(SystemUnderTest system, RunDirectory home) {}
 
+    private record Use(ClusterLease lease, RunDirectory directory) {}
+
+    /** For the scenarios of a suite. */
     public SharedCluster(ScenarioRun.Systems systems) {
         this.systems = systems;
+        this.ownHome = null;
+        this.settled = null;
+    }
+
+    /** For episodes, which reread each other's keys. Whatever is in {@code home} is deleted. */
+    SharedCluster(ScenarioRun.Systems systems, RunDirectory home) {
+        this.systems = systems;
+        this.ownHome = home;
+        this.settled = new SettledKeys();
+    }
+
+    /** The same settings with this cluster, and the scenario's seed. */
+    public ScenarioRun.Setup in(ScenarioRun.Setup setup, long seed) {
+        return new ScenarioRun.Setup(
+                seed, setup.suite(), setup.command(), this, setup.display(), setup.watcher(), setup.drawn());
     }
 
     /** The cluster for one scenario; the first call makes it. */
-    public SystemUnderTest lease(Scenario scenario, RunDirectory directory) throws IOException {
-        SystemUnderTest running = system;
-        if (running == null) {
-            running = systems.make(scenario, directory);
-            system = running;
-            running.nodes().forEach(node -> logs.put(node, new LogSplitter(file(directory, node, LOG))));
-        } else {
-            moveOnTo(directory);
-        }
-        uses.add(new Use(scenario, directory));
+    @Override
+    public SystemUnderTest make(Scenario scenario, RunDirectory directory) throws IOException {
         lastPassed = false;
-        return new ClusterLease(running, List.copyOf(logs.values()), uses.size());
+        Running cluster = running == null ? create(scenario, directory) : running;
+        running = cluster;
+        ClusterLease lease = new ClusterLease(cluster.system, List.copyOf(logs.values()), scenario, scenarios, settled);
+        scenarios.add(scenario);
+        last = new Use(lease, directory);
+        if (!directory.equals(cluster.home)) {
+            moveOn(cluster.home, directory);
+        }
+        return lease;
     }
 
-    private void moveOnTo(RunDirectory directory) throws IOException {
+    @Override
+    public void whenStarted(SystemUnderTest system, BooleanSupplier stopped) throws IOException {
+        systems.whenStarted(system, stopped);
+    }
+
+    private Running create(Scenario scenario, RunDirectory directory) throws IOException {
+        if (ownHome != null) {
+            Trees.remove(ownHome.path());
+            Files.createDirectories(ownHome.path());
+        }
+        RunDirectory home = ownHome == null ? directory : ownHome;
+        SystemUnderTest system = systems.make(scenario, home);
+        system.nodes().forEach(node -> logs.put(node, new LogSplitter(file(home, node, LOG))));
+        return new Running(system, home);
+    }
+
+    private void moveOn(RunDirectory home, RunDirectory directory) throws IOException {
         for (Function<RunDirectory, Path> description : DESCRIPTIONS) {
-            Path original = description.apply(uses.get(0).directory());
+            Path original = description.apply(home);
             if (Files.exists(original)) {
-                Files.copy(original, description.apply(directory));
+                Files.write(description.apply(directory), Files.readAllBytes(original));
             }
         }
         for (Map.Entry<String, LogSplitter> log : logs.entrySet()) {
@@ -75,67 +128,131 @@ public final class SharedCluster implements AutoCloseable {
     }
 
     /** The scenarios that have leased the cluster so far, in order. */
-    public List<String> scenarios() {
-        return uses.stream().map(use -> use.scenario().name()).toList();
+    List<Scenario> scenarios() {
+        return List.copyOf(scenarios);
     }
 
-    /** The scenario of the last lease ended as expected. */
-    public void passed() {
-        lastPassed = true;
+    /** Null before the first lease. */
+    @Nullable
+    SystemUnderTest system() {
+        return running == null ? null : running.system;
     }
 
-    /** Whether the last scenario has left nothing that could change the next one's result. */
+    long logBytes() {
+        return logs.values().stream().mapToLong(LogSplitter::assigned).sum();
+    }
+
+    /** The scenario of the last lease has ended. An episode that only proved too little leaves a usable cluster. */
+    public void ended(RunResult result) {
+        if (ownHome == null) {
+            passed(result.conclusion() == Conclusion.EXPECTED);
+            return;
+        }
+        passed(last != null
+                && last.lease.hasFinished()
+                && Set.of(Cause.NONE, Cause.INCONCLUSIVE, Cause.VIOLATION_NOT_SHOWN)
+                        .contains(result.cause())
+                && result.lostWrites().isEmpty());
+    }
+
+    void passed(boolean passed) {
+        lastPassed = passed;
+    }
+
+    boolean hasPassed() {
+        return lastPassed;
+    }
+
+    /** Whether the last scenario has left nothing that could change the result of the next one of a suite. */
     public boolean isClean() {
-        SystemUnderTest running = system;
-        return running != null
+        SystemUnderTest system = system();
+        return system != null
                 && lastPassed
-                // They are counted from the cluster's start.
-                && running.unexplained().isEmpty()
-                && FailureSource.failuresOf(running).isEmpty()
-                && !ReusePolicy.excusesLogLines(last().scenario(), running.logRules());
+                && system.unexplained().isEmpty()
+                && FailureSource.failuresOf(system).isEmpty()
+                && !ReusePolicy.excusesLogLines(scenarios.get(scenarios.size() - 1), system.logRules());
     }
 
     /** What is wrong with the cluster now; null if every node runs and serves and no fault is active. */
     public @Nullable String problem() {
-        SystemUnderTest running = system;
-        if (running == null) {
+        SystemUnderTest system = system();
+        if (system == null) {
             return "it was not started";
         }
-        for (String node : running.nodes()) {
-            NodeProcess process = running.cluster().process(node);
-            if (!process.isAlive() || process.isPaused()) {
+        Cluster cluster = system.cluster();
+        for (String node : cluster instanceof UnbreakableCluster ? List.<String>of() : system.nodes()) {
+            NodeProcess process = cluster.process(node);
+            if (!process.isAlive() || process.isPaused() || process.isStrobed()) {
                 return "node " + node + " is not running (" + process.describe() + "); see "
-                        + file(last().directory(), node, LOG);
+                        + file(Objects.requireNonNull(last).directory, node, LOG);
+            }
+            Disk disk = cluster.disk(node);
+            if (process.isDamaged() || (disk != null && !disk.troubles().isEmpty())) {
+                return "the files of node " + node + " are still affected by a fault";
             }
         }
-        if (!running.cluster().network().rules().isEmpty()) {
+        if (!cluster.network().rules().isEmpty()) {
             return "a network fault is still active";
         }
-        return Waiting.until(running::isReady, READY_WITHIN) ? running.loss() : "not ready: " + running.states();
+        return Waiting.until(system::isReady, READY_WITHIN) ? system.loss() : "not ready: " + system.states();
     }
 
     /** Stops the nodes and completes the directories of the scenarios. */
     @Override
     public void close() throws IOException {
-        SystemUnderTest running = system;
-        if (running == null) {
-            return;
-        }
-        system = null;
-        running.close();
-        for (Map.Entry<String, LogSplitter> log : logs.entrySet()) {
-            log.getValue().finish();
-            Path data = file(uses.get(0).directory(), log.getKey(), DATA);
-            if (lastPassed) {
-                Trees.remove(data);
-            } else if (uses.size() > 1 && Files.exists(data)) {
-                Files.move(data, file(last().directory(), log.getKey(), DATA));
+        Running cluster = running;
+        running = null;
+        if (cluster != null) {
+            cluster.system.close();
+            if (ownHome == null) {
+                completeSuite(cluster.home, Objects.requireNonNull(last).directory);
+            } else {
+                completeEpisode(cluster.home, Objects.requireNonNull(last));
             }
         }
     }
 
-    private Use last() {
-        return uses.get(uses.size() - 1);
+    private void completeSuite(RunDirectory home, RunDirectory directory) throws IOException {
+        for (Map.Entry<String, LogSplitter> log : logs.entrySet()) {
+            log.getValue().finish();
+            log.getValue().cutBack();
+            Path data = file(home, log.getKey(), DATA);
+            if (lastPassed) {
+                Trees.remove(data);
+            } else if (!directory.equals(home) && Files.exists(data)) {
+                Files.move(data, file(directory, log.getKey(), DATA));
+            }
+        }
+    }
+
+    /** The directory of an episode that passed may be gone by now. */
+    private void completeEpisode(RunDirectory home, Use use) throws IOException {
+        if (!lastPassed) {
+            for (Map.Entry<String, LogSplitter> log : logs.entrySet()) {
+                log.getValue().finish();
+                Path whole = file(home, log.getKey(), LOG);
+                if (scenarios.size() > 1 && Files.exists(whole)) {
+                    Files.move(whole, whole.resolveSibling(WHOLE_LOG));
+                }
+            }
+            moveMissing(home.path(), use.directory.path());
+        }
+        // The message about a failed start points to the logs in here.
+        if (lastPassed || scenarios.size() > 1 || use.lease.hasStarted()) {
+            Trees.remove(home.path());
+        }
+    }
+
+    private static void moveMissing(Path from, Path to) throws IOException {
+        if (!Files.exists(to, NOFOLLOW_LINKS)) {
+            Files.move(from, to);
+        } else if (Files.isDirectory(from, NOFOLLOW_LINKS)) {
+            try (Stream<Path> entries = Files.list(from)) {
+                for (Path entry : entries.toList()) {
+                    moveMissing(entry, to.resolve(entry.getFileName().toString()));
+                }
+            }
+        }
     }
 
     private static Path file(RunDirectory directory, String node, String name) {

@@ -1,4 +1,4 @@
-/** One running cluster for consecutive scenarios of a suite. Start at {@link SharedCluster}. Not API. */
+/** One running cluster for consecutive scenarios. Start at {@link WarmCluster} and {@link SharedCluster}. Not API. */
 @NullMarked
 package dev.minos.scenario.internal.reuse;
 

@@ -29,15 +29,18 @@ record FinalChecks(ClientContext shift, Supervisor supervisor, LongSupplier cloc
     List<LivenessViolation> ask(Clients clients) throws IOException, InterruptedException {
         long fromNanos = clock.getAsLong();
         List<String> wrong = recovered() ? reads(clients) : notRecovered();
-        // Who reads everything may meet damage that nobody has met before, and that is told.
-        // After a violation the checks were cut short, and prove nothing.
-        if (!supervisor.lost().isEmpty() || shift.state().hasFailed()) {
+        if (!wereComplete()) {
             return List.of();
         }
         long toNanos = clock.getAsLong();
         return wrong.stream()
                 .map(sentence -> new LivenessViolation(sentence, fromNanos, toNanos))
                 .toList();
+    }
+
+    /** False if a node is lost to damaged files, or a violation cut the checks short; then they prove nothing. */
+    boolean wereComplete() {
+        return supervisor.lost().isEmpty() && !shift.state().hasFailed();
     }
 
     /** Whether all nodes serve, or the run was stopped before it could be told. */

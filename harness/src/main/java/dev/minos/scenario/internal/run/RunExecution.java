@@ -17,6 +17,8 @@ import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.result.Judge;
+import dev.minos.scenario.internal.reuse.ClusterLease;
+import dev.minos.scenario.internal.reuse.Rereads;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.LivenessViolation;
@@ -47,6 +49,9 @@ public final class RunExecution {
     private final RunFacts run;
     private final Scenario scenario;
     private final SystemUnderTest system;
+    /** Null if the run has a cluster of its own. */
+    private final @Nullable ClusterLease lease;
+
     private final Supervisor supervisor;
     private final RunState state;
     private final NodeFailures complaints;
@@ -67,7 +72,11 @@ public final class RunExecution {
         this.scenario = run.scenario();
         this.writes = new AcknowledgedWrites(scenario.workload().kind());
         this.system = system;
-        this.supervisor = new Supervisor(system, scenario.breaks() && !system.isExternal());
+        this.lease = ClusterLease.of(system).orElse(null);
+        // A node may exit long after the fault of an earlier scenario.
+        boolean hasFaults =
+                scenario.breaks() || (lease != null && lease.earlier().stream().anyMatch(Scenario::breaks));
+        this.supervisor = new Supervisor(system, hasFaults && !system.isExternal());
         this.state = state;
         this.complaints = new NodeFailures(run, system, state);
         this.timeline = new FaultTimeline(scenario.timing().endless());
@@ -79,7 +88,12 @@ public final class RunExecution {
 
     /** How it went when the clients had stopped. */
     private record End(
-            List<String> troubles, List<LivenessViolation> late, LostWrites lost, long nanos, boolean allStopped) {}
+            List<String> troubles,
+            List<String> wrongRereads,
+            List<LivenessViolation> late,
+            LostWrites lost,
+            long nanos,
+            boolean allStopped) {}
 
     public Observed observe() throws IOException, InterruptedException {
         try (FaultLog faults = FaultLog.create(run.directory().faults(), run.clock());
@@ -246,14 +260,20 @@ public final class RunExecution {
         // Where a fault could not be undone, nobody can be expected to serve again: the testbed has failed.
         boolean isAsked = !state.interrupted() && !isBroken && !complaints.isReportedByTheSystem();
         long finalFromNanos = run.clock().getAsLong();
-        List<LivenessViolation> late = isAsked ? last.ask(stopped) : List.of();
+        List<LivenessViolation> late = new ArrayList<>(isAsked ? last.ask(stopped) : List.of());
         troubles.addAll(0, stopped.failures());
         boolean canProveLoss = isAsked
                 && allStopped
                 && tally == null
                 && scenario.workload().kind().isOfRegisters();
         LostWrites lost = canProveLoss ? new LossCheck(shift).run(finalFromNanos, LossCheck.PATIENCE) : LostWrites.NONE;
-        return new End(troubles, late, lost, endNanos, allStopped);
+        boolean isWhole = isAsked && allStopped && late.isEmpty() && last.wereComplete();
+        long rereadFromNanos = run.clock().getAsLong();
+        Rereads rereads = isWhole && lease != null ? lease.finish(shift) : Rereads.NONE;
+        for (String replica : rereads.lagging()) {
+            late.add(new LivenessViolation(replica, rereadFromNanos, run.clock().getAsLong()));
+        }
+        return new End(troubles, rereads.violations(), late, lost, endNanos, allStopped);
     }
 
     /** Minos' own nodes keep the exact workloads with which the planted bugs are found. */
@@ -341,7 +361,9 @@ public final class RunExecution {
                     untested.add("the final checks of the external cluster did not pass: " + check.sentence()));
             late = List.of();
         }
-        return new Observations(complaints.atTheEnd(timeline.verbs()), troubles, untested, false, "")
+        List<String> failures = new ArrayList<>(complaints.atTheEnd(timeline.verbs()));
+        failures.addAll(end.wrongRereads());
+        return new Observations(failures, troubles, untested, false, "")
                 .and(LivenessViolation.observations(late, machine));
     }
 }

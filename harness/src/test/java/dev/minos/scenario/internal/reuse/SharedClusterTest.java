@@ -9,7 +9,6 @@ import dev.minos.scenario.FakeSystem;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.system.EventStream;
 import dev.minos.system.LogRules;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
@@ -57,6 +56,8 @@ final class SharedClusterTest {
         return new FakeSystem(this::record, this::record);
     });
 
+    private record Swap(String key, String f) implements Request {}
+
     private Reply record(Request request) {
         requests.add(request);
         return Reply.ok(null, 1, "n1");
@@ -72,7 +73,9 @@ final class SharedClusterTest {
                 client.execute(new Request.Delete("k"));
             }
         }
-        assertEquals(List.of("first", "second", "third"), cluster.scenarios());
+        assertEquals(
+                List.of("first", "second", "third"),
+                cluster.scenarios().stream().map(Scenario::name).toList());
         assertEquals(
                 List.of("k", "s2-k", "s3-k"),
                 requests.stream().map(Request::key).distinct().toList());
@@ -100,8 +103,8 @@ final class SharedClusterTest {
         }
         SharedCluster shared = new SharedCluster((scenario, directory) -> new Reporting());
         Path file = Files.writeString(root.resolve("first.yaml"), SCENARIO);
-        SystemUnderTest lease = shared.lease(ScenarioFile.read(file), new RunDirectory(root));
-        shared.passed();
+        SystemUnderTest lease = shared.make(ScenarioFile.read(file), new RunDirectory(root));
+        shared.passed(true);
         assertTrue(shared.isClean());
 
         failures.add("n1 sent a malformed message");
@@ -114,7 +117,7 @@ final class SharedClusterTest {
     void aRequestWhoseKeysCannotBeSeparatedIsNotSent() throws IOException {
         lease("first");
         try (SystemClient client = lease("second").client("n1", Duration.ofSeconds(1))) {
-            assertThrows(IllegalArgumentException.class, () -> client.execute(new Request.Page("", null, 1, "stale")));
+            assertThrows(IllegalArgumentException.class, () -> client.execute(new Swap("k", "swap")));
         }
         assertEquals(List.of(), requests);
     }
@@ -141,7 +144,7 @@ final class SharedClusterTest {
     @Test
     void aScenarioThatDidNotPassGetsTheDataAndEndsTheSharing() throws IOException {
         lease("first");
-        cluster.passed();
+        cluster.passed(true);
         assertTrue(cluster.isClean());
         lease("second");
         assertFalse(cluster.isClean());
@@ -153,9 +156,9 @@ final class SharedClusterTest {
     @Test
     void theDataIsKeptWhileTheNodesRunAndDeletedWhenAllPassed() throws IOException {
         lease("first");
-        cluster.passed();
+        cluster.passed(true);
         lease("second").close();
-        cluster.passed();
+        cluster.passed(true);
         assertTrue(Files.exists(root.resolve("first/nodes/n1/data")));
         cluster.close();
         assertFalse(Files.exists(root.resolve("first/nodes/n1/data")));
@@ -199,28 +202,8 @@ final class SharedClusterTest {
         assertFalse(ReusePolicy.excusesLogLines(scenario(SCENARIO.replace("kill n1", "pause n1")), rules));
     }
 
-    @Test
-    void onlyTheFirstScenarioCanWatch() {
-        SystemUnderTest system = new ForwardingSystem(new FakeSystem(this::record, this::record)) {
-            @Override
-            public EventStream watch(String node, String prefix, String cursor, Duration patience) throws IOException {
-                throw new EventStream.ForgottenException("reached " + node);
-            }
-        };
-
-        assertEquals("reached n1", watchFailure(new ClusterLease(system, List.of(), 1)));
-        assertEquals(
-                "a watch on a reused cluster would show the changes of earlier scenarios",
-                watchFailure(new ClusterLease(system, List.of(), 2)));
-    }
-
-    private static String watchFailure(SystemUnderTest system) {
-        return String.valueOf(assertThrows(IOException.class, () -> system.watch("n1", "", "0", Duration.ZERO))
-                .getMessage());
-    }
-
     private SystemUnderTest lease(String name) throws IOException {
-        return cluster.lease(scenario(SCENARIO.replace("first", name)), new RunDirectory(root).inside(name));
+        return cluster.make(scenario(SCENARIO.replace("first", name)), new RunDirectory(root).inside(name));
     }
 
     private Scenario scenario(String text) throws IOException {

@@ -1,0 +1,13 @@
+package dev.minos.scenario.internal.reuse;
+
+import java.util.List;
+
+/**
+ * What was wrong with the keys of earlier episodes, as clauses of a verdict.
+ *
+ * @param violations linearizable reads that returned a wrong value
+ * @param lagging replicas that did not get the right value in time, which an overloaded machine excuses
+ */
+public record Rereads(List<String> violations, List<String> lagging) {
+    public static final Rereads NONE = new Rereads(List.of(), List.of());
+}

@@ -1,0 +1,185 @@
+package dev.minos.scenario.internal.reuse;
+
+import dev.minos.history.Outcome;
+import dev.minos.scenario.Expectation;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Workload;
+import dev.minos.scenario.WorkloadRun;
+import dev.minos.system.ReadMode;
+import dev.minos.system.Reply;
+import dev.minos.system.Request;
+import dev.minos.system.SystemClient;
+import dev.minos.system.SystemUnderTest;
+import dev.minos.system.Transaction;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keys that earlier episodes left on a cluster, which each later episode reads again. Belongs to one thread.
+ *
+ * <p>A key is settled by a linearizable read after its episode's clients have stopped. No later episode uses the key, so
+ * every later linearizable read must return the same value, or that of an indeterminate request of its episode. Nothing
+ * is claimed of a store without a linearizable mode, and an episode that tolerates loss unsettles all keys.
+ */
+final class SettledKeys {
+    /** Keys that an episode settles. The next one rereads these, and as many older ones. */
+    private static final int PER_EPISODE = 6;
+
+    private static final int SHOWN = 60;
+
+    private final List<Settled> settled = new ArrayList<>();
+
+    /**
+     * @param read the linearizable read of the key as it is stored
+     * @param pending what indeterminate requests may still store
+     */
+    private record Settled(
+            String episode,
+            String key,
+            Request read,
+            @Nullable Object value,
+            Set<@Nullable Object> pending) {
+        boolean allows(@Nullable Object other) {
+            return Objects.equals(value, other) || pending.contains(other);
+        }
+
+        String sentence(String reader, @Nullable Object other) {
+            String what = other == null ? "was lost" : value == null ? "came back after its deletion" : "changed";
+            return "a key of an earlier episode " + what + ": " + key
+                    + (key.equals(read.key()) ? "" : " (stored as " + read.key() + ")") + " had " + text(value)
+                    + " at the end of " + episode + " and has not been written since, but " + reader + " returns "
+                    + text(other);
+        }
+    }
+
+    /** Rereads a sample of the settled keys and, if they are right, settles some of this episode's. */
+    Rereads check(SystemUnderTest system, WorkloadRun run, Scenario episode, KeySpace keys, ChangedKeys changed)
+            throws InterruptedException {
+        String mode = linearizableMode(run.workload(), episode);
+        if (mode == null) {
+            settled.clear();
+            return Rereads.NONE;
+        }
+        Reader reader = new Reader(system, run);
+        Random random = new Random(episode.seedOr(0) + keys.number());
+        List<Settled> sample = sample(random);
+        String violation = reader.firstWrong(sample, null);
+        if (violation != null) {
+            return new Rereads(List.of(violation), List.of());
+        }
+        String lagging = lagging(reader, sample);
+        if (lagging != null) {
+            return new Rereads(List.of(), List.of(lagging));
+        }
+        List<Settled> unread = new ArrayList<>();
+        for (ChangedKeys.Key key : changed.sample(PER_EPISODE, random)) {
+            unread.add(new Settled(episode.name(), key.name, keys.stored(read(key, mode)), null, key.pending));
+        }
+        for (String node : system.members()) {
+            reader.read(node, List.copyOf(unread), null, (key, reply) -> {
+                settled.add(new Settled(key.episode, key.key, key.read, value(reply), key.pending));
+                return unread.remove(key);
+            });
+        }
+        return Rereads.NONE;
+    }
+
+    /** Null if the system has none, or the episode does not require that acknowledged writes survive. */
+    private static @Nullable String linearizableMode(Workload workload, Scenario episode) {
+        boolean showsViolation = episode.expectations().entrySet().stream()
+                .anyMatch(expected -> expected.getValue() == Expectation.VIOLATION
+                        && workload.role(expected.getKey()) != ReadMode.Role.NODE_LOCAL);
+        return workload.systemModes().stream()
+                .filter(mode -> !showsViolation && mode.guarantee().impliesLinearizability())
+                .map(ReadMode::name)
+                .findFirst()
+                .filter(mode -> !workload.modes().contains(mode)
+                        || episode.expected(mode).isStrict())
+                .orElse(null);
+    }
+
+    private List<Settled> sample(Random random) {
+        int recent = Math.max(0, settled.size() - PER_EPISODE);
+        List<Settled> older = new ArrayList<>(settled.subList(0, recent));
+        Collections.shuffle(older, random);
+        return Stream.concat(older.stream().limit(PER_EPISODE), settled.stream().skip(recent))
+                .toList();
+    }
+
+    /** Replicas are read under the same condition, and have the same time, as in the final reads. */
+    private static @Nullable String lagging(Reader reader, List<Settled> sample) throws InterruptedException {
+        WorkloadRun run = reader.run;
+        String local = run.workload().nodeLocalMode();
+        if (local == null
+                || !(run.system().showsReplicas() || run.workload().readModes().contains(local))) {
+            return null;
+        }
+        List<Settled> plain =
+                sample.stream().filter(key -> key.read instanceof Request.Read).toList();
+        String wrong = run.settle(() -> reader.firstWrong(plain, local));
+        return wrong == null
+                ? null
+                : wrong + ", even after " + run.settleWithin().toSeconds() + " s";
+    }
+
+    private static Request read(ChangedKeys.Key key, String mode) {
+        Transaction.Kind kind = key.readKind;
+        return kind == null
+                ? new Request.Read(key.name, mode)
+                : new Transaction(List.of(new Transaction.Step(kind, key.name, 0)), mode);
+    }
+
+    private static @Nullable Object value(Reply reply) {
+        Object value = reply.data() instanceof List<?> steps && steps.size() == 1 ? steps.get(0) : reply.result();
+        return value instanceof List<?> elements && elements.isEmpty() ? null : value;
+    }
+
+    private static String text(@Nullable Object value) {
+        String text = String.valueOf(value);
+        String shown = text.codePointCount(0, text.length()) > SHOWN
+                ? text.substring(0, text.offsetByCodePoints(0, SHOWN)) + "…"
+                : text;
+        return value == null ? "no value" : value instanceof String ? "\"" + shown + "\"" : shown;
+    }
+
+    /** Reads keys as they are stored. A read that fails proves nothing: some stores serve them only at the leader. */
+    private record Reader(SystemUnderTest system, WorkloadRun run) {
+        /** @param local a node-local mode; null for the linearizable one */
+        @Nullable
+        String firstWrong(List<Settled> keys, @Nullable String local) {
+            List<String> wrong = new ArrayList<>();
+            for (String node : system.members()) {
+                read(node, keys, local, (key, reply) -> {
+                    if (!key.allows(value(reply))) {
+                        String mode = local == null ? key.read.mode() : local;
+                        wrong.add(key.sentence("a " + mode + " read at " + node, value(reply)));
+                    }
+                    return wrong.isEmpty();
+                });
+            }
+            return wrong.isEmpty() ? null : wrong.get(0);
+        }
+
+        /** Goes on while {@code onOk} is true, and until a read fails, since each failure may take a whole timeout. */
+        void read(String node, List<Settled> keys, @Nullable String local, BiPredicate<Settled, Reply> onOk) {
+            if (keys.isEmpty()) {
+                return;
+            }
+            try (SystemClient client = system.client(node, run.workload().timeout())) {
+                for (Settled key : keys) {
+                    Reply reply = client.execute(local == null ? key.read : new Request.Read(key.read.key(), local));
+                    if (run.isInterrupted() || reply.outcome() != Outcome.OK || !onOk.test(key, reply)) {
+                        return;
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,186 @@
+package dev.minos.scenario.internal.reuse;
+
+import dev.minos.fault.CannotInjectException;
+import dev.minos.fault.Fault;
+import dev.minos.fault.Plan;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioRun;
+import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.FailureSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs short scenarios, the episodes of a search or the trials of shrinking, on one cluster for as long as it stays
+ * usable. Each episode has fresh keys, an ordinary run directory and an ordinary result, and ends by rereading keys of
+ * earlier episodes. Belongs to one thread, except for {@link #interrupt}.
+ */
+public final class WarmCluster implements AutoCloseable {
+    /** A cluster is replaced at these limits, which bounds its data, its logs and what is remembered of it. */
+    private static final int MAX_EPISODES = 100;
+
+    private static final long MAX_LOG_BYTES = 32L << 20;
+
+    private final ScenarioRun.Setup setup;
+    private final RunDirectory home;
+    private @Nullable SharedCluster cluster;
+    /** The faults whose needs, such as FUSE disks, the cluster was given at its start. */
+    private List<Fault> equipment = List.of();
+
+    private List<Scenario> earlier = List.of();
+    private int started;
+    private volatile boolean interrupted;
+    private volatile @Nullable ScenarioRun current;
+
+    /**
+     * @param setup its seed applies to episodes without one
+     * @param directory gets a directory {@code cluster} for the running nodes, which no one else may use
+     */
+    public WarmCluster(ScenarioRun.Setup setup, Path directory) {
+        this.setup = setup;
+        this.home = new RunDirectory(directory.resolve("cluster"));
+    }
+
+    /**
+     * Runs an episode, on a fresh cluster if the current one does not fit it. If it leaves the cluster in doubt, the nodes
+     * are stopped and their data is moved into its directory. The caller may delete the directory once this has returned.
+     *
+     * @param runDirectory created if it is missing
+     * @throws CannotInjectException if the system or this machine does not support one of its faults
+     * @throws IOException if it could not be run, for example because the cluster did not start
+     */
+    public RunResult run(Scenario episode, Path runDirectory)
+            throws IOException, InterruptedException, CannotInjectException {
+        String obstacle = setup.systems().obstacle(episode.needs());
+        if (obstacle != null) {
+            throw new CannotInjectException(obstacle);
+        }
+        long seed = episode.seedOr(setup.seed());
+        SharedCluster shared = clusterFor(episode);
+        earlier = shared.scenarios();
+        shared.passed(false);
+        try (Closing unlessPassed = () -> discardUnlessPassed(shared)) {
+            ScenarioRun run = new ScenarioRun(
+                    episode.withSeed(seed),
+                    shared.in(setup, seed),
+                    new RunDirectory(Files.createDirectories(runDirectory)));
+            current = run;
+            if (interrupted) {
+                run.interrupt();
+            }
+            RunResult result = run.run();
+            shared.ended(result);
+            return result;
+        } finally {
+            current = null;
+        }
+    }
+
+    private interface Closing extends AutoCloseable {
+        @Override
+        void close() throws IOException;
+    }
+
+    private void discardUnlessPassed(SharedCluster shared) throws IOException {
+        if (!shared.hasPassed()) {
+            discard();
+        }
+    }
+
+    private SharedCluster clusterFor(Scenario episode) throws IOException {
+        SharedCluster shared = cluster;
+        SystemUnderTest system = shared == null ? null : shared.system();
+        List<Fault> kept = List.of();
+        if (shared != null && system != null && isUsable(shared, system, episode)) {
+            List<Fault> unsupported = ReusePolicy.unsupported(system, equipment, episode);
+            if (unsupported.isEmpty()) {
+                return shared;
+            }
+            // Keep what it has, or episodes with disk faults and with clock faults would replace each other's cluster
+            // forever. A fault that needs nothing and is unsupported needs the other kind of network, though.
+            kept = unsupported.stream().anyMatch(fault -> fault.needs().isEmpty()) ? List.of() : equipment;
+        }
+        discard();
+        equipment = Stream.concat(kept.stream(), ReusePolicy.faults(episode))
+                .filter(fault -> !fault.needs().isEmpty())
+                .toList();
+        started++;
+        cluster = new SharedCluster(new Equipping(setup.systems(), kept), home);
+        return cluster;
+    }
+
+    private static boolean isUsable(SharedCluster shared, SystemUnderTest system, Scenario episode) {
+        List<Scenario> before = shared.scenarios();
+        if (!ReusePolicy.canFollow(before, episode)) {
+            return false;
+        }
+        // A node that crashed after the last episode is a finding, which this episode reports.
+        if (!system.crashes().isEmpty() || !FailureSource.failuresOf(system).isEmpty()) {
+            return true;
+        }
+        return before.size() < MAX_EPISODES
+                && shared.logBytes() < MAX_LOG_BYTES
+                && shared.problem() == null
+                && (!ReusePolicy.watches(episode)
+                        || ClusterLease.currentCursor(system).isPresent());
+    }
+
+    /** Makes clusters that can also take these faults. */
+    private record Equipping(ScenarioRun.Systems systems, List<Fault> faults) implements ScenarioRun.Systems {
+        @Override
+        public SystemUnderTest make(Scenario scenario, RunDirectory directory) throws IOException {
+            if (faults.isEmpty()) {
+                return systems.make(scenario, directory);
+            }
+            Plan all = new Plan(Stream.concat(faults.stream(), ReusePolicy.faults(scenario))
+                    .map(fault -> new Plan.Step(Duration.ZERO, Duration.ZERO, fault))
+                    .toList());
+            return systems.make(scenario.following(scenario.name(), all).withSeed(scenario.seed()), directory);
+        }
+
+        @Override
+        public void whenStarted(SystemUnderTest system, BooleanSupplier stopped) throws IOException {
+            systems.whenStarted(system, stopped);
+        }
+    }
+
+    /** Ends the running episode at once, and every later one. Any thread may call it. */
+    public void interrupt() {
+        interrupted = true;
+        ScenarioRun running = current;
+        if (running != null) {
+            running.interrupt();
+        }
+    }
+
+    /** Stops the nodes, so that the next episode starts a fresh cluster. */
+    public void discard() throws IOException {
+        SharedCluster shared = cluster;
+        cluster = null;
+        if (shared != null) {
+            shared.close();
+        }
+    }
+
+    public int clustersStarted() {
+        return started;
+    }
+
+    /** The episodes that ran before the latest one on its cluster, in order and with their seeds; also after a failure. */
+    public List<Scenario> earlier() {
+        return earlier;
+    }
+
+    @Override
+    public void close() throws IOException {
+        discard();
+    }
+}
