@@ -60,6 +60,8 @@ final class ArchitectureTest {
             // Packages that exist as seams: for systems, and for the verdict of a run.
             "system.internal.spi",
             "scenario.internal.result",
+            // Reproducing and shrinking, for the commands.
+            "scenario.internal.shrink",
             // "Did you mean"
             "yaml.internal.Suggestion",
             // Fitting a scenario to a system.

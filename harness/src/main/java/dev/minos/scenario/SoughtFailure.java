@@ -2,6 +2,7 @@ package dev.minos.scenario;
 
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.shrink.Sought;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Set;
@@ -44,17 +45,9 @@ public record SoughtFailure(Set<String> modes) {
         return violated.isEmpty() ? null : new SoughtFailure(violated);
     }
 
-    /**
-     * The scenario adapted to the search for this failure: it stops at the violation, since the rest only costs time.
-     * If another failure is sought, the absence of an expected violation does not count as one.
-     */
-    Scenario soughtIn(Scenario scenario) {
-        return modes.isEmpty() ? scenario.withoutMissedViolations(modes) : scenario.stoppingAt(modes);
-    }
-
-    /** The scenario that shows only this failure: once the bug is fixed, it ends as expected. */
-    Scenario only(Scenario scenario) {
-        return scenario.withoutMissedViolations(modes);
+    /** As the shrinking takes it. */
+    Sought sought() {
+        return new Sought(modes, result -> isIn(result.modes(), result.conclusion()));
     }
 
     boolean isIn(Collection<ModeResult> results, Conclusion conclusion) {

@@ -89,14 +89,6 @@ final class ShrinkerTest {
         assertTrue(shrunk.plan().steps().size() >= 3);
     }
 
-    @Test
-    void timesAreThoseThatAPersonWouldWrite() {
-        assertEquals(
-                List.of("1s +1300ms kill n1"),
-                Shrinker.readable(Plan.parse(List.of("912345678ns +1201ms kill n1")))
-                        .lines());
-    }
-
     private static Plan kills(int number) {
         List<String> lines = new ArrayList<>();
         for (int i = 1; i <= number; i++) {

@@ -46,7 +46,7 @@ final class SoughtFailureTest {
     @Test
     void aViolationThatDoesNotShowIsNoCrash() {
         assertEquals(Expectation.VIOLATION, SCENARIO.expected("default"));
-        Scenario searched = new SoughtFailure(Set.of()).soughtIn(SCENARIO);
+        Scenario searched = new SoughtFailure(Set.of()).sought().only(SCENARIO);
         assertEquals(Expectation.ANY, searched.expected("default"));
         assertEquals(SCENARIO.expected("consistent"), searched.expected("consistent"));
     }
@@ -54,23 +54,23 @@ final class SoughtFailureTest {
     /** Once the bug is mended, the shrunk scenario must end as expected. */
     @Test
     void whatIsLeftExpectsNoOtherViolation() {
-        Scenario left = new SoughtFailure(Set.of("consistent")).only(SCENARIO);
+        Scenario left = new SoughtFailure(Set.of("consistent")).sought().only(SCENARIO);
         assertEquals(Expectation.ANY, left.expected("default"));
         assertEquals(Expectation.LINEARIZABLE, left.expected("consistent"));
         assertEquals(
                 Expectation.VIOLATION,
-                new SoughtFailure(Set.of("default")).only(SCENARIO).expected("default"));
+                new SoughtFailure(Set.of("default")).sought().only(SCENARIO).expected("default"));
     }
 
     @Test
     void onlyRegistersAreJudgedWhileTheyAreSearched() {
         SoughtFailure sought = new SoughtFailure(Set.of("consistent"));
-        assertEquals(Set.of("consistent"), sought.soughtIn(SCENARIO).stopAt());
+        assertEquals(Set.of("consistent"), sought.sought().only(SCENARIO).stopAt());
         Scenario lock = Catalogue.scenarios().stream()
                 .filter(scenario -> scenario.workload().kind().word().equals("lock"))
                 .findFirst()
                 .orElseThrow();
-        assertEquals(lock, sought.soughtIn(lock));
+        assertEquals(lock, sought.sought().only(lock));
     }
 
     @Test

@@ -4,20 +4,26 @@ import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.support.Interruption;
 import dev.minos.cli.internal.support.Terminal;
+import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Progress;
 import dev.minos.scenario.Replay;
 import dev.minos.scenario.RunDirectory;
-import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.ScenarioYaml;
-import dev.minos.scenario.ShrinkRun;
-import dev.minos.scenario.SoughtFailure;
+import dev.minos.scenario.internal.shrink.FailureKind;
+import dev.minos.scenario.internal.shrink.ReplayLine;
+import dev.minos.scenario.internal.shrink.Reproducer;
+import dev.minos.scenario.internal.shrink.Reproduction;
+import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
+import java.io.Writer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -42,7 +48,7 @@ public final class ShrinkCommand implements Callable<Integer> {
             names = "--times",
             paramLabel = "N",
             defaultValue = "3",
-            description = "Number of runs of each candidate before it counts as passing. Default: ${DEFAULT-VALUE}.")
+            description = "Number of replays on fresh clusters that confirm a result. Default: ${DEFAULT-VALUE}.")
     private int times;
 
     @Option(
@@ -51,6 +57,12 @@ public final class ShrinkCommand implements Callable<Integer> {
             defaultValue = "50",
             description = "Maximum number of candidates to try. Default: ${DEFAULT-VALUE}.")
     private int trials;
+
+    @Option(
+            names = "--time",
+            paramLabel = "5m",
+            description = "Time limit, after which the best result so far is printed. Default: none.")
+    private @Nullable String time;
 
     @Option(
             names = "--out",
@@ -63,11 +75,12 @@ public final class ShrinkCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         atLeastOne("--times", times);
         atLeastOne("--trials", trials);
+        Reproducer.Budget budget = new Reproducer.Budget(time(), times, trials);
         Replay recorded = NamedRun.of(run);
         // The trials will be runs/latest, which this one may be now.
         RunDirectory original = new RunDirectory(run.toRealPath());
-        SoughtFailure sought = SoughtFailure.of(original, recorded.scenario());
-        if (sought == null) {
+        List<FailureKind> kinds = FailureKind.shownBy(original.path());
+        if (kinds.isEmpty()) {
             throw new UsageException("The store did not fail in " + run + ", so there is nothing to shrink.");
         }
         SystemChoice system = SystemChoice.ofRun(original);
@@ -77,60 +90,57 @@ public final class ShrinkCommand implements Callable<Integer> {
         }
         PrintWriter terminal = spec.commandLine().getErr();
         int faults = recorded.scenario().plan().steps().size();
-        terminal.println("target   " + sought.text() + (faults > 1 ? ", with fewer than " + faults + " faults" : ""));
+        FailureKind kind = kinds.get(0);
+        terminal.println(
+                "target   " + kind.description() + (faults > 1 ? ", with fewer than " + faults + " faults" : ""));
+        if (!recorded.outcome().equals(Conclusion.VIOLATED.text())) {
+            terminal.println("         this did not fail the run: its scenario expects or allows it");
+        }
         RunDirectory directory = RunDirectory.create(out, "shrink", Instant.now(), recorded.seed());
-        ShrinkRun shrinking = new ShrinkRun(
-                recorded,
-                sought,
-                setup(recorded, system, terminal),
-                directory,
-                new ShrinkRun.Effort(times, trials),
-                terminal::println);
-        try (Interruption interruption = Interruption.of(shrinking::interrupt)) {
-            int code = conclude(shrinking, shrinking.run(), surroundings(original, recorded), terminal);
+        Reproducer.Workplace place =
+                new Reproducer.Workplace(setup(recorded, system, terminal), directory.path(), terminal::println);
+        Reproducer reproducer = Reproducer.of(original.path(), kind, List.of(), place);
+        try (Interruption interruption = Interruption.of(reproducer::interrupt)) {
+            int code = conclude(reproducer.shrink(budget), directory, original, terminal);
             interruption.exitCode(code);
             return code;
         }
     }
 
     private ScenarioRun.Setup setup(Replay recorded, SystemChoice system, PrintWriter terminal) {
+        // A line for each phase of each run would bury the results.
+        boolean isTerminal = Terminal.standardError(terminal).rewritable();
         return new ScenarioRun.Setup(
                 recorded.seed(),
                 "shrink",
                 String.join(" ", spec.commandLine().getParseResult().originalArgs()),
                 system.systems(recorded.seed(), Links.of(recorded)),
-                new Progress.Display(terminal, Terminal.standardError(terminal).rewritable()));
+                new Progress.Display(isTerminal ? terminal : new PrintWriter(Writer.nullWriter()), isTerminal));
     }
 
-    private int conclude(ShrinkRun shrinking, ShrinkRun.Outcome outcome, String surroundings, PrintWriter terminal)
-            throws IOException, InterruptedException {
-        Scenario smallest = outcome.scenario();
-        if (smallest == null) {
-            terminal.println(
-                    "The failure was not reproduced with all faults in " + times + " runs; try a larger --times.");
+    private int conclude(Reproduction result, RunDirectory directory, RunDirectory original, PrintWriter terminal)
+            throws IOException {
+        if (!result.isReproduced()) {
+            terminal.println("The failure was not reproduced: with all its faults the run "
+                    + result.rate().text() + ". Try a larger --times" + (time == null ? "." : " or --time."));
             return ExitCode.UNKNOWN;
         }
-        terminal.println("scenario minos run " + shrinking.write(smallest) + surroundings);
-        if (!outcome.minimal()) {
+        terminal.println("scenario " + ReplayLine.of(result.write(directory.path()), original.path()));
+        terminal.println("rate     " + result.rate().text());
+        if (!result.minimal()) {
             terminal.println("stopped before all smaller candidates were tried; the result may not be minimal.");
-        } else {
-            terminal.println("rerun    " + shrinking.again(smallest));
         }
         terminal.flush();
-        spec.commandLine().getOut().print(ScenarioYaml.text(smallest));
+        spec.commandLine().getOut().print(ScenarioYaml.text(result.scenario()));
         return ExitCode.AS_EXPECTED;
     }
 
-    /** What a scenario does not say of itself: the store, and where it ran. */
-    private static String surroundings(RunDirectory directory, Replay recorded) throws IOException {
-        String store = "";
-        if (Files.exists(directory.system())) {
-            store = " --system " + directory.system();
-        } else if (Files.exists(directory.systemClass())) {
-            store = " --system " + Files.readString(directory.systemClass()).strip();
+    private Duration time() {
+        Duration limit = time == null ? Reproducer.Budget.NO_TIME_LIMIT : YamlMap.parseDuration(time);
+        if (limit == null || limit.isZero() || limit.compareTo(Reproducer.Budget.NO_TIME_LIMIT) > 0) {
+            throw new UsageException("--time is '" + time + "', expected a time such as 30s or 5m.");
         }
-        String hosts = Files.exists(directory.hosts()) ? " --hosts " + directory.hosts() : "";
-        return store + hosts + (recorded.packets() ? " --network namespace" : "");
+        return limit;
     }
 
     private static void atLeastOne(String option, int number) {

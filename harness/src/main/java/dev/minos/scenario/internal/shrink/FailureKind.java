@@ -1,0 +1,155 @@
+package dev.minos.scenario.internal.shrink;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.minos.checker.Anomaly;
+import dev.minos.scenario.Cause;
+import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.Expectation;
+import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.file.RecordedWorkload;
+import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.system.ReadMode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a run failed, without what differs between two occurrences of one bug: nodes, keys, values and times.
+ *
+ * @param key the same for failures of one kind, in any process; one line
+ * @param description one line for the user. It may contain text from a node's log
+ * @param mode the violated read mode or guarantee; null for other failures
+ */
+public record FailureKind(
+        String key, String description, @Nullable String mode) {
+    private static final FailureKind LOST_WRITES = new FailureKind("lost-writes", "acknowledged writes are lost", null);
+
+    private static final List<ReadMode.Role> STRONGEST_FIRST =
+            List.of(ReadMode.Role.STRONGEST, ReadMode.Role.LEADER_LOCAL, ReadMode.Role.OTHER, ReadMode.Role.NODE_LOCAL);
+    private static final Set<String> INVENTED_VALUES = Set.of("unwritten-value", "future-read");
+    private static final Pattern CYCLE = Pattern.compile("(G0|G1c|G2|G-|lost-update).*");
+    /** Faults that leave files other than the node wrote them. */
+    private static final Set<String> DAMAGE = Set.of("flip-bit", "truncate", "tear", "copy-chunk", "lose-file");
+
+    /** The kind by which a run is grouped: the first of {@link #findings}, or null. */
+    public static @Nullable FailureKind of(Path run) throws IOException {
+        return findings(run).stream().findFirst().orElse(null);
+    }
+
+    /**
+     * The bugs that a run shows, the most specific symptom first. Empty if it did not fail, if its verdict is unknown, if
+     * the testbed failed, or if its faults destroyed more than a store promises to tolerate.
+     */
+    public static List<FailureKind> findings(Path run) throws IOException {
+        RunDirectory directory = new RunDirectory(run);
+        RunVerdict verdict = new RecordedRun(run).verdict();
+        return isBeyondTolerance(directory) ? List.of() : forbidden(directory, verdict);
+    }
+
+    /** Everything that a run shows, whatever its faults: first what its scenario forbids, then expects, then allows. */
+    public static List<FailureKind> shownBy(Path run) throws IOException {
+        RunDirectory directory = new RunDirectory(run);
+        RunVerdict verdict = new RecordedRun(run).verdict();
+        List<FailureKind> kinds = new ArrayList<>(forbidden(directory, verdict));
+        if (verdict.conclusion() != Conclusion.FAILED) {
+            kinds.addAll(anomalies(directory, verdict, Set.of(Expectation.VIOLATION)));
+            kinds.addAll(anomalies(directory, verdict, Set.of(Expectation.ANY)));
+        }
+        return kinds;
+    }
+
+    /** Lost writes come first, because they also show as stale reads. */
+    private static List<FailureKind> forbidden(RunDirectory run, RunVerdict verdict) throws IOException {
+        if (verdict.conclusion() != Conclusion.VIOLATED || verdict.cause() == Cause.VIOLATION_NOT_SHOWN) {
+            return List.of();
+        }
+        List<FailureKind> kinds = new ArrayList<>();
+        if (verdict.lostWrites() > 0) {
+            kinds.add(LOST_WRITES);
+        }
+        kinds.addAll(anomalies(run, verdict, Set.of(Expectation.LINEARIZABLE, Expectation.KEPT)));
+        List<String> failures = verdict.recorded().observations().storeFailures();
+        // Releases before 0.3.0 have their observations only as one sentence.
+        kinds.addAll(StoreFailures.kinds(
+                failures.isEmpty() && kinds.isEmpty()
+                        ? List.of(verdict.sentence().split("; "))
+                        : failures,
+                run.nodes()));
+        return kinds;
+    }
+
+    /** The strongest mode comes first, because what violates it also shows in the weaker ones. */
+    private static List<FailureKind> anomalies(RunDirectory run, RunVerdict verdict, Set<Expectation> expected)
+            throws IOException {
+        List<ReadMode> declared = RecordedWorkload.readModes(RunFiles.object(run.run()));
+        return verdict.modes().stream()
+                .filter(mode -> mode.verdict() == ModeResult.Word.VIOLATED && expected.contains(mode.expectation()))
+                .sorted(Comparator.comparing(mode -> ReadMode.named(declared, mode.mode())
+                        .map(read -> STRONGEST_FIRST.indexOf(read.role()))
+                        .orElse(STRONGEST_FIRST.size())))
+                .flatMap(FailureKind::families)
+                .toList();
+    }
+
+    private static Stream<FailureKind> families(ModeResult mode) {
+        Stream<String> names = mode.anomalies().isEmpty()
+                ? Stream.of("nonlinearizable")
+                : mode.anomalies().stream().map(Anomaly::name);
+        return names.map(name -> family(mode, name)).distinct().sorted(Comparator.comparing(FailureKind::key));
+    }
+
+    /** Which pattern a counterexample has depends on the operations around the bug, so related patterns are merged. */
+    private static FailureKind family(ModeResult result, String anomaly) {
+        String mode = result.mode();
+        if (INVENTED_VALUES.contains(anomaly)) {
+            return new FailureKind(
+                    mode + "/invented-value", mode + " reads return a value that had not been written", mode);
+        }
+        if (result.subject().linearizability()) {
+            return new FailureKind(mode + "/order", "linearizability violation in " + mode + " reads", mode);
+        }
+        String family = CYCLE.matcher(anomaly).matches() ? "dependency-cycle" : anomaly;
+        return new FailureKind(mode + "/" + family, "guarantee '" + mode + "' violated: " + family, mode);
+    }
+
+    /**
+     * A quorum survives damage only to a minority of its disks, and never a voter that returns with an old copy of its
+     * own. A wiped member counts until it has rejoined.
+     */
+    private static boolean isBeyondTolerance(RunDirectory run) throws IOException {
+        JsonNode nodes = RunFiles.object(run.run()).path("nodes");
+        int size = nodes.isArray() ? nodes.size() : nodes.asInt();
+        Set<String> damaged = new HashSet<>();
+        Set<String> wiped = new HashSet<>();
+        for (JsonNode entry : RunFiles.lines(run.faults())) {
+            String verb = entry.path("fault").asText().split(" ", 2)[0];
+            String phase = entry.path("phase").asText();
+            List<String> hit = RunFiles.texts(entry.path("nodes"));
+            if (phase.equals("healed") && verb.equals("wipe")) {
+                hit.forEach(wiped::remove);
+            } else if (phase.equals("installed") && (DAMAGE.contains(verb) || verb.equals("wipe"))) {
+                (verb.equals("wipe") ? wiped : damaged).addAll(hit);
+                if (2
+                                * Stream.concat(damaged.stream(), wiped.stream())
+                                        .distinct()
+                                        .count()
+                        >= size) {
+                    return true;
+                }
+            } else if (phase.equals("installed") && verb.equals("restore")) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

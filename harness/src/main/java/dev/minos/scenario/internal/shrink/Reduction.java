@@ -1,0 +1,155 @@
+package dev.minos.scenario.internal.shrink;
+
+import dev.minos.fault.Plan;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/**
+ * Makes a failing candidate smaller: fewer faults, less idle time, shorter faults. Belongs to one thread.
+ *
+ * <p>A failure costs a cluster and a pass does not, so it first works upwards from the smallest candidates, where the
+ * first failure is usually the answer. A run stops at its violation, which makes the last faults the prime suspects.
+ * Then it removes ever smaller blocks, as ddmin does (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing
+ * Input", 2002, section 3), until no single fault can be removed.
+ */
+public final class Reduction {
+    private static final int MOST_SINGLES = 6;
+    private static final Duration SHORT = Duration.ofMillis(500);
+
+    private final Oracle oracle;
+    private final Set<Candidate> passed = new HashSet<>();
+    /** The start, and then each candidate that failed. */
+    private final List<Candidate> chain = new ArrayList<>();
+
+    interface Oracle {
+        boolean fails(Candidate candidate) throws IOException, InterruptedException, Trials.Stopped;
+    }
+
+    /** Runs a plan. */
+    public interface PlanTrial {
+        boolean fails(Plan plan) throws IOException, InterruptedException;
+    }
+
+    Reduction(Candidate start, Oracle oracle) {
+        this.oracle = oracle;
+        chain.add(start);
+    }
+
+    /** The smallest failing plan, for a trial that decides by itself how long a run is and how often it is made. */
+    public static Plan smallest(Plan failing, PlanTrial trial) throws IOException, InterruptedException {
+        Set<Plan> rejected = new HashSet<>();
+        Reduction reduction = new Reduction(new Candidate(failing, Duration.ZERO), candidate -> {
+            boolean fails = !rejected.contains(candidate.plan()) && trial.fails(candidate.plan());
+            if (!fails) {
+                rejected.add(candidate.plan());
+            }
+            return fails;
+        });
+        try {
+            reduction.guess();
+            reduction.remove();
+            reduction.shorten(0);
+        } catch (Trials.Stopped e) {
+            throw new IllegalStateException("only trials on clusters are stopped", e);
+        }
+        return reduction.current().plan();
+    }
+
+    List<Candidate> chain() {
+        return List.copyOf(chain);
+    }
+
+    Candidate current() {
+        return chain.get(chain.size() - 1);
+    }
+
+    /** Tries single faults, the latest first, and then the last two, four and so on. Returns whether one failed. */
+    boolean guess() throws IOException, InterruptedException, Trials.Stopped {
+        Candidate all = current();
+        int size = all.size();
+        for (int i = size - 1; i >= Math.max(0, size - MOST_SINGLES); i--) {
+            int only = i;
+            if (accept(all.keeping(position -> position == only).compact())) {
+                return true;
+            }
+        }
+        for (int count = 2; count < size; count *= 2) {
+            int first = size - count;
+            if (accept(all.keeping(position -> position >= first).compact())) {
+                return true;
+            }
+        }
+        return size > 0 && accept(all.compact());
+    }
+
+    /** Removes faults until none can be removed. Idle time goes with them, unless the failure has proved to need it. */
+    void remove() throws IOException, InterruptedException, Trials.Stopped {
+        boolean needsTime = !current().equals(current().compact());
+        UnaryOperator<Candidate> tidy = needsTime ? UnaryOperator.identity() : Candidate::compact;
+        for (int block = current().size() / 2; block > 1; block /= 2) {
+            removeBlocks(block, tidy);
+        }
+        int before;
+        do {
+            before = current().size();
+            removeBlocks(1, tidy);
+        } while (current().size() < before);
+        if (current().size() > 0 && !accept(current().keeping(position -> false))) {
+            boolean ignored = accept(current().compact());
+        }
+    }
+
+    private void removeBlocks(int block, UnaryOperator<Candidate> tidy)
+            throws IOException, InterruptedException, Trials.Stopped {
+        for (int start = 0; start < current().size(); ) {
+            int from = start;
+            Candidate rest = current().keeping(position -> position < from || position >= from + block);
+            if (rest.size() == 0 || !accept(tidy.apply(rest))) {
+                start += block;
+            }
+        }
+    }
+
+    /**
+     * Halves each fault for as long as that still fails.
+     *
+     * @param margin how many of the last halvings are undone. The shortest fault that failed once is near the limit,
+     *     where a replay rarely fails
+     */
+    void shorten(int margin) throws IOException, InterruptedException, Trials.Stopped {
+        for (int i = 0; i < current().size(); i++) {
+            int before = chain.size();
+            try {
+                halve(i);
+            } finally {
+                chain.subList(Math.max(before, chain.size() - margin), chain.size())
+                        .clear();
+            }
+        }
+    }
+
+    private void halve(int position) throws IOException, InterruptedException, Trials.Stopped {
+        while (true) {
+            Plan.Step step = current().plan().steps().get(position);
+            Duration half = Candidate.rounded(step.hold().dividedBy(2));
+            if (step.hold().compareTo(SHORT) <= 0
+                    || !accept(current().with(position, new Plan.Step(step.at(), half, step.fault())))) {
+                return;
+            }
+        }
+    }
+
+    private boolean accept(Candidate candidate) throws IOException, InterruptedException, Trials.Stopped {
+        if (candidate.equals(current()) || passed.contains(candidate)) {
+            return false;
+        }
+        boolean fails = oracle.fails(candidate);
+        (fails ? chain : passed).add(candidate);
+        return fails;
+    }
+}

@@ -1,0 +1,57 @@
+package dev.minos.scenario.internal.shrink;
+
+import dev.minos.fault.ssh.SshConnection;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.result.RunFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The shell command that runs a scenario file against the system of a recorded run. */
+public final class ReplayLine {
+    private static final String CLASS_PATH = "MINOS_CLASSPATH";
+    private static final Pattern PLAIN = Pattern.compile("[\\w./:@%+,-]+");
+
+    private ReplayLine() {}
+
+    /**
+     * Relative paths stay relative.
+     *
+     * @param run the directory of a run, or any other with its {@code run.json} and its description of the system. The
+     *     command refers to the files in it
+     */
+    public static String of(Path scenarioFile, Path run) throws IOException {
+        return of(scenarioFile, new RunDirectory(run), System.getenv(CLASS_PATH));
+    }
+
+    static String of(Path scenarioFile, RunDirectory run, @Nullable String classPath) throws IOException {
+        List<String> words = new ArrayList<>(List.of("minos", "run", path(scenarioFile)));
+        if (Files.exists(run.system())) {
+            words.addAll(List.of("--system", path(run.system())));
+        } else if (Files.exists(run.systemClass())) {
+            words.addAll(List.of("--system", Files.readString(run.systemClass()).strip()));
+        }
+        if (Files.exists(run.hosts())) {
+            words.addAll(List.of("--hosts", path(run.hosts())));
+        } else if (RunFiles.object(run.run()).path("network").asText().equals("namespace")) {
+            words.addAll(List.of("--network", "namespace"));
+        }
+        String environment = classPath == null || classPath.isEmpty() ? "" : CLASS_PATH + "=" + quoted(classPath) + " ";
+        return environment + words.stream().map(ReplayLine::quoted).collect(Collectors.joining(" "));
+    }
+
+    /** The command would take a leading dash for an option, and a leading at sign for a file of arguments. */
+    private static String path(Path file) {
+        String text = file.toString();
+        return text.startsWith("-") || text.startsWith("@") ? "./" + text : text;
+    }
+
+    private static String quoted(String word) {
+        return PLAIN.matcher(word).matches() ? word : SshConnection.quote(word);
+    }
+}

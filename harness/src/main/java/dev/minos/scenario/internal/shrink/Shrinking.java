@@ -1,0 +1,167 @@
+package dev.minos.scenario.internal.shrink;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Decides which candidates to believe, when a run fails only by chance. Belongs to one thread and is used once.
+ *
+ * <p>The quick reduction believes a single failure on a warm cluster. If its result fails in every replay, that is all.
+ * Otherwise the failure depends on chance, or on the warm cluster. The last candidate that does reproduce is then
+ * reduced again, and a fault is dropped only if the rest fails as often in twice as many replays on fresh clusters:
+ * the runs of one cluster are not independent, since it keeps its leader.
+ */
+final class Shrinking {
+    private final Trials trials;
+    private final int replays;
+    private final int mostCandidates;
+    private final Map<Candidate, Rate> rates = new HashMap<>();
+    /** Those that failed at least once, the smallest last. */
+    private final List<Candidate> failing = new ArrayList<>();
+
+    private int candidates;
+    private boolean isCutShort;
+
+    /** @param minimal whether every smaller candidate was tried */
+    record Result(Candidate candidate, Rate rate, boolean minimal, boolean isReproduced) {}
+
+    Shrinking(Trials trials, int replays, int mostCandidates) {
+        this.trials = trials;
+        this.replays = replays;
+        this.mostCandidates = mostCandidates;
+    }
+
+    /** @param originals forms of the failed run, the preferred one first; the next is tried if one never fails */
+    Result confirm(List<Candidate> originals) throws IOException, InterruptedException {
+        Candidate best = originals.get(0);
+        try {
+            best = reproducing(originals);
+        } catch (Trials.Stopped e) {
+            best = originals.stream()
+                    .filter(one -> rate(one).failed() > 0)
+                    .findFirst()
+                    .orElse(best);
+        }
+        return new Result(best, rate(best), false, rate(best).failed() > 0);
+    }
+
+    Result shrink(List<Candidate> originals) throws IOException, InterruptedException {
+        failing.add(originals.get(0));
+        try {
+            Candidate smallest = quickly(originals.get(0));
+            if (!fails(smallest, replays, replays) && !(replays > 1 && fails(smallest, 2 * replays - 1, 2 * replays))) {
+                smallest = carefully(fallback(originals));
+            }
+            replay(smallest, replays);
+            boolean isReproduced = rate(smallest).failed() > 0;
+            return new Result(smallest, rate(smallest), isReproduced && !isCutShort, isReproduced);
+        } catch (Trials.Stopped e) {
+            Candidate best = bestSoFar();
+            Rate rate = rate(best);
+            return new Result(best, rate, false, rate.replays() == 0 ? !originals.contains(best) : rate.failed() > 0);
+        }
+    }
+
+    private Candidate quickly(Candidate original) throws IOException, InterruptedException, Trials.Stopped {
+        Reduction.Oracle once = candidate -> mayTry() && trials.warm(candidate) == Trials.Outcome.SAME_FAILURE;
+        Reduction reduction = new Reduction(original, once);
+        try {
+            // Removing faults one by one from a plan that does not fail would only cost time.
+            if (reduction.guess() || once.fails(original)) {
+                reduction.remove();
+                reduction.shorten(1);
+            }
+        } finally {
+            failing.clear();
+            failing.addAll(reduction.chain());
+        }
+        return reduction.current();
+    }
+
+    /** The last candidate that always fails; else the smallest if it fails as often as the original; else that. */
+    private Candidate fallback(List<Candidate> originals) throws IOException, InterruptedException, Trials.Stopped {
+        for (int i = failing.size() - 2; i > 0; i--) {
+            if (fails(failing.get(i), replays, replays)) {
+                return failing.get(i);
+            }
+        }
+        Candidate original = reproducing(originals);
+        Candidate smallest = failing.get(failing.size() - 1);
+        failing.add(original);
+        if (rate(original).missed() == 0) {
+            return original;
+        }
+        replay(original, 2 * replays);
+        return fails(smallest, Math.max(1, rate(original).failed()), 2 * replays) ? smallest : original;
+    }
+
+    private Candidate reproducing(List<Candidate> originals) throws IOException, InterruptedException, Trials.Stopped {
+        for (Candidate original : originals) {
+            replay(original, replays);
+            if (rate(original).failed() > 0) {
+                return original;
+            }
+        }
+        return originals.get(0);
+    }
+
+    private Candidate carefully(Candidate start) throws IOException, InterruptedException, Trials.Stopped {
+        failing.add(start);
+        Rate known = rate(start);
+        if (known.failed() == 0) {
+            return start;
+        }
+        int needed = 2 * replays * known.failed() / known.replays();
+        Reduction reduction = new Reduction(
+                start,
+                candidate -> (rates.containsKey(candidate) || mayTry()) && fails(candidate, needed, 2 * replays));
+        try {
+            boolean ignored = reduction.guess();
+            reduction.remove();
+            reduction.shorten(1);
+        } finally {
+            failing.addAll(reduction.chain());
+        }
+        return reduction.current();
+    }
+
+    private boolean mayTry() {
+        isCutShort |= candidates++ >= mostCandidates || trials.isLate();
+        return !isCutShort;
+    }
+
+    /** Whether it fails in so many of so many replays. Makes only as many as decide that, and counts earlier ones. */
+    private boolean fails(Candidate candidate, int needed, int of)
+            throws IOException, InterruptedException, Trials.Stopped {
+        while (rate(candidate).failed() < needed && rate(candidate).missed() <= of - needed) {
+            replay(candidate, rate(candidate).replays() + 1);
+        }
+        return rate(candidate).missed() <= of - needed;
+    }
+
+    private void replay(Candidate candidate, int total) throws IOException, InterruptedException, Trials.Stopped {
+        while (rate(candidate).replays() < total) {
+            rates.put(candidate, rate(candidate).and(trials.fresh(candidate)));
+        }
+    }
+
+    /** The smallest that failed in most of its replays; else in any; else the smallest that no replay has refuted. */
+    private Candidate bestSoFar() {
+        Candidate best = failing.get(0);
+        for (Candidate candidate : failing) {
+            best = merit(rate(candidate)) >= merit(rate(best)) ? candidate : best;
+        }
+        return best;
+    }
+
+    private static int merit(Rate rate) {
+        return rate.failed() > rate.missed() ? 3 : rate.failed() > 0 ? 2 : rate.replays() == 0 ? 1 : 0;
+    }
+
+    private Rate rate(Candidate candidate) {
+        return rates.getOrDefault(candidate, Rate.NONE);
+    }
+}

@@ -1,0 +1,51 @@
+package dev.minos.scenario.internal.shrink;
+
+import dev.minos.scenario.Expectation;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The failure to reproduce.
+ *
+ * @param modes those whose violation it is; empty for another failure
+ */
+public record Sought(Set<String> modes, Criterion criterion) {
+    /** Whether a run shows it. */
+    public interface Criterion {
+        boolean isMetBy(RunResult result) throws IOException;
+    }
+
+    /** A failure of this kind, with or without others beside it. */
+    public static Sought of(FailureKind kind) {
+        String mode = kind.mode();
+        return new Sought(
+                mode == null ? Set.of() : Set.of(mode),
+                result -> FailureKind.shownBy(result.directory()).contains(kind));
+    }
+
+    /**
+     * The scenario that shows only this failure, and so passes once the bug is fixed: it requires no other violation and
+     * no log lines. It stops at the violation, if the workload can be checked while it runs.
+     */
+    public Scenario only(Scenario scenario) {
+        Map<String, Expectation> relaxed = new LinkedHashMap<>(scenario.expectations());
+        relaxed.replaceAll((mode, expected) ->
+                expected == Expectation.VIOLATION && !modes.contains(mode) ? Expectation.ANY : expected);
+        Set<String> reads = new TreeSet<>(modes);
+        reads.removeAll(scenario.workload().kind().promises());
+        return ScenarioBuilder.of(scenario, draft -> {
+            draft.expectations = relaxed;
+            draft.evidence = List.of();
+            if (!modes.isEmpty() && scenario.workload().kind().isOfRegisters()) {
+                draft.stopAt = reads;
+            }
+        });
+    }
+}
