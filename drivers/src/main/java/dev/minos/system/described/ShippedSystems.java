@@ -15,6 +15,7 @@ public final class ShippedSystems {
             "etcd",
             "mariadb",
             "postgres",
+            "postgres-replica",
             "pysyncobj",
             "raftdb",
             "redis",

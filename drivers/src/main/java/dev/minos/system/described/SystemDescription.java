@@ -9,6 +9,7 @@ import dev.minos.system.described.internal.driver.Connector;
 import dev.minos.system.described.internal.driver.Driver;
 import dev.minos.system.described.internal.driver.DriverClient;
 import dev.minos.system.described.internal.driver.Nodes;
+import dev.minos.system.described.internal.driver.Primaries;
 import dev.minos.system.described.internal.driver.StoreAccess;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
 import dev.minos.system.described.internal.http.HttpDriver;
@@ -198,7 +199,7 @@ public final class SystemDescription {
     }
 
     StoreAccess access(Connector connector, UnaryOperator<DriverClient> wrapper) {
-        return new StoreAccess(this, driver, connector, wrapper, new UnexplainedTally());
+        return new StoreAccess(this, driver, connector, wrapper, new UnexplainedTally(), new Primaries());
     }
 
     Driver driver() {

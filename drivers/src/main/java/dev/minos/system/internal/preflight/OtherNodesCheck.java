@@ -26,10 +26,10 @@ record OtherNodesCheck(Session session) {
             for (String mode : session.modes()) {
                 Request request = new Request.Read(key, mode);
                 Duration left = PATIENCE.minusNanos(session.now() - since);
-                Exchange read = session.await(node, request, left, one -> one.returned(value));
+                Exchange read = session.await(node, request, left, one -> one.returned(value) || isRefusal(one, mode));
                 if (isMisread(read, value)) {
                     session.require(() -> misread(session.send(node, request), value));
-                } else if (unseen == null && !read.returned(value)) {
+                } else if (unseen == null && !read.returned(value) && !isRefusal(read, mode)) {
                     unseen = read;
                 }
             }
@@ -44,6 +44,11 @@ record OtherNodesCheck(Session session) {
                     unseen));
         }
         writeAt(others.get(0), write);
+    }
+
+    /** A replica may refuse a mode that only the primary serves, but never the mode that reads replicas. */
+    private boolean isRefusal(Exchange read, String mode) {
+        return read.means("fail") && !read.isTransient() && !session.isNodeLocal(mode);
     }
 
     /** A value that was never written, or a response that is no server error and that no rule explains. */

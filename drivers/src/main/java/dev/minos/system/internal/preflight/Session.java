@@ -77,6 +77,10 @@ final class Session {
         return ReadMode.named(target.modes(), mode).orElseThrow().role() == ReadMode.Role.STRONGEST;
     }
 
+    boolean isNodeLocal(String mode) {
+        return ReadMode.named(target.modes(), mode).orElseThrow().role() == ReadMode.Role.NODE_LOCAL;
+    }
+
     String freshKey() {
         return "preflight-" + keys++;
     }

@@ -4,10 +4,13 @@ import dev.minos.fault.Need;
 import dev.minos.history.Recorder;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadRun;
+import dev.minos.scenario.internal.verdict.LeaderOnlyReads;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Capability;
 import dev.minos.system.Reply;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.ForwardingSystem;
+import dev.minos.system.internal.spi.FromSystemFile;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -125,6 +128,13 @@ public final class ClientContext implements WorkloadRun {
             found = check.get();
         }
         return found;
+    }
+
+    /** See {@link LeaderOnlyReads#rejections}. */
+    public Set<String> rejectionsByDesign(String mode) {
+        return ForwardingSystem.find(system, FromSystemFile.class).isPresent() && !state.isEndless()
+                ? LeaderOnlyReads.rejections(recorder.snapshot(), mode, system.unexplained())
+                : Set.of();
     }
 
     String replicasDiffer(String where) {

@@ -8,8 +8,6 @@ import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
-import dev.minos.system.internal.spi.ForwardingSystem;
-import dev.minos.system.internal.spi.FromSystemFile;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,12 +62,7 @@ final class FinalReads {
     }
 
     private @Nullable String refusedForGood(String mode) throws InterruptedException {
-        boolean isDescribed =
-                ForwardingSystem.find(shift.system(), FromSystemFile.class).isPresent();
-        Set<String> byDesign = isDescribed && !shift.state().isEndless()
-                ? LeaderOnlyReads.rejections(
-                        shift.recorder().snapshot(), mode, shift.system().unexplained())
-                : Set.of();
+        Set<String> byDesign = shift.rejectionsByDesign(mode);
         return shift.settle(() -> refused(mode, byDesign));
     }
 

@@ -9,6 +9,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -17,14 +19,19 @@ public final class LeaderOnlyReads {
     /** So many reads at each node show how it behaves on a healthy cluster. */
     private static final int FIRST_READS = 3;
 
-    /** How a client program of the process driver says that its node does not serve; its own text may follow. */
-    private static final String UNAVAILABLE = "error 11 (temporarily-unavailable)";
+    /**
+     * The part of an error that shows a rejection, whatever text surrounds it: an HTTP status, a client program's code
+     * for a node that does not serve, a SQLSTATE other than a lost connection, or the error of a Redis replica.
+     */
+    private static final Pattern REJECTION = Pattern.compile(
+            "^HTTP \\d+$|^error 11 \\(temporarily-unavailable\\)|(?<=\\()SQLSTATE (?!08)\\w{5}(, code \\d+)?|^READONLY\\b");
 
     private LeaderOnlyReads() {}
 
     /** An error as {@link #rejections} lists it. */
     public static String kindOf(@Nullable String error) {
-        return error != null && error.startsWith(UNAVAILABLE) ? UNAVAILABLE : String.valueOf(error);
+        Matcher rejection = REJECTION.matcher(String.valueOf(error));
+        return rejection.find() ? rejection.group() : String.valueOf(error);
     }
 
     /**
@@ -43,7 +50,7 @@ public final class LeaderOnlyReads {
         }
         Set<String> unknown = unexplained.stream()
                 .filter(one -> one.request().equals(mode + " read"))
-                .map(one -> "HTTP " + one.status())
+                .map(one -> one.status() > 0 ? "HTTP " + one.status() : kindOf(one.example()))
                 .collect(Collectors.toSet());
         Set<String> rejections = new HashSet<>();
         int serving = 0;
@@ -51,11 +58,13 @@ public final class LeaderOnlyReads {
             if (reads.stream().anyMatch(i -> history.outcome(i) == Outcome.OK)) {
                 serving++;
             } else {
-                reads.forEach(i -> rejections.add(kindOf(history.error(i))));
+                reads.stream()
+                        .map(i -> REJECTION.matcher(String.valueOf(history.error(i))))
+                        .filter(Matcher::find)
+                        .forEach(rejection -> rejections.add(rejection.group()));
             }
         }
-        rejections.removeIf(
-                error -> !(error.matches("HTTP \\d+") || error.equals(UNAVAILABLE)) || unknown.contains(error));
+        rejections.removeAll(unknown);
         return serving <= 1 ? rejections : Set.of();
     }
 }

@@ -3,11 +3,14 @@ package dev.minos.scenario.internal.workload;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.WorkloadRun;
+import dev.minos.scenario.internal.client.ClientContext;
+import dev.minos.scenario.internal.verdict.LeaderOnlyReads;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -34,22 +37,30 @@ record FinalPages(
             if (run.workload().role(mode) == ReadMode.Role.NODE_LOCAL) {
                 local.add(mode);
             } else {
-                Stream.ofNullable(run.settle(() -> refused(session, mode))).forEach(wrong::add);
+                Set<String> byDesign =
+                        run instanceof ClientContext context ? context.rejectionsByDesign(mode) : Set.of();
+                Stream.ofNullable(run.settle(() -> refused(session, mode, byDesign)))
+                        .forEach(wrong::add);
             }
         }
-        local.forEach(mode -> refused(session, mode));
+        local.forEach(mode -> refused(session, mode, Set.of()));
         wrong.addAll(run.compareReplicas());
         return wrong;
     }
 
-    /** Reads everything in this mode; why that is not possible, or null. */
-    private @Nullable String refused(ClientSession session, String mode) {
-        for (String node : run.system().members()) {
+    /** Reads everything in this mode; why that is not possible, or null. All nodes but one may reject it by design. */
+    private @Nullable String refused(ClientSession session, String mode, Set<String> byDesign) {
+        List<String> nodes = run.system().members();
+        int rejecting = 0;
+        for (String node : nodes) {
             ClientSession there = session.at(node);
             for (String prefix : prefixes) {
                 Request page = new Request.Page(prefix + ".", null, SetWorkload.LARGEST, mode);
                 Reply reply = there.record(invocation.apply(prefix, mode), () -> there.send(page), result);
                 if (reply.outcome() != Outcome.OK) {
+                    if (byDesign.contains(LeaderOnlyReads.kindOf(reply.error())) && ++rejecting < nodes.size()) {
+                        break;
+                    }
                     return "after all faults were healed, the " + mode + " range scan of " + prefix + " at " + node
                             + " still fails: " + reply.error();
                 }

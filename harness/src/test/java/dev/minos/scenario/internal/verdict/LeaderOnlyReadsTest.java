@@ -28,6 +28,20 @@ final class LeaderOnlyReadsTest {
     }
 
     @Test
+    void aDatabaseRejectsReadsWithASqlStateThatTheFileExplains() throws IOException {
+        String error = "not sent: ERROR: a replica of n0 (SQLSTATE 22012)";
+        assertEquals(Set.of("SQLSTATE 22012"), rejections(List.of(), "ok", error, "refused (SQLSTATE 08001)"));
+        assertEquals("SQLSTATE 22012", LeaderOnlyReads.kindOf("ERROR: a replica of n1 (SQLSTATE 22012)"));
+    }
+
+    @Test
+    void aSqlStateWithoutARuleIsNoDesign() throws IOException {
+        String error = "ERROR: invalid page (SQLSTATE XX001)";
+        UnexplainedResponses unexplained = new UnexplainedResponses("consistent read", -1, 1, error);
+        assertEquals(Set.of(), rejections(List.of(unexplained), "ok", error));
+    }
+
+    @Test
     void oneFollowerThatRejectsReadsIsBroken() throws IOException {
         assertEquals(Set.of(), rejections(List.of(), "ok", "ok", "HTTP 421"));
     }

@@ -44,7 +44,7 @@ public interface DescribedCluster extends SystemUnderTest, Probeable {
 
     @Override
     default SystemClient client(String node, Duration timeout) {
-        return access().client(node, timeout, access().unexplained());
+        return access().client(this, node, timeout, access().unexplained());
     }
 
     @Override

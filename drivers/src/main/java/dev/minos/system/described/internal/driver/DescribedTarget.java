@@ -71,7 +71,7 @@ public record DescribedTarget(StoreAccess store, SystemUnderTest system, Boolean
 
     @Override
     public Exchange send(String node, Request request) {
-        try (DriverClient client = store.client(node, TIMEOUT, new UnexplainedTally())) {
+        try (DriverClient client = store.client(system, node, TIMEOUT, new UnexplainedTally())) {
             return client.exchange(request);
         }
     }

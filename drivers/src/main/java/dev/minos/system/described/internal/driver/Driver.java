@@ -17,6 +17,11 @@ public interface Driver {
     /** What its requests provide, and {@link Capability#LEADER} if its status names the leader. */
     Set<Capability> capabilities();
 
+    /** The requests that go to the node whose status says that it leads. */
+    default Routing routing() {
+        return Routing.NONE;
+    }
+
     /** Whether every node but the first needs {@link Connector#join}. */
     default boolean joins() {
         return false;

@@ -10,13 +10,17 @@ import java.util.List;
 
 /** Reads the name, {@code guarantee} and {@code role} of each read mode. */
 public final class ModeReader {
-    public static final List<String> KEYS = List.of("guarantee", "role");
+    private static final List<String> CLAIMS = List.of("guarantee", "role");
+
+    /** The keys of a mode in every driver. */
+    public static final List<String> KEYS = Fields.concat(CLAIMS, List.of(Routing.KEY));
 
     private ModeReader() {}
 
     /** The modes under {@code read}: by role, strongest first, and within a role in the order of the file. */
     public static List<ReadMode> modes(YamlMap reads) {
-        boolean declares = reads.keys().stream().anyMatch(name -> KEYS.stream().anyMatch(reads.map(name)::has));
+        boolean declares =
+                reads.keys().stream().anyMatch(name -> CLAIMS.stream().anyMatch(reads.map(name)::has));
         List<ReadMode> standard = declares
                 ? ReadMode.STANDARD
                 : ReadMode.ofNames(reads.keys().stream()

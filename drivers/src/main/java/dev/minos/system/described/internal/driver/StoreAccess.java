@@ -1,7 +1,9 @@
 package dev.minos.system.described.internal.driver;
 
+import dev.minos.system.SystemUnderTest;
 import dev.minos.system.described.SystemDescription;
 import java.time.Duration;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -15,8 +17,14 @@ public record StoreAccess(
         Driver driver,
         Connector connector,
         UnaryOperator<DriverClient> wrapper,
-        UnexplainedTally unexplained) {
-    DriverClient client(String node, Duration timeout, UnexplainedTally tally) {
-        return wrapper.apply(connector.client(node, timeout, tally));
+        UnexplainedTally unexplained,
+        Primaries primaries) {
+    DriverClient client(SystemUnderTest system, String node, Duration timeout, UnexplainedTally tally) {
+        Function<String, DriverClient> open = target -> connector.client(target, timeout, tally);
+        if (driver.routing().equals(Routing.NONE)) {
+            return wrapper.apply(open.apply(node));
+        }
+        PrimaryClient.Finder finder = primaries.finder(system::status, system.nodes(), node);
+        return wrapper.apply(new PrimaryClient(driver.routing(), node, timeout, finder, open));
     }
 }

@@ -2,6 +2,7 @@ package dev.minos.system.described.internal.file;
 
 import dev.minos.system.Capability;
 import dev.minos.system.described.internal.driver.Driver;
+import dev.minos.system.described.internal.driver.Routing;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
 import java.util.HashSet;
@@ -31,6 +32,11 @@ public final class CapabilityReader {
         Set<Capability> capabilities = new HashSet<>(driver.capabilities());
         if (file.has("leads")) {
             capabilities.add(Capability.LEADER);
+        }
+        YamlMap routed = driver.routing().declaration();
+        if (routed != null && !capabilities.contains(Capability.LEADER)) {
+            throw routed.mistake(
+                    Routing.KEY, "'at: primary' needs a status that names the leader, or a command 'leads'.");
         }
         if (file.has(KEY)) {
             List<String> names = file.texts(KEY);

@@ -5,6 +5,7 @@ import dev.minos.system.ReadMode;
 import dev.minos.system.described.internal.driver.Connector;
 import dev.minos.system.described.internal.driver.Driver;
 import dev.minos.system.described.internal.driver.Nodes;
+import dev.minos.system.described.internal.driver.Routing;
 import dev.minos.system.described.internal.driver.Template;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.preflight.Preflight;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record HttpDriver(
         HttpApi api,
+        Routing routing,
         @Nullable Step setup,
         @Nullable Step join,
         @Nullable Members members) implements Driver {

@@ -5,6 +5,7 @@ import dev.minos.system.Port;
 import dev.minos.system.described.internal.driver.Driver;
 import dev.minos.system.described.internal.driver.DriverKind;
 import dev.minos.system.described.internal.driver.NodeShape;
+import dev.minos.system.described.internal.driver.Routing;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ public final class HttpKind {
                 OperationReader.requests(file));
         return new HttpDriver(
                 api,
+                Routing.read(file.map("requests").map("read")),
                 RequestReader.step(file, "setup", node),
                 RequestReader.step(file, "join", node),
                 OperationReader.members(file, node));

@@ -32,6 +32,8 @@ record ErrorRules(List<Rule> rules) {
             builtIn("40P01", Meaning.CONFLICT), // deadlock
             builtIn("40002", Meaning.FAIL), // a constraint, checked at commit
             builtIn("23", Meaning.FAIL), // a constraint
+            builtIn("25006", Meaning.FAIL), // a replica refuses a write
+            builtIn("HY000", 1290, "read-only", Meaning.FAIL), // the same in MariaDB and MySQL
             builtIn("40003", Meaning.UNKNOWN),
             builtIn("HY000", 9007, "Write conflict", Meaning.CONFLICT), // TiDB, in the first phase of its commit
             NOT_PREPARED);

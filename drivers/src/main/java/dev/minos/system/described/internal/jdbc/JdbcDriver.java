@@ -6,6 +6,7 @@ import dev.minos.system.ReadMode;
 import dev.minos.system.described.internal.driver.Connector;
 import dev.minos.system.described.internal.driver.Driver;
 import dev.minos.system.described.internal.driver.Nodes;
+import dev.minos.system.described.internal.driver.Routing;
 import dev.minos.system.internal.preflight.Excerpt;
 import dev.minos.system.internal.preflight.Preflight;
 import java.sql.SQLException;
@@ -26,6 +27,7 @@ record JdbcDriver(
         List<Sql> setup,
         JdbcStatus.Queries status,
         List<ReadMode> modes,
+        Routing routing,
         Map<String, Mode> settings,
         @Nullable KeyStatements requests,
         @Nullable TransactionStatements transactions,

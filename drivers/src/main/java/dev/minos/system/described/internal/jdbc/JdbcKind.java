@@ -7,6 +7,7 @@ import dev.minos.system.described.internal.driver.DriverKind;
 import dev.minos.system.described.internal.driver.Fields;
 import dev.minos.system.described.internal.driver.ModeReader;
 import dev.minos.system.described.internal.driver.NodeShape;
+import dev.minos.system.described.internal.driver.Routing;
 import dev.minos.yaml.YamlMap;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,7 @@ public final class JdbcKind {
                 Sql.optional(file, "setup"),
                 JdbcStatus.Queries.read(file),
                 modes(file.map("modes")),
+                Routing.read(file.map("modes")),
                 settings,
                 file.has("requests") ? KeyStatements.read(file) : null,
                 file.has("transactions") ? TransactionStatements.read(file) : null,

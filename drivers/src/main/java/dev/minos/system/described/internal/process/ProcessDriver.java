@@ -8,6 +8,7 @@ import dev.minos.system.Request;
 import dev.minos.system.described.internal.driver.Connector;
 import dev.minos.system.described.internal.driver.Driver;
 import dev.minos.system.described.internal.driver.Nodes;
+import dev.minos.system.described.internal.driver.Routing;
 import dev.minos.system.described.internal.driver.Template;
 import dev.minos.system.described.internal.launch.Placeholders;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ record ProcessDriver(
         Map<String, Template> environment,
         Set<String> supports,
         List<ReadMode> modes,
+        Routing routing,
         String location)
         implements Driver {
 

@@ -7,6 +7,7 @@ import dev.minos.system.described.internal.driver.DriverKind;
 import dev.minos.system.described.internal.driver.Fields;
 import dev.minos.system.described.internal.driver.ModeReader;
 import dev.minos.system.described.internal.driver.NodeShape;
+import dev.minos.system.described.internal.driver.Routing;
 import dev.minos.system.described.internal.driver.Template;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
@@ -37,6 +38,7 @@ public final class ProcessKind {
                 Fields.named(client, "environment", name -> Fields.template(client.map("environment"), name, names)),
                 supports(client),
                 modes(client),
+                client.has("modes") ? Routing.read(client.map("modes")) : Routing.NONE,
                 client.location("command"));
     }
 

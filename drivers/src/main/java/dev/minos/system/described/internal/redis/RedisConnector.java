@@ -4,6 +4,7 @@ import dev.minos.system.NodeStatus;
 import dev.minos.system.described.internal.driver.Connector;
 import dev.minos.system.described.internal.driver.DriverClient;
 import dev.minos.system.described.internal.driver.Nodes;
+import dev.minos.system.described.internal.driver.PrimaryClient;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 
 /** The Redis driver at work on one cluster. */
 final class RedisConnector implements Connector {
@@ -37,7 +39,12 @@ final class RedisConnector implements Connector {
 
     @Override
     public DriverClient client(String node, Duration timeout, UnexplainedTally unexplained) {
-        return new RedisClient(driver, nodes, node, timeout, unexplained);
+        Links links = new Links(driver, nodes);
+        Function<String, DriverClient> open =
+                server -> new RedisClient(driver, links, nodes.keyPrefix(), server, timeout, unexplained);
+        return driver.hasPrimary()
+                ? new PrimaryClient(driver.requests().routing(), node, timeout, new RedisPrimary(links, node), open)
+                : open.apply(node);
     }
 
     @Override

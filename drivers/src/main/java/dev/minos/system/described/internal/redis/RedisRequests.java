@@ -6,13 +6,13 @@ import dev.minos.system.Request;
 import dev.minos.system.Transaction;
 import dev.minos.system.described.internal.driver.Fields;
 import dev.minos.system.described.internal.driver.ModeReader;
+import dev.minos.system.described.internal.driver.Routing;
 import dev.minos.yaml.YamlMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,11 +20,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param modes strongest first
  * @param reads by the name of the mode
- * @param localModes the modes that read at the client's own node instead of the primary
  * @param others by their keys in the file; those of {@code transaction} follow its EXEC
  */
-record RedisRequests(
-        List<ReadMode> modes, Map<String, Commands> reads, Set<String> localModes, Map<String, Commands> others) {
+record RedisRequests(List<ReadMode> modes, Map<String, Commands> reads, Routing routing, Map<String, Commands> others) {
     static final List<String> KEYS =
             List.of("read", "write", "delete", "cas", "create", "range", "acquire", "release", "transaction");
 
@@ -49,7 +47,6 @@ record RedisRequests(
     RedisRequests {
         modes = List.copyOf(modes);
         reads = Map.copyOf(reads);
-        localModes = Set.copyOf(localModes);
         others = Map.copyOf(others);
     }
 
@@ -60,23 +57,12 @@ record RedisRequests(
             throw yaml.mistake("read", "'read' needs at least one read mode, with its 'commands' under it.");
         }
         Map<String, Commands> reads = new HashMap<>();
-        Set<String> localModes = new HashSet<>();
         for (String name : modes.keys()) {
-            YamlMap mode = modes.map(name).allowing(Fields.concat(List.of(COMMANDS, "at"), ModeReader.KEYS));
+            YamlMap mode = modes.map(name).allowing(Fields.concat(List.of(COMMANDS), ModeReader.KEYS));
             reads.put(name, commands(mode, List.of("key")));
-            if (Fields.word(mode, "at", new String[] {"primary", "node"}, Function.identity(), "primary")
-                    .equals("node")) {
-                localModes.add(name);
-            }
         }
-        List<ReadMode> readModes = ModeReader.modes(modes);
-        for (ReadMode mode : readModes) {
-            if (mode.role() == ReadMode.Role.NODE_LOCAL
-                    && !modes.map(mode.name()).has("at")) {
-                localModes.add(mode.name());
-            }
-        }
-        RedisRequests requests = new RedisRequests(readModes, reads, localModes, others(yaml));
+        RedisRequests requests =
+                new RedisRequests(ModeReader.modes(modes), reads, Routing.primaryByDefault(modes), others(yaml));
         if (yaml.has("acquire") && requests.create() == null) {
             throw yaml.mistake("acquire", "Locks also need the request 'create', such as 'SET {key} {value} NX'.");
         }
@@ -165,9 +151,5 @@ record RedisRequests(
     Commands create() {
         Commands cas = others.get("cas");
         return others.getOrDefault("create", cas == null || cas.uses("expected") ? null : cas);
-    }
-
-    boolean isLocal(Request request) {
-        return !request.changes() && request.mode() != null && localModes.contains(request.mode());
     }
 }

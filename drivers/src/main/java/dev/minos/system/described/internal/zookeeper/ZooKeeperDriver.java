@@ -5,6 +5,7 @@ import dev.minos.system.ReadMode;
 import dev.minos.system.described.internal.driver.Connector;
 import dev.minos.system.described.internal.driver.Driver;
 import dev.minos.system.described.internal.driver.Nodes;
+import dev.minos.system.described.internal.driver.Routing;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.Set;
  */
 record ZooKeeperDriver(
         List<ReadMode> modes,
+        Routing routing,
         Map<String, Barrier> barriers,
         String parent,
         Map<String, String> auth,

@@ -6,6 +6,7 @@ import dev.minos.system.described.internal.driver.DriverKind;
 import dev.minos.system.described.internal.driver.Fields;
 import dev.minos.system.described.internal.driver.ModeReader;
 import dev.minos.system.described.internal.driver.NodeShape;
+import dev.minos.system.described.internal.driver.Routing;
 import dev.minos.system.described.internal.zookeeper.ZooKeeperDriver.Barrier;
 import dev.minos.system.internal.preflight.Exchange;
 import dev.minos.yaml.YamlMap;
@@ -40,6 +41,7 @@ public final class ZooKeeperKind {
                 mode -> Fields.word(modes.map(mode).allowing(keys), "before", Barrier.values(), Barrier::text, null));
         return new ZooKeeperDriver(
                 ModeReader.modes(modes),
+                Routing.read(modes),
                 barriers,
                 parent(file),
                 Fields.named(file, "auth", scheme -> file.map("auth").text(scheme)),

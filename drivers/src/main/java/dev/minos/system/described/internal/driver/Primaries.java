@@ -1,0 +1,142 @@
+package dev.minos.system.described.internal.driver;
+
+import dev.minos.system.NodeStatus;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the primary of one cluster from the statuses of its nodes, whatever the driver. All clients share each status,
+ * which may cost a process, and it is asked on a thread of its own, so that a paused node delays only those who need it.
+ * Thread-safe.
+ */
+public final class Primaries {
+    private final Map<String, Query> latest = new HashMap<>();
+
+    /** Asks a node, within a few seconds. */
+    interface Source {
+        NodeStatus status(String node) throws IOException;
+    }
+
+    /** @param status null if the node did not respond */
+    private record Answer(@Nullable NodeStatus status, long nanos) {}
+
+    private record Query(long startedNanos, CompletableFuture<Answer> answer) {}
+
+    /** Prefers the client's own node, then the primary that this names, then the first other node that says it leads. */
+    PrimaryClient.Finder finder(Source source, List<String> nodes, String home) {
+        return new Search(source, nodes, home);
+    }
+
+    /** At most one query of a node is under way. */
+    private synchronized Query query(Source source, String node, long notBeforeNanos) {
+        Query query = latest.get(node);
+        if (query != null) {
+            Answer answer = query.answer.getNow(null);
+            if (answer == null
+                    || (query.startedNanos - notBeforeNanos >= 0
+                            && System.nanoTime() - answer.nanos < PrimaryClient.MAX_AGE_NANOS)) {
+                return query;
+            }
+        }
+        Query next = new Query(System.nanoTime(), new CompletableFuture<>());
+        latest.put(node, next);
+        Thread thread = new Thread(() -> ask(source, node, next.answer), "minos-primary-" + node);
+        thread.setDaemon(true);
+        thread.start();
+        return next;
+    }
+
+    private static void ask(Source source, String node, CompletableFuture<Answer> answer) {
+        try {
+            answer.complete(new Answer(source.status(node), System.nanoTime()));
+        } catch (IOException unreachable) {
+            // Another node may be the primary.
+        } finally {
+            answer.complete(new Answer(null, System.nanoTime()));
+        }
+    }
+
+    private final class Search implements PrimaryClient.Finder {
+        private final Source source;
+        private final List<String> nodes;
+        private final String home;
+        /** A node that led before this client connected, or before its last failure, may be a replica by now. */
+        private long notBeforeNanos = System.nanoTime();
+
+        Search(Source source, List<String> nodes, String home) {
+            this.source = source;
+            this.nodes = nodes;
+            this.home = home;
+        }
+
+        @Override
+        public String primary(long deadlineNanos) throws IOException {
+            NodeStatus own = status(home, deadlineNanos);
+            if (own != null && own.leads()) {
+                return home;
+            }
+            String named = own == null ? null : own.leader();
+            if (named != null && nodes.contains(named)) {
+                NodeStatus its = status(named, deadlineNanos);
+                if (its != null && its.leads()) {
+                    return named;
+                }
+            }
+            return anyOther(deadlineNanos);
+        }
+
+        private String anyOther(long deadlineNanos) throws IOException {
+            List<CompletableFuture<Answer>> pending = new ArrayList<>();
+            nodes.stream()
+                    .filter(node -> !node.equals(home))
+                    .forEach(node -> pending.add(query(source, node, notBeforeNanos).answer));
+            while (!pending.isEmpty()) {
+                await(CompletableFuture.anyOf(pending.toArray(CompletableFuture<?>[]::new)), deadlineNanos);
+                List<CompletableFuture<Answer>> done =
+                        pending.stream().filter(CompletableFuture::isDone).toList();
+                NodeStatus leader = done.stream()
+                        .map(answer -> answer.join().status)
+                        .filter(Objects::nonNull)
+                        .filter(NodeStatus::leads)
+                        .max(Comparator.comparingLong(NodeStatus::term))
+                        .orElse(null);
+                if (leader != null) {
+                    return leader.node();
+                }
+                pending.removeAll(done);
+            }
+            throw new IOException("no primary: no node says that it is the leader");
+        }
+
+        private @Nullable NodeStatus status(String node, long deadlineNanos) throws IOException {
+            return await(query(source, node, notBeforeNanos).answer, deadlineNanos).status;
+        }
+
+        @Override
+        public void forget() {
+            notBeforeNanos = System.nanoTime();
+        }
+    }
+
+    private static <T> T await(CompletableFuture<T> future, long deadlineNanos) throws IOException {
+        try {
+            return future.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException | ExecutionException e) {
+            throw new IOException("no primary was found within the timeout", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        }
+    }
+}

@@ -1,0 +1,69 @@
+# yaml-language-server: $schema=system.schema.json
+# Tested with PostgreSQL 15 from Debian (apt install postgresql). Nothing promotes the replica.
+#   ./minos run --system postgres-replica healthy
+name: postgres-replica
+description: PostgreSQL with one asynchronous streaming replica; reads go to the primary or to the client's own node.
+driver: jdbc
+nodes: 2
+program: postgres
+path: ['/usr/lib/postgresql/*/bin', '/usr/pgsql-*/bin']
+user: postgres
+
+files:
+  # Nobody needs a password, so only roles that are not superusers may connect.
+  hba.conf: |
+    host postgres minos all trust
+    host replication standby all trust
+  primary.sh: |
+    set -e
+    initdb -D "$1" --username=postgres --auth=reject --no-locale --encoding=UTF8 --wal-segsize=1 --no-sync
+    postgres --single -D "$1" -c exit_on_error=on postgres <<SQL
+    CREATE ROLE minos LOGIN
+    CREATE SCHEMA AUTHORIZATION minos
+    CREATE ROLE standby LOGIN REPLICATION
+    UPDATE pg_database SET datistemplate = false
+    DROP DATABASE template0
+    DROP DATABASE template1
+    SQL
+  # The replica reaches the primary through their link, so network faults affect replication.
+  replica.sh: |
+    chmod 700 "$1"
+    for attempt in $(seq 100); do
+      pg_basebackup --pgdata="$1" --host={first-host} --port={first-peer-sql-port} --username=standby \
+        --write-recovery-conf --checkpoint=fast --no-sync && exit
+      sleep 0.2
+    done
+    exit 1
+init: [sh, -c, 'if [ {number} = 1 ]; then sh primary.sh "$0"; else sh replica.sh "$0"; fi', '{data}']
+command:
+  - postgres
+  - -D
+  - '{data}'
+  - --hba_file={home}/hba.conf
+  - --listen_addresses={host}
+  - --port={sql-port}
+  - --unix_socket_directories=
+  - --max_connections=200
+  - --dynamic_shared_memory_type=mmap
+  - --log_min_messages=log
+  # A replica that was cut off or down finds the log that it missed, and asks for it soon.
+  - --wal_keep_size=1GB
+  - --wal_retrieve_retry_interval=200ms
+
+url: jdbc:postgresql://{sql}/postgres
+properties: {user: minos, sslmode: disable}
+status: {leads: SELECT NOT pg_is_in_recovery()}
+setup: CREATE TABLE IF NOT EXISTS minos (k text PRIMARY KEY, v text NOT NULL)
+
+modes:
+  primary: {at: primary, isolation: read-committed, guarantee: linearizable}
+  replica: {isolation: read-committed, guarantee: none, role: node-local}
+
+requests:
+  read: SELECT v FROM minos WHERE k = {key}
+  write: INSERT INTO minos VALUES ({key}, {value}) ON CONFLICT (k) DO UPDATE SET v = excluded.v
+  cas: UPDATE minos SET v = {value} WHERE k = {key} AND v = {expected}
+  delete: DELETE FROM minos WHERE k = {key}
+
+log:
+  crash: ['\bPANIC: ', 'was terminated by signal (6|7|11)\b']
