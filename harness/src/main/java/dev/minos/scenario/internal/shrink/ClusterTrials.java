@@ -8,11 +8,10 @@ import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.reuse.WarmCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -26,12 +25,13 @@ final class ClusterTrials implements Trials, AutoCloseable {
     /** So many runs in a row that the testbed cannot make are no accident. */
     private static final int MOST_ERRORS = 3;
 
+    private static final String TRIAL = "trial";
+
     private final Function<Candidate, Scenario> scenarios;
     private final Sought sought;
     private final Reproducer.Workplace place;
     private final BooleanSupplier isLate;
-    /** A warm cluster lives in the directory of its first run, so they are removed only when it has stopped. */
-    private final List<Path> spent = new ArrayList<>();
+    private final WarmCluster cluster;
 
     private int runs;
     private int errors;
@@ -48,10 +48,12 @@ final class ClusterTrials implements Trials, AutoCloseable {
         this.sought = sought;
         this.place = place;
         this.isLate = isLate;
+        this.cluster = new WarmCluster(place.setup(), place.directory());
     }
 
     void stop() {
         stopped = true;
+        cluster.interrupt();
         Runnable running = interruption;
         if (running != null) {
             running.run();
@@ -65,11 +67,17 @@ final class ClusterTrials implements Trials, AutoCloseable {
 
     @Override
     public Outcome warm(Candidate candidate) throws IOException, InterruptedException, Stopped {
-        return run("trial", candidate);
+        Outcome outcome = run(TRIAL, candidate);
+        if (outcome != Outcome.NO_FAILURE) {
+            // A violation that the scenario expects leaves the cluster running.
+            cluster.discard();
+        }
+        return outcome;
     }
 
     @Override
     public Outcome fresh(Candidate candidate) throws IOException, InterruptedException, Stopped {
+        cluster.discard();
         return run("replay", candidate);
     }
 
@@ -78,9 +86,11 @@ final class ClusterTrials implements Trials, AutoCloseable {
         while (!stopped) {
             Path directory = newDirectory(what);
             try {
-                Outcome outcome = outcome(perform(scenarios.apply(candidate), directory));
-                if (outcome == Outcome.NO_FAILURE || !what.equals("replay")) {
-                    spent.add(directory);
+                Scenario scenario = scenarios.apply(candidate);
+                boolean isTrial = what.equals(TRIAL);
+                Outcome outcome = outcome(isTrial ? cluster.run(scenario, directory) : perform(scenario, directory));
+                if (outcome == Outcome.NO_FAILURE || isTrial) {
+                    Trees.remove(directory);
                 }
                 if (stopped && outcome != Outcome.SAME_FAILURE) {
                     break;
@@ -157,8 +167,6 @@ final class ClusterTrials implements Trials, AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        for (Path directory : spent) {
-            Trees.remove(directory);
-        }
+        cluster.close();
     }
 }

@@ -1,0 +1,128 @@
+package dev.minos.scenario.internal.shrink;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.fault.Plan;
+import dev.minos.scenario.RunDirectory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class ShrinkingTest {
+    /** Three nodes, of which each new cluster elects one at random. */
+    private static final class Clusters implements Trials {
+        private final Random random;
+        private final BiPredicate<Candidate, Integer> fails;
+        private int leader;
+
+        Clusters(long seed, BiPredicate<Candidate, Integer> fails) {
+            this.random = new Random(seed);
+            this.fails = fails;
+        }
+
+        @Override
+        public Outcome warm(Candidate candidate) {
+            if (fails.test(candidate, leader)) {
+                leader = random.nextInt(3);
+                return Outcome.SAME_FAILURE;
+            }
+            return Outcome.NO_FAILURE;
+        }
+
+        @Override
+        public Outcome fresh(Candidate candidate) {
+            leader = random.nextInt(3);
+            return warm(candidate);
+        }
+
+        @Override
+        public boolean isLate() {
+            return false;
+        }
+    }
+
+    /** The table says of every subset whether it fails, and need not be monotone. */
+    @Property(tries = 300)
+    void theResultFailsAndNoFaultOfItCanBeDropped(@ForAll @IntRange(min = 1, max = 8) int size, @ForAll long seed)
+            throws Exception {
+        Random random = new Random(seed);
+        boolean[] table = new boolean[1 << size];
+        for (int subset = 0; subset < table.length; subset++) {
+            table[subset] = subset == table.length - 1 || random.nextInt(4) == 0;
+        }
+        int left = subset(shrink(size, new Clusters(1, (candidate, leader) -> table[subset(candidate)]))
+                .candidate());
+        assertTrue(table[left]);
+        for (int bit = 1; bit <= left; bit *= 2) {
+            assertFalse((left & bit) != 0 && table[left & ~bit]);
+        }
+    }
+
+    @Test
+    void faultsThatCoverEveryPossibleLeaderAreUsuallyKept() throws Exception {
+        int reliable = 0;
+        for (int seed = 0; seed < 200; seed++) {
+            Clusters clusters = new Clusters(seed, (candidate, leader) -> (subset(candidate) >> leader & 1) == 1);
+            reliable += Integer.bitCount(subset(shrink(5, clusters).candidate()) & 7) >= 2 ? 1 : 0;
+        }
+        assertTrue(reliable >= 180, reliable + " of 200");
+    }
+
+    @Test
+    void whatNeverFailsAgainIsTheOriginal() throws Exception {
+        Shrinking.Result result = shrink(3, new Clusters(1, (candidate, leader) -> false));
+        assertEquals(
+                new Shrinking.Result(isolations(3), new Rate(0, 0, result.rate().replays()), false, false), result);
+    }
+
+    @Test
+    void aCrashIsKnownByItsMaskedLineAndHidesItsConsequences() {
+        List<FailureKind> kinds = kinds(
+                "the cluster did not recover within 30 s after all faults were healed: n1 is down",
+                "the log of n1 reports a crash, line 7: 12:00:01 panic: index 17 is missing (and 2 more such lines)");
+        assertEquals(kinds("the log of n3 reports a crash, line 90: 13:14:15 panic: index 4 is missing"), kinds);
+        assertNotEquals(kinds("the log of n1 reports a crash, line 7: 12:00:01 panic: bad checksum"), kinds);
+    }
+
+    @Test
+    void theCommandQuotesWhatTheShellWouldInterpret(@TempDir Path directory) throws Exception {
+        RunDirectory run = new RunDirectory(directory);
+        Files.writeString(run.systemClass(), "a.B$C\n");
+        assertEquals(
+                "MINOS_CLASSPATH='lib/*' minos run 'my runs/a.yaml' --system 'a.B$C'",
+                ReplayLine.of(Path.of("my runs/a.yaml"), run, "lib/*"));
+    }
+
+    private static List<FailureKind> kinds(String... sentences) {
+        return StoreFailures.kinds(List.of(sentences), Path.of("nodes"));
+    }
+
+    private static Shrinking.Result shrink(int size, Trials trials) throws Exception {
+        return new Shrinking(trials, 3, 1000).shrink(List.of(isolations(size)));
+    }
+
+    private static Candidate isolations(int size) {
+        List<String> lines = IntStream.range(0, size)
+                .mapToObj(node -> (node + 1) + "s +500ms isolate n" + node)
+                .toList();
+        return new Candidate(Plan.parse(lines), Duration.ofSeconds(1));
+    }
+
+    private static int subset(Candidate candidate) {
+        return candidate.plan().steps().stream()
+                .mapToInt(step -> 1 << Integer.parseInt(step.fault().line().replace("isolate n", "")))
+                .sum();
+    }
+}
