@@ -54,6 +54,10 @@ final class ArchitectureTest {
             // Nodes that a system file starts.
             "fault.internal.process.ProcessGroup",
             "fault.internal.support.Directories",
+            // Nodes in containers, whose links are filtered as those of hosts are.
+            "system.internal.compose",
+            "fault.ssh.internal.Shell",
+            "fault.ssh.internal.Shaper",
             // Readers of formats.
             "kv.client.internal.sse.EventParser",
             "kv.internal.pem",

@@ -118,6 +118,14 @@ public interface Network extends AutoCloseable {
     /** The active rules. */
     Collection<Rule> rules();
 
+    /**
+     * Whether a link exists only while both of its nodes run, as between containers. Measurements then leave out the
+     * other links, and a rule applies to them from the node's next start.
+     */
+    default boolean losesLinks() {
+        return false;
+    }
+
     /** Sends something over each link, end to end, and waits until it arrives or {@code patience} has passed. */
     Map<Link, Probe> probe(Set<Link> links, Duration patience) throws IOException;
 

@@ -84,6 +84,11 @@ public record RunDirectory(Path path) {
         return path.resolve("hosts.yaml");
     }
 
+    /** The options that named the run's Compose project, one on each line. */
+    public Path compose() {
+        return path.resolve("compose.txt");
+    }
+
     public Path verdict() {
         return path.resolve("verdict.json");
     }

@@ -9,6 +9,7 @@ import dev.minos.fault.ssh.internal.Firewall;
 import dev.minos.fault.ssh.internal.HostProbes;
 import dev.minos.fault.ssh.internal.Shaper;
 import dev.minos.fault.ssh.internal.Shaping;
+import dev.minos.fault.ssh.internal.Shell;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -36,8 +37,9 @@ import org.jspecify.annotations.Nullable;
  * the cut has lasted; {@code sysctl net.ipv4.tcp_rto_max_ms=1000} on the hosts (Linux 6.15) shortens that.
  */
 public final class RemoteNetwork implements Network {
-    private final Map<String, SshConnection> hosts;
+    private final Map<String, Shell> hosts;
     private final int port;
+    private final String name = "minos" + UUID.randomUUID().toString().substring(0, 8);
     private final Map<String, Firewall> firewalls = new LinkedHashMap<>();
     private final Map<String, Shaper> shapers = new LinkedHashMap<>();
     private final Rules rules = new Rules((link, troubles) -> treat(link, troubles));
@@ -45,7 +47,7 @@ public final class RemoteNetwork implements Network {
     /** Whose host did not answer: it may have done what it was told. */
     private final Set<Link> doubtful = ConcurrentHashMap.newKeySet();
 
-    private RemoteNetwork(Map<String, SshConnection> hosts, int port) {
+    private RemoteNetwork(Map<String, ? extends Shell> hosts, int port) {
         this.hosts = new LinkedHashMap<>(hosts);
         this.port = port;
     }
@@ -57,19 +59,50 @@ public final class RemoteNetwork implements Network {
      * @param port where every node listens for its peers
      */
     public static RemoteNetwork open(Map<String, SshConnection> hosts, int port) throws IOException {
+        Map<String, Shell> shells = new LinkedHashMap<>();
+        hosts.forEach((node, ssh) -> shells.put(node, Shell.of(ssh)));
+        return over(shells, port);
+    }
+
+    /** Not API. The same wherever shells run; one that is down now joins with {@link #restore}. */
+    public static RemoteNetwork over(Map<String, ? extends Shell> hosts, int port) throws IOException {
         RemoteNetwork network = new RemoteNetwork(hosts, port);
-        String name = "minos" + UUID.randomUUID().toString().substring(0, 8);
-        List<InetAddress> all =
-                network.hosts.values().stream().map(ssh -> ssh.host().address()).toList();
-        for (Map.Entry<String, SshConnection> entry : network.hosts.entrySet()) {
-            SshConnection ssh = entry.getValue();
-            Firewall firewall = Firewall.of(ssh, name, all);
-            ssh.atEnd(firewall.remove());
-            String ignored = ssh.run(firewall.install(all));
-            network.firewalls.put(entry.getKey(), firewall);
-            network.shapers.put(entry.getKey(), Shaper.of(ssh, all));
+        for (String node : hosts.keySet()) {
+            if (network.host(node).isUp()) {
+                network.install(node);
+            }
         }
         return network;
+    }
+
+    private void install(String node) throws IOException {
+        List<InetAddress> all = hosts.values().stream().map(Shell::address).toList();
+        Shell shell = host(node);
+        if (!firewalls.containsKey(node)) {
+            Firewall firewall = Firewall.of(shell, name, all);
+            shell.atEnd(firewall.remove());
+            firewalls.put(node, firewall);
+            shapers.put(node, Shaper.of(shell, all));
+        }
+        String ignored = shell.run(firewall(node).install(all));
+    }
+
+    /** Not API. A node has a new, empty network: installs the chains again, and the rules in force. */
+    public synchronized void restore(String node) throws IOException {
+        install(node);
+        at(shapers, node).forget();
+        filterings.keySet().removeIf(link -> link.to().equals(node));
+        for (String other : hosts.keySet()) {
+            if (!other.equals(node)) {
+                Link link = new Link(node, other);
+                treat(
+                        link,
+                        rules.inForce().stream()
+                                .filter(rule -> rule.links().contains(link))
+                                .map(Rule::trouble)
+                                .toList());
+            }
+        }
     }
 
     private static <T> T at(Map<String, T> byNode, String node) {
@@ -80,7 +113,7 @@ public final class RemoteNetwork implements Network {
         return found;
     }
 
-    private SshConnection host(String node) {
+    private Shell host(String node) {
         return at(hosts, node);
     }
 
@@ -95,7 +128,7 @@ public final class RemoteNetwork implements Network {
 
     @Override
     public InetSocketAddress address(String from, String to) {
-        return new InetSocketAddress(host(to).host().address(), port);
+        return new InetSocketAddress(host(to).address(), port);
     }
 
     @Override
@@ -135,7 +168,9 @@ public final class RemoteNetwork implements Network {
     }
 
     private void treat(Link link, List<Trouble> troubles) throws IOException {
-        at(shapers, link.from()).shape(number(link.to()), Shaping.of(troubles));
+        if (host(link.from()).isUp()) {
+            at(shapers, link.from()).shape(number(link.to()), Shaping.of(troubles));
+        }
         filter(link);
         filter(link.reversed());
     }
@@ -148,10 +183,10 @@ public final class RemoteNetwork implements Network {
                                 && rule.links().contains(link.reversed())))
                 .map(Rule::trouble)
                 .toList());
-        if (wanted.equals(filtering(link)) && !doubtful.contains(link)) {
+        if (!host(link.to()).isUp() || (wanted.equals(filtering(link)) && !doubtful.contains(link))) {
             return;
         }
-        SshConnection receiver = host(link.to());
+        Shell receiver = host(link.to());
         doubtful.add(link);
         String ignored = receiver.run(firewall(link.to()).treat(number(link.from()), wanted));
         doubtful.remove(link);
@@ -159,7 +194,7 @@ public final class RemoteNetwork implements Network {
         if (wanted.kind() == Filtering.Kind.RESET) {
             // Connections that are idle would live until somebody says something; not every kernel can end them.
             SshConnection.Output unused = receiver.execute(
-                    "ss -K -t dst " + host(link.from()).host().address().getHostAddress());
+                    "ss -K -t dst " + host(link.from()).address().getHostAddress());
         }
     }
 

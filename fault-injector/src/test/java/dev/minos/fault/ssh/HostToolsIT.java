@@ -12,6 +12,7 @@ import dev.minos.fault.Tools;
 import dev.minos.fault.Trouble;
 import dev.minos.fault.internal.clock.ClockReader;
 import dev.minos.fault.ssh.internal.Shaper;
+import dev.minos.fault.ssh.internal.Shell;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -163,7 +164,7 @@ class HostToolsIT {
     @Test
     void duplicateIsUnavailableWhereTheKernelRefusesToMixNetems() throws IOException {
         hosts.fake("tc", STRICT_TC);
-        Shaper shaper = Shaper.of(ssh, cluster(3));
+        Shaper shaper = Shaper.of(Shell.of(ssh), cluster(3));
 
         String reason = shaper.obstacle(DUPLICATE);
         assertNotNull(reason);
@@ -176,17 +177,17 @@ class HostToolsIT {
     @Test
     void duplicateIsAvailableWithOnePeerOrAKernelThatMixes() throws IOException {
         hosts.fake("tc", STRICT_TC);
-        assertNull(Shaper.of(ssh, cluster(2)).obstacle(DUPLICATE));
+        assertNull(Shaper.of(Shell.of(ssh), cluster(2)).obstacle(DUPLICATE));
 
         hosts.fake("tc", "exit 0\n");
-        assertNull(Shaper.of(ssh, cluster(3)).obstacle(DUPLICATE));
+        assertNull(Shaper.of(Shell.of(ssh), cluster(3)).obstacle(DUPLICATE));
     }
 
     @Test
     void aKernelWithoutNetemIsNotBlamedForMixing() throws IOException {
         hosts.fake("tc", "case \"$*\" in *netem*) exit 2 ;; esac\n");
 
-        String reason = Shaper.of(ssh, cluster(3)).obstacle(DUPLICATE);
+        String reason = Shaper.of(Shell.of(ssh), cluster(3)).obstacle(DUPLICATE);
         assertTrue(String.valueOf(reason).contains("modprobe sch_netem"), reason);
     }
 

@@ -68,8 +68,11 @@ public final class FlakyEffect extends LinkEffect {
                 + open.plus(closed).multipliedBy(4).plusSeconds(20).toNanos();
         boolean proven = false;
         while (!proven && System.nanoTime() - deadline < 0 && failure == null) {
-            network.probe(rule.links(), open.dividedBy(2))
-                    .forEach((link, probe) -> tally(tallies, link).count(probe));
+            Map<Link, Network.Probe> probes = network.probe(rule.links(), open.dividedBy(2));
+            probes.forEach((link, probe) -> tally(tallies, link).count(probe));
+            if (network.losesLinks()) {
+                tallies.keySet().retainAll(probes.keySet());
+            }
             proven = tallies.entrySet().stream()
                     .allMatch(entry -> entry.getValue().isFlaky(isCutByAnother(entry.getKey())));
         }

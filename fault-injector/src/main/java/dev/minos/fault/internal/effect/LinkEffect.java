@@ -70,6 +70,10 @@ public class LinkEffect extends RuleEffect {
         SortedMap<String, String> facts = new TreeMap<>();
         for (Map.Entry<Link, Expected> entry : expected.entrySet()) {
             Network.Probe probe = probes.get(entry.getKey());
+            if (probe == null && network.losesLinks()) {
+                facts.put(entry.getKey().toString(), ABSENT);
+                continue;
+            }
             if (probe == null) {
                 throw new IOException("link " + entry.getKey() + " has not been probed");
             }

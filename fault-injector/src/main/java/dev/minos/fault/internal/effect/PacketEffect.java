@@ -63,6 +63,10 @@ public final class PacketEffect extends RuleEffect {
         boolean proven = true;
         SortedMap<String, String> facts = new TreeMap<>();
         for (Link link : rule.links()) {
+            if (!samples.containsKey(link) && network.losesLinks()) {
+                facts.put(link.toString(), ABSENT);
+                continue;
+            }
             Network.Sample sample = Objects.requireNonNull(samples.get(link), "no link was sampled");
             boolean cut = isCutByAnother(link);
             proven &= cut || look.isGood(sample);

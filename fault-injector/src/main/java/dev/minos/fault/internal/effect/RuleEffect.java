@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 
 /** An effect on some links. Unless a subclass does otherwise, it imposes one rule and lifts it again. */
 abstract class RuleEffect implements Effect {
+    static final String ABSENT = "not probed: a node of the link is down";
+
     final Network network;
     final Network.Rule rule;
 

@@ -1,7 +1,6 @@
 package dev.minos.fault.ssh.internal;
 
 import dev.minos.fault.Trouble;
-import dev.minos.fault.ssh.SshConnection;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -47,7 +46,7 @@ public interface Firewall {
     String remove();
 
     /** Finds out what the host has. */
-    static Firewall of(SshConnection ssh, String name, List<InetAddress> peers) throws IOException {
+    static Firewall of(Shell ssh, String name, List<InetAddress> peers) throws IOException {
         if (ssh.execute("nft list tables").code() == 0) {
             return new Nft(name);
         }
@@ -56,8 +55,7 @@ public interface Firewall {
         if (legacy && peers.stream().noneMatch(Inet6Address.class::isInstance)) {
             return new Iptables(name.toUpperCase(Locale.ROOT), peers);
         }
-        throw new IOException(
-                "host " + ssh.host().node() + ": user " + ssh.host().user()
-                        + " can use neither nft nor iptables: apt-get install nftables, and log in as root");
+        throw new IOException(ssh.label() + ": user " + ssh.execute("id -un").text()
+                + " can use neither nft nor iptables: apt-get install nftables, and log in as root");
     }
 }

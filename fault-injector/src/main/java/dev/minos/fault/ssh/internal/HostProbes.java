@@ -34,7 +34,7 @@ public final class HostProbes {
     private static final int PROBES_AT_A_TIME = 4;
 
     /** @param number its place in every host's list of peers */
-    public record Host(SshConnection ssh, Firewall firewall, int number) {}
+    public record Host(Shell ssh, Firewall firewall, int number) {}
 
     private final Network network;
     private final Function<String, Host> hosts;
@@ -121,7 +121,7 @@ public final class HostProbes {
     }
 
     private String address(String node) {
-        return hosts.apply(node).ssh().host().address().getHostAddress();
+        return hosts.apply(node).ssh().address().getHostAddress();
     }
 
     /** One link after the other. A datagram that has been damaged gets past the filter, and no further. */
@@ -188,7 +188,7 @@ public final class HostProbes {
         }
         String to = "/dev/tcp/" + address(link.to()) + "/";
         int node = network.address(link.from(), link.to()).getPort();
-        int daemon = hosts.apply(link.to()).ssh().host().ssh().port();
+        int daemon = hosts.apply(link.to()).ssh().daemonPort();
         String script = "{ exec 3<>" + to + node + " || exec 3<>" + to + daemon + " || exit 1; } 2>/dev/null; "
                 + "inode=$(readlink /proc/$$/fd/3); inode=${inode//[^0-9]/}; "
                 + "line=$(grep -h \" $inode \" /proc/net/tcp /proc/net/tcp6 | head -n 1); set -- $line; "

@@ -27,7 +27,7 @@ public final class Shaper {
     /** So many bytes of a link that was idle go at once. */
     private static final int LEAST_BURST = 64;
 
-    private final SshConnection ssh;
+    private final Shell ssh;
     private final List<InetAddress> peers;
     private final Map<Integer, Shaping> shapings = new HashMap<>();
     private final Map<Integer, String> devices = new HashMap<>();
@@ -38,15 +38,15 @@ public final class Shaper {
     private @Nullable String netemObstacle;
     private @Nullable String duplicateObstacle;
 
-    private Shaper(SshConnection ssh, List<InetAddress> peers) {
+    private Shaper(Shell ssh, List<InetAddress> peers) {
         this.ssh = ssh;
         this.peers = List.copyOf(peers);
     }
 
     /** Finds out what the host has: a network namespace is where that can be tried and nobody notices. */
-    public static Shaper of(SshConnection ssh, List<InetAddress> peers) throws IOException {
+    public static Shaper of(Shell ssh, List<InetAddress> peers) throws IOException {
         Shaper shaper = new Shaper(ssh, peers);
-        String node = "host " + ssh.host().node() + ": ";
+        String node = ssh.label() + ": ";
         if (ssh.execute("command -v tc && command -v unshare").code() != 0) {
             shaper.rateObstacle = node + "tc is missing: apt-get install iproute2 util-linux";
             shaper.netemObstacle = shaper.rateObstacle;
@@ -176,9 +176,16 @@ public final class Shaper {
         String address = peers.get(peer).getHostAddress();
         String device = ssh.run("ip -o route get " + address + " | sed -n 's/.* dev \\([^ ]*\\) .*/\\1/p'");
         if (device.isBlank()) {
-            throw new IOException("host " + ssh.host().node() + " has no route to " + address);
+            throw new IOException(ssh.label() + " has no route to " + address);
         }
         return device;
+    }
+
+    /** The host has a new network, without queues. */
+    public void forget() {
+        shapings.clear();
+        devices.clear();
+        doubtful.clear();
     }
 
     public void close() throws IOException {

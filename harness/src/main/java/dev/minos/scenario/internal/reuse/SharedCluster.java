@@ -47,7 +47,7 @@ public final class SharedCluster implements ScenarioRun.Systems, AutoCloseable {
     private static final String DATA = "data";
     /** What a replay needs to make the same system. */
     private static final List<Function<RunDirectory, Path>> DESCRIPTIONS =
-            List.of(RunDirectory::system, RunDirectory::systemClass, RunDirectory::hosts);
+            List.of(RunDirectory::system, RunDirectory::systemClass, RunDirectory::hosts, RunDirectory::compose);
 
     private final ScenarioRun.Systems systems;
     private final List<Scenario> scenarios = new ArrayList<>();

@@ -1,13 +1,18 @@
 package dev.minos.cli.internal.list;
 
+import dev.minos.fault.Fault;
 import dev.minos.fault.machine.FaultRow;
 import dev.minos.fault.machine.Machine;
+import dev.minos.system.internal.compose.ContainerFaults;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 
 /** The faults, and which of them work on this machine. */
 public final class FaultListing {
@@ -54,6 +59,18 @@ public final class FaultListing {
             reasons.forEach((missing, verbs) -> out.printf(
                     "  %-10s %s: %s%n", place.name().toLowerCase(Locale.ROOT), String.join(", ", verbs), missing));
         }
+        ContainerFaults containers = new ContainerFaults();
+        Map<String, Set<String>> reasons = new LinkedHashMap<>();
+        for (FaultRow row : rows) {
+            String missing = Objects.requireNonNullElse(
+                    ContainerFaults.engineObstacle(),
+                    Objects.requireNonNullElse(containers.obstacle(Fault.parse(row.example())), ""));
+            reasons.computeIfAbsent(missing, reason -> new LinkedHashSet<>())
+                    .add(row.example().split(" ", 2)[0]);
+        }
+        reasons.remove("");
+        reasons.forEach(
+                (missing, verbs) -> out.printf("  %-10s %s: %s%n", "compose", String.join(", ", verbs), missing));
     }
 
     private static String word(FaultRow row, FaultRow.Place place) {

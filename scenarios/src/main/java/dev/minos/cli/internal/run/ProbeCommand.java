@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -67,12 +68,15 @@ public final class ProbeCommand implements Callable<Integer> {
             description = "Directory that keeps the nodes' logs if the probe fails. Default: runs.")
     private Path out = Path.of("runs");
 
+    @Mixin
+    private ComposeOptions compose = new ComposeOptions();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (!(SystemChoice.of(file) instanceof SystemChoice.Described described)) {
             throw new UsageException("Only a system file can be probed, such as etcd or mine.yaml.");
         }
-        SystemChoice choice = hosts == null ? described : SystemChoice.on(hosts, described);
+        SystemChoice choice = compose.around(hosts == null ? described : SystemChoice.on(hosts, described));
         Scenario healthy = Catalogue.scenario("healthy").orElseThrow().withNodes(nodes(choice));
         Relaunch relaunch = new Relaunch(spec);
         relaunch.demandIf(choice.needsNamespaces());

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -43,6 +44,9 @@ public final class ReplayCommand implements Callable<Integer> {
             description = "Directory for the runs. Default: ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs");
 
+    @Mixin
+    private ComposeOptions compose = new ComposeOptions();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (times < 1 || times > MOST_TIMES) {
@@ -54,7 +58,7 @@ public final class ReplayCommand implements Callable<Integer> {
                     + " took effect, so there is nothing to replay; to try again: minos run "
                     + new RunDirectory(run).scenario());
         }
-        SystemChoice system = SystemChoice.ofRun(new RunDirectory(run));
+        SystemChoice system = SystemChoice.ofRun(new RunDirectory(run), compose);
         Relaunch relaunch = Relaunch.of(spec, system, replay);
         if (relaunch.isDue()) {
             return relaunch.call();

@@ -23,6 +23,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -145,6 +146,9 @@ public final class RunCommand implements Callable<Integer> {
                     + " standard error.")
     private boolean json;
 
+    @Mixin
+    private ComposeOptions compose = new ComposeOptions();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         SystemChoice chosenSystem = chosenSystem();
@@ -170,7 +174,7 @@ public final class RunCommand implements Callable<Integer> {
         Running.Style style = style(inNamespaces, canReuseClusters(chosenSystem));
         Relaunch relaunch = new Relaunch(spec);
         relaunch.demandIf(inNamespaces);
-        if (network.equals("auto") && !live && hosts == null && !chosenSystem.carriesMessages()) {
+        if (network.equals("auto") && !live && !chosenSystem.isElsewhere() && !chosenSystem.carriesMessages()) {
             suite.scenarios().forEach(scenario -> relaunch.wishFor(scenario.needs()));
         }
         if (relaunch.isDue()) {
@@ -184,7 +188,10 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     private SystemChoice chosenSystem() throws IOException {
-        SystemChoice store = SystemChoice.of(system);
+        SystemChoice store = compose.around(SystemChoice.of(system));
+        if (store instanceof ComposeChoice && (!network.equals("auto") || pcap)) {
+            throw new UsageException("--compose uses the containers' own network: omit --network and --pcap.");
+        }
         if (hosts == null) {
             return store;
         }
@@ -197,6 +204,7 @@ public final class RunCommand implements Callable<Integer> {
     /** Not for a user's class, which may keep state of its own, nor on other hosts; a capture belongs to one cluster. */
     private boolean canReuseClusters(SystemChoice chosen) {
         boolean isLocal = chosen instanceof SystemChoice.Minos
+                || chosen instanceof ComposeChoice
                 || (chosen instanceof SystemChoice.Described described
                         && !described.description().isOnlyDriven());
         return isLocal && !freshClusters && !pcap;

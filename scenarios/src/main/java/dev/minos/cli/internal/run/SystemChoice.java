@@ -37,7 +37,12 @@ import org.jspecify.annotations.Nullable;
 
 /** What a command runs scenarios against. */
 public sealed interface SystemChoice
-        permits SystemChoice.OnHosts, SystemChoice.Minos, SystemChoice.Described, SystemChoice.Own, MaelstromChoice {
+        permits SystemChoice.OnHosts,
+                SystemChoice.Minos,
+                SystemChoice.Described,
+                SystemChoice.Own,
+                MaelstromChoice,
+                ComposeChoice {
     /** As it is written on the command line. */
     String MINOS = "minos";
 
@@ -65,7 +70,12 @@ public sealed interface SystemChoice
 
     /** What a recorded run was against. */
     static SystemChoice ofRun(RunDirectory run) throws IOException {
-        return Files.exists(run.hosts()) ? on(run.hosts(), storeOf(run)) : storeOf(run);
+        return ofRun(run, new ComposeOptions());
+    }
+
+    /** The same, in another Compose project if the options name one. */
+    static SystemChoice ofRun(RunDirectory run, ComposeOptions compose) throws IOException {
+        return compose.around(Files.exists(run.hosts()) ? on(run.hosts(), storeOf(run)) : storeOf(run), run);
     }
 
     /** The same on the hosts that a file names. */
@@ -179,6 +189,9 @@ public sealed interface SystemChoice
     /** A store on hosts of somebody's own. */
     record OnHosts(SystemChoice store, HostsFile hosts) implements SystemChoice {
         public OnHosts {
+            if (store instanceof ComposeChoice) {
+                throw new UsageException("--compose runs on this machine: omit --hosts.");
+            }
             if (store.carriesMessages()) {
                 throw new UsageException("Maelstrom node programs run on this machine: omit --hosts.");
             }

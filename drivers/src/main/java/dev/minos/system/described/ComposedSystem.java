@@ -1,0 +1,222 @@
+package dev.minos.system.described;
+
+import dev.minos.fault.RaftControl;
+import dev.minos.system.LogRules;
+import dev.minos.system.NodeStatus;
+import dev.minos.system.Port;
+import dev.minos.system.described.internal.driver.Connector;
+import dev.minos.system.described.internal.driver.DescribedCluster;
+import dev.minos.system.described.internal.driver.DescribedTarget;
+import dev.minos.system.described.internal.driver.Nodes;
+import dev.minos.system.described.internal.driver.StoreAccess;
+import dev.minos.system.described.internal.driver.Template;
+import dev.minos.system.described.internal.launch.Launch;
+import dev.minos.system.described.internal.launch.Placeholders;
+import dev.minos.system.described.internal.launch.Statuses;
+import dev.minos.system.internal.compose.ComposeSystem;
+import dev.minos.system.internal.compose.Layout;
+import dev.minos.system.internal.preflight.DescriptionMismatchException;
+import dev.minos.system.internal.preflight.Preflight;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Not API. A described store whose nodes are the containers of a Compose project. */
+public final class ComposedSystem extends ComposeSystem implements DescribedCluster {
+    /** By a system's name, or else by its driver's first port. In the order of the system's ports. */
+    private static final Map<String, List<Integer>> USUAL_PORTS = Map.of(
+            "etcd", List.of(2379, 2380),
+            "consul", List.of(8500, 8300),
+            "rqlite", List.of(4001, 4002),
+            "zookeeper", List.of(2181, 2888, 3888),
+            "postgres", List.of(5432),
+            "mariadb", List.of(3306),
+            "mongodb", List.of(27017),
+            "nats", List.of(4222, 6222),
+            "redis", List.of(6379, 26379));
+
+    private final SystemDescription description;
+    private final Connector connector;
+    private final StoreAccess access;
+    private final Statuses statuses;
+
+    public ComposedSystem(SystemDescription description, Site site) throws IOException {
+        super(site);
+        this.description = description;
+        Nodes containers = new Containers(site.directory().toAbsolutePath());
+        this.connector = description.driver().connect(containers);
+        this.statuses = description.statuses(connector, containers);
+        this.access = description.access(connector, client -> client);
+    }
+
+    /** @param nodes as {@code --compose-nodes} gives them */
+    public static Layout.Store store(SystemDescription description, List<String> nodes) {
+        List<Port> ports = description.ports();
+        List<Integer> numbers = USUAL_PORTS.getOrDefault(
+                description.name().split("-", 2)[0],
+                USUAL_PORTS.getOrDefault(
+                        ports.get(0).name(),
+                        description.endpoints().values().stream()
+                                .limit(1)
+                                .map(InetSocketAddress::getPort)
+                                .toList()));
+        Map<String, Integer> usual = new LinkedHashMap<>();
+        for (int i = 0; i < Math.min(ports.size(), numbers.size()); i++) {
+            usual.put(ports.get(i).name(), numbers.get(i));
+        }
+        return new Layout.Store(description.name(), usual, nodes);
+    }
+
+    @Override
+    protected NodeStatus ask(String node) throws IOException {
+        return statuses.of(node);
+    }
+
+    @Override
+    protected void whileNotReady() throws IOException {
+        statuses.requireFit(nodes());
+        connector.bootstrap();
+    }
+
+    @Override
+    protected String whyNotReady() {
+        return statuses.explain(nodes());
+    }
+
+    @Override
+    protected void whenReady() throws IOException {
+        connector.setUp();
+    }
+
+    @Override
+    public LogRules logRules() {
+        return description.log();
+    }
+
+    @Override
+    public StoreAccess access() {
+        return access;
+    }
+
+    @Override
+    public boolean preflight(Preflight.Listener listener, BooleanSupplier stopped) throws DescriptionMismatchException {
+        return new DescribedTarget(access, this, stopped).preflight(listener, Preflight.Time.REAL);
+    }
+
+    @Override
+    public @Nullable RaftControl raft() {
+        return connector.membership();
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (connector;
+                statuses) {
+            super.close();
+        }
+    }
+
+    /** This cluster, for its driver. */
+    private final class Containers implements Nodes {
+        /** An image or a mounted directory may hold data already. */
+        private final String prefix = "minos-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + "-";
+
+        private final Path directory;
+        private final Map<String, Map<String, String>> values = new ConcurrentHashMap<>();
+
+        Containers(Path directory) {
+            this.directory = directory;
+        }
+
+        @Override
+        public List<String> names() {
+            return nodes();
+        }
+
+        @Override
+        public InetSocketAddress address(String node, String port) {
+            return port.equals(description.ports().get(0).name())
+                    ? address(node)
+                    : ComposedSystem.this.address(node, port);
+        }
+
+        @Override
+        public InetSocketAddress address(String node) {
+            return ComposedSystem.this.address(node);
+        }
+
+        @Override
+        public Map<String, String> values(String node) {
+            return values.computeIfAbsent(node, unseen -> {
+                Map<String, String> all = member(node);
+                member(nodes().get(0)).forEach((name, value) -> all.put("first-" + name, value));
+                all.put("count", Integer.toString(nodes().size()));
+                all.putIfAbsent("home", directory.resolve(node).toString());
+                all.put("data", directory(node).toString());
+                all.put("here", Placeholders.HERE);
+                return Map.copyOf(all);
+            });
+        }
+
+        /** Clients use its address, and peers the name that its service advertises. */
+        private Map<String, String> member(String node) {
+            Map<String, String> own = new HashMap<>(Map.of(
+                    "id",
+                    node,
+                    "host",
+                    address(node).getHostString(),
+                    "number",
+                    Integer.toString(nodes().indexOf(node) + 1)));
+            for (Port port : description.ports()) {
+                InetSocketAddress address = address(node, port.name());
+                String advertised = hostNames(node).get(0) + ":" + address.getPort();
+                own.put(
+                        port.name(),
+                        port.kind() == Port.Kind.PEER ? advertised : address.getHostString() + ":" + address.getPort());
+                own.put("peer-" + port.name(), advertised);
+                own.put(port.name() + "-port", Integer.toString(address.getPort()));
+                own.put("peer-" + port.name() + "-port", Integer.toString(address.getPort()));
+            }
+            return own;
+        }
+
+        @Override
+        public String keyPrefix() {
+            return prefix;
+        }
+
+        @Override
+        public boolean hasCrashed() {
+            return !crashes().isEmpty();
+        }
+
+        @Override
+        public boolean isRunning(String node) {
+            return ComposedSystem.this.isRunning(node);
+        }
+
+        @Override
+        public void rejoin(String node, List<String> members) {
+            Launch launch = description.launch();
+            List<Template> arguments =
+                    launch == null ? null : launch.arguments().rejoin();
+            Map<String, String> all = new HashMap<>(values(node));
+            if (launch != null) {
+                all.put(
+                        "peers",
+                        members.stream()
+                                .map(peer -> launch.peers().each().fill(member(peer)))
+                                .collect(Collectors.joining(launch.peers().separator())));
+            }
+            rejoinWith(node, arguments == null ? List.of() : Template.fill(arguments, all));
+        }
+    }
+}

@@ -1,0 +1,385 @@
+package dev.minos.system.internal.compose;
+
+import dev.minos.fault.Cluster;
+import dev.minos.fault.Network;
+import dev.minos.fault.NodeProcess;
+import dev.minos.fault.Trees;
+import dev.minos.fault.Waiting;
+import dev.minos.system.Capability;
+import dev.minos.system.NodeOutput;
+import dev.minos.system.NodeStatus;
+import dev.minos.system.SystemUnderTest;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cluster whose nodes are containers of a Compose project. Compose creates them from a {@link SafeCopy}; Minos starts
+ * them, and its clients connect to the containers' own addresses. A subclass adds the store's protocol. Thread-safe.
+ */
+public abstract class ComposeSystem implements SystemUnderTest, Cluster {
+    private static final long GLANCE_NANOS = Duration.ofMillis(100).toNanos();
+    private static final long RESTART_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
+    /** How often a restart policy may start a node again during start-up. */
+    private static final int MAX_RESTARTS = 10;
+
+    private final Project project;
+    private final Layout layout;
+    private final Path directory;
+    private final ContainerNetwork network;
+    private final Map<String, Container> containers = new LinkedHashMap<>();
+    private final List<NodeProcess.Exit> crashes = new CopyOnWriteArrayList<>();
+    private final Map<String, Integer> restarts = new ConcurrentHashMap<>();
+    /** Nodes that were started as new members and have not served yet; some stores exit then. */
+    private final Set<String> joining = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean served;
+    private volatile @Nullable String loss;
+
+    /**
+     * @param directory gets a directory for each container, with its log
+     * @param told receives what was overridden
+     */
+    public record Site(Engine engine, Layout layout, Path directory, Consumer<String> told) {}
+
+    /** A subclass whose constructor fails must close it. */
+    protected ComposeSystem(Site site) throws IOException {
+        this.layout = site.layout();
+        this.directory = site.directory().toAbsolutePath();
+        this.project = new Project(site.engine(), layout);
+        this.network = new ContainerNetwork(project);
+        project.copy().notes().forEach(site.told());
+        for (Layout.Instance instance : layout.instances()) {
+            Container container =
+                    new Container(project, instance, directory.resolve(instance.id()), network, this::ended);
+            containers.put(instance.id(), container);
+            network.add(container);
+        }
+        for (Layout.Instance instance : layout.instances()) {
+            if (!layout.owner(instance).equals(instance)) {
+                container(layout.owner(instance).id()).addSidecar(container(instance.id()));
+            }
+        }
+    }
+
+    private Container container(String id) {
+        return Objects.requireNonNull(containers.get(layout.instance(id).id()));
+    }
+
+    /** A restart policy applies to other services, and to nodes during start-up. Later a node's exit is a crash. */
+    private void ended(NodeProcess.Exit exit) {
+        Container container = container(exit.node());
+        boolean isNode = container.instance().isNode();
+        if (exit.asked() || project.isClosing()) {
+            return;
+        }
+        if (container.isDetached()) {
+            loss = "The engine lost contact with the container of " + exit.node() + "; see " + container.log() + ".";
+        } else if (joining.contains(exit.node())) {
+            container.foreseeEnd();
+        } else if (container.instance().service().restartsAfter(exit.code())
+                && (!isNode || (!served && restarts.merge(exit.node(), 1, Integer::sum) <= MAX_RESTARTS))) {
+            LockSupport.parkNanos(RESTART_PAUSE_NANOS);
+            try {
+                container.start();
+            } catch (IOException | IllegalStateException e) {
+                // The project is being removed, or a fault has started it.
+            }
+        } else if (isNode) {
+            crashes.add(exit);
+        }
+    }
+
+    @Override
+    public final void start(Duration patience) throws IOException, InterruptedException {
+        project.create(layout.instances());
+        long deadline = System.nanoTime() + patience.toNanos();
+        List<Container> waiting = new ArrayList<>(containers.values());
+        Set<String> healthy = new HashSet<>();
+        while (!waiting.isEmpty()) {
+            for (Container container : List.copyOf(waiting)) {
+                if (mayStart(container, waiting, healthy)) {
+                    container.start();
+                    waiting.remove(container);
+                    requireReachable(container);
+                }
+            }
+            keepWaiting(
+                    waiting.isEmpty() ? Long.MAX_VALUE : deadline,
+                    () -> waiting.get(0).instance().name() + " still waits for "
+                            + waiting.get(0).instance().service().dependencies());
+        }
+        while (!isReady()) {
+            whileNotReady();
+            keepWaiting(deadline, this::states);
+        }
+        served = true;
+        network.open();
+        whenReady();
+        project.serving();
+    }
+
+    private void requireReachable(Container started) throws IOException {
+        if (started.instance().service().hasAddress()
+                && !project.subnet().isReachable()
+                && !Waiting.until(() -> !started.isAlive(), Duration.ofSeconds(2))) {
+            throw new IOException(
+                    "The containers' network " + project.subnet()
+                            + " is not reachable from here. Run Minos on the Linux"
+                            + " host of an engine that runs as root; Docker Desktop, remote and rootless engines keep their networks elsewhere.");
+        }
+    }
+
+    private boolean mayStart(Container container, List<Container> waiting, Set<String> healthy) throws IOException {
+        Map<String, String> conditions = container.instance().service().dependencies();
+        for (Container other : containers.values()) {
+            String condition = conditions.get(other.instance().service().name());
+            if (condition == null) {
+                continue;
+            }
+            int code = other.exitCode().orElse(-1);
+            if (waiting.contains(other)) {
+                return false;
+            }
+            if (condition.equals(Service.COMPLETED)
+                    && code > 0
+                    && !other.instance().service().restartsAfter(code)) {
+                throw new IOException("The service " + other.instance().name() + " failed (exit code " + code + "): "
+                        + lastWords(other.name()));
+            }
+            if (condition.equals(Service.HEALTHY)
+                    && !healthy.contains(other.name())
+                    && other.isAlive()
+                    && other.isHealthy()) {
+                healthy.add(other.name());
+            }
+            if (condition.equals(Service.COMPLETED)
+                    ? code != 0
+                    : condition.equals(Service.HEALTHY) && !healthy.contains(other.name())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void keepWaiting(long deadlineNanos, Supplier<String> state) throws IOException, InterruptedException {
+        project.requireOpen();
+        if (!crashes.isEmpty()) {
+            NodeProcess.Exit exit = crashes.get(0);
+            throw new IOException("Node " + exit.node() + " (" + layout.service(exit.node())
+                    + ") exited during startup (exit code " + exit.code() + "): " + lastWords(exit.node()));
+        }
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        if (System.nanoTime() > deadlineNanos) {
+            throw new IOException("The cluster was not ready in time: " + state.get() + ". The containers' logs are in "
+                    + directory + "." + whyNotReady());
+        }
+        LockSupport.parkNanos(GLANCE_NANOS);
+    }
+
+    private String lastWords(String id) {
+        return new NodeOutput(directory.resolve(id)).lastWords();
+    }
+
+    /** Called repeatedly once all containers have started; throws if waiting any longer is pointless. */
+    protected void whileNotReady() throws IOException {}
+
+    /** Details for a start-up that timed out, on lines of their own. */
+    protected String whyNotReady() {
+        return "";
+    }
+
+    /** Called once, when the cluster serves for the first time. */
+    protected void whenReady() throws IOException {}
+
+    /** Where clients reach a node. */
+    public final InetSocketAddress address(String node) {
+        return network.address(node, node);
+    }
+
+    /** The same for another port; the client port if its number is unknown. */
+    protected final InetSocketAddress address(String node, String port) {
+        InetAddress host = project.subnet()
+                .address(layout.owner(layout.provider(node, port)).id());
+        return layout.port(port) == 0 ? address(node) : new InetSocketAddress(host, layout.port(port));
+    }
+
+    /** The names by which other containers reach a node; first the one that its own service mentions. */
+    protected final List<String> hostNames(String node) {
+        Layout.Instance instance = layout.instance(node);
+        List<String> names = Commands.concat(
+                layout.aliases(layout.owner(instance)), List.of(address(node).getHostString()));
+        String text = project.subnet()
+                .rewrite(instance.service().commandLine() + " "
+                        + instance.service().environment());
+        return names.stream()
+                .sorted(Comparator.comparing(name -> !Pattern.compile("(?<![\\w.-])" + Pattern.quote(name) + ":\\d")
+                        .matcher(text)
+                        .find()))
+                .toList();
+    }
+
+    /** A wiped node is created again with these arguments. */
+    protected final void rejoinWith(String node, List<String> arguments) {
+        joining.add(node);
+        project.setArguments(layout.instance(node), arguments);
+    }
+
+    protected final boolean isRunning(String node) {
+        return process(node).isAlive() && !process(node).isPaused();
+    }
+
+    /** Asks a node that is running. */
+    protected abstract NodeStatus ask(String node) throws IOException;
+
+    /** The address of a stopped container is silent, so asking would only cost the timeout. */
+    @Override
+    public final NodeStatus status(String node) throws IOException {
+        if (!isRunning(node)) {
+            throw new IOException("is not running");
+        }
+        NodeStatus status = ask(node);
+        if (status.ready()) {
+            joining.remove(node);
+        }
+        return status;
+    }
+
+    private List<NodeStatus> statuses() {
+        List<NodeStatus> statuses = new ArrayList<>();
+        for (String node : nodes()) {
+            try {
+                statuses.add(status(node));
+            } catch (IOException unreachable) {
+                // It is neither ready nor the leader.
+            }
+        }
+        return statuses;
+    }
+
+    @Override
+    public final boolean isReady() {
+        List<NodeStatus> ready = statuses().stream().filter(NodeStatus::ready).toList();
+        return ready.size() == nodes().size()
+                && (!capabilities().contains(Capability.LEADER)
+                        || (ready.stream().anyMatch(NodeStatus::leads)
+                                && ready.stream()
+                                                .map(NodeStatus::leader)
+                                                .filter(Objects::nonNull)
+                                                .distinct()
+                                                .count()
+                                        <= 1));
+    }
+
+    @Override
+    public final @Nullable String leader() {
+        return statuses().stream()
+                .filter(NodeStatus::leads)
+                .max(Comparator.comparingLong(NodeStatus::term))
+                .map(NodeStatus::node)
+                .orElse(null);
+    }
+
+    @Override
+    public final boolean isUp(String node) {
+        try {
+            return nodes().contains(node) ? status(node).ready() : process(node).isAlive();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public final String states() {
+        return nodes().stream()
+                .map(node -> {
+                    String name = node + " (" + layout.service(node) + ":" + layout.clientPort(node) + ") ";
+                    try {
+                        NodeStatus status = status(node);
+                        return name + status.role() + (status.ready() ? "" : " (not ready)");
+                    } catch (IOException e) {
+                        return name + e.getMessage();
+                    }
+                })
+                .collect(Collectors.joining(", "));
+    }
+
+    @Override
+    public final String networkKind() {
+        return "compose";
+    }
+
+    @Override
+    public final List<String> nodes() {
+        return layout.nodes();
+    }
+
+    @Override
+    public final List<NodeProcess.Exit> crashes() {
+        return List.copyOf(crashes);
+    }
+
+    @Override
+    public final @Nullable String loss() {
+        return loss;
+    }
+
+    @Override
+    public final Cluster cluster() {
+        return this;
+    }
+
+    @Override
+    public final NodeProcess process(String node) {
+        return container(node);
+    }
+
+    @Override
+    public final Network network() {
+        return network;
+    }
+
+    @Override
+    public final Path directory(String node) {
+        return container(node).directory();
+    }
+
+    @Override
+    public final String clockObstacle(String node) {
+        return "a clock fault " + ContainerFaults.UNAVAILABLE;
+    }
+
+    @Override
+    public final String diskObstacle(String node) {
+        return "a disk fault " + ContainerFaults.UNAVAILABLE;
+    }
+
+    @Override
+    public void close() throws IOException {
+        project.close();
+        for (Container container : containers.values()) {
+            boolean ignored = Waiting.until(() -> !container.isAlive(), Duration.ofSeconds(5));
+            Trees.remove(container.directory());
+        }
+    }
+}

@@ -1,0 +1,392 @@
+package dev.minos.system.internal.compose;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.minos.fault.CannotInjectException;
+import dev.minos.fault.Limit;
+import dev.minos.fault.NodeProcess;
+import dev.minos.fault.Proc;
+import dev.minos.fault.Scarcity;
+import dev.minos.fault.Waiting;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A container as a node's process. The engine's {@code start --attach} runs as long as the container: its output is the
+ * log, and its exit code the container's. Thread-safe.
+ */
+final class Container implements NodeProcess {
+    private final Project project;
+    private final Engine engine;
+    private final Layout.Instance instance;
+    private final String container;
+    private final Path home;
+    private final ContainerNetwork network;
+    private final Consumer<Exit> onExit;
+    /** The containers that share its network namespace, and so must stop and start with it. */
+    private final List<Container> sidecars = new CopyOnWriteArrayList<>();
+
+    private volatile @Nullable Run run;
+    private volatile boolean damaged;
+    private boolean exists = true;
+
+    /** One execution of the container. */
+    private static final class Run {
+        final Process attached;
+        volatile long pid = -1;
+        volatile @Nullable String startTime;
+        volatile boolean terminated;
+        volatile boolean foreseen;
+        volatile boolean paused;
+
+        Run(Process attached) {
+            this.attached = attached;
+        }
+
+        boolean hasProcess() {
+            return startTime != null && Objects.equals(startTime, Proc.startTime(pid));
+        }
+    }
+
+    Container(Project project, Layout.Instance instance, Path home, ContainerNetwork network, Consumer<Exit> onExit) {
+        this.project = project;
+        this.engine = project.engine();
+        this.instance = instance;
+        this.container = project.copy().container(instance);
+        this.home = home;
+        this.network = network;
+        this.onExit = onExit;
+    }
+
+    void addSidecar(Container sidecar) {
+        sidecars.add(sidecar);
+    }
+
+    Layout.Instance instance() {
+        return instance;
+    }
+
+    @Override
+    public String name() {
+        return instance.id();
+    }
+
+    @Override
+    public Path log() {
+        return home.resolve("node.log");
+    }
+
+    /** Stands for the container's storage, which the engine keeps: it is empty only after a wipe. */
+    Path directory() {
+        return home.resolve("data");
+    }
+
+    @Override
+    public synchronized void start() throws IOException {
+        if (isAlive()) {
+            throw new IllegalStateException(name() + " is already running");
+        }
+        if (!exists) {
+            project.create(Stream.concat(Stream.of(this), sidecars.stream())
+                    .map(Container::instance)
+                    .toList());
+            exists = true;
+        }
+        Files.writeString(Files.createDirectories(directory()).resolve("container"), container + "\n");
+        network.starting(name(), this::launch);
+        for (Container sidecar : sidecars) {
+            if (sidecar.run != null && !sidecar.endedByItself()) {
+                sidecar.restart();
+            }
+        }
+    }
+
+    private void launch() throws IOException {
+        Run started;
+        // The project is not removed between the check and the start.
+        synchronized (project) {
+            project.requireOpen();
+            started = new Run(Commands.builder(engine.command("start", "--attach", container))
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
+                    .start());
+            started.foreseen = damaged;
+            run = started;
+            long deadline = System.nanoTime() + Commands.PATIENCE.toNanos();
+            while (started.pid <= 0 && !Commands.await(started.attached, Duration.ofMillis(1), () -> false)) {
+                JsonNode state = state();
+                if (state.path("Running").asBoolean()) {
+                    started.pid = state.path("Pid").asLong();
+                    started.startTime = Proc.startTime(started.pid);
+                } else if (System.nanoTime() - deadline > 0) {
+                    throw new IOException("The container of " + name() + " did not start; see " + log());
+                }
+            }
+        }
+        CompletableFuture<Void> unused = started.attached
+                .onExit()
+                .thenAcceptAsync(ended -> onExit.accept(
+                        new Exit(name(), started.pid, ended.exitValue(), started.terminated || started.foreseen)));
+    }
+
+    private JsonNode state() throws IOException {
+        return engine.inspect("container", container).path("State");
+    }
+
+    boolean hasNetwork() {
+        Run now = run;
+        return now != null && now.hasProcess() && Files.exists(Path.of("/proc/" + now.pid + "/ns/net"));
+    }
+
+    String namespace() throws IOException {
+        Run now = run;
+        if (now == null || !hasNetwork()) {
+            throw new IOException("the container of " + name() + " is not running");
+        }
+        Path namespace = Path.of("/proc/" + now.pid + "/ns/net");
+        // With an engine in another PID namespace the number would mean some other process, whose filter is not ours.
+        String addresses = Files.readString(Path.of("/proc/" + now.pid + "/net/fib_trie"));
+        if (Files.isSameFile(namespace, Path.of("/proc/self/ns/net"))
+                || !addresses.contains(project.subnet().address(name()).getHostAddress() + "\n")) {
+            throw new IOException("process " + now.pid + " is not in the container of " + name()
+                    + "; run Minos on the engine's host");
+        }
+        return namespace.toString();
+    }
+
+    /** Whether the engine's client has ended while the container runs on. */
+    boolean isDetached() {
+        Run now = run;
+        return now != null
+                && !now.attached.isAlive()
+                && !now.terminated
+                && !Waiting.until(() -> !now.hasProcess(), Duration.ofSeconds(2));
+    }
+
+    /** Runs its health check once. Podman does that by itself only under systemd. */
+    boolean isHealthy() throws IOException {
+        List<String> test = Service.texts(engine.inspect("container", container).at("/Config/Healthcheck/Test"));
+        if (test.size() < 2) {
+            throw project.layout()
+                    .file()
+                    .mistake(
+                            instance.service().name(),
+                            "must be healthy before another one starts, but has no health check.");
+        }
+        List<String> words = test.subList(1, test.size());
+        // podman-compose turns every check into shell text, which an image without a shell cannot run.
+        List<String> declared = Service.texts(instance.service().json().at("/healthcheck/test"));
+        List<String> check = declared.size() > 1 && declared.get(0).equals("CMD")
+                ? declared.stream().skip(1).map(project.subnet()::rewrite).toList()
+                : test.get(0).equals("CMD") ? words : List.of("/bin/sh", "-c", String.join(" ", words));
+        return Commands.run(
+                                Commands.concat(engine.command("exec", container), check),
+                                Commands.PATIENCE,
+                                project::isClosing)
+                        .code()
+                == 0;
+    }
+
+    @Override
+    public void kill() throws IOException {
+        int ignored = stop(Duration.ZERO);
+    }
+
+    @Override
+    public synchronized int stop(Duration patience) throws IOException {
+        Run now = run;
+        if (now == null || !now.attached.isAlive()) {
+            return exitCode().orElse(-1);
+        }
+        network.stopping(() -> {
+            now.terminated = true;
+            if (!patience.isZero()) {
+                resume();
+            }
+            // These fail if it has just exited, which the wait below decides.
+            Commands.Result result = patience.isZero()
+                    ? engine.attempt("kill", container)
+                    : engine.attempt("stop", "-t", Long.toString(Math.max(1, patience.toSeconds())), container);
+            if (now.paused && now.hasProcess()) {
+                engine.attempt("unpause", container);
+                engine.attempt("kill", container);
+            }
+            if (!Commands.await(now.attached, Commands.PATIENCE, () -> false)) {
+                throw new IOException("The container of " + name() + " did not stop: " + result.complaint());
+            }
+        });
+        for (Container sidecar : sidecars) {
+            sidecar.kill();
+        }
+        return now.attached.exitValue();
+    }
+
+    @Override
+    public synchronized void pause() throws IOException {
+        Run now = run;
+        if (now != null && isAlive() && !now.paused) {
+            engine.run("pause", container);
+            now.paused = true;
+        }
+    }
+
+    @Override
+    public synchronized void resume() throws IOException {
+        Run now = run;
+        if (now != null && isPaused()) {
+            engine.run("unpause", container);
+            now.paused = false;
+        }
+    }
+
+    @Override
+    public synchronized void wiped() {
+        try {
+            if (exists) {
+                kill();
+                for (Container sidecar : sidecars) {
+                    sidecar.kill();
+                }
+                project.wipe(
+                        instance, sidecars.stream().map(Container::instance).toList());
+                exists = false;
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public boolean isAlive() {
+        Run now = run;
+        return now != null && now.attached.isAlive();
+    }
+
+    @Override
+    public boolean isPaused() {
+        Run now = run;
+        return now != null && now.paused && now.attached.isAlive();
+    }
+
+    @Override
+    public boolean isStopped() {
+        return status().equals("paused");
+    }
+
+    @Override
+    public boolean mayRun() {
+        return status().equals("running");
+    }
+
+    private String status() {
+        try {
+            return state().path("Status").asText();
+        } catch (IOException e) {
+            return "not known to the engine";
+        }
+    }
+
+    @Override
+    public void foreseeEnd() {
+        Run now = run;
+        if (now != null) {
+            now.foreseen = true;
+        }
+    }
+
+    @Override
+    public void damaged(boolean isDamaged) {
+        damaged = isDamaged;
+    }
+
+    @Override
+    public boolean isDamaged() {
+        return damaged;
+    }
+
+    @Override
+    public boolean wasEnded() {
+        Run now = run;
+        return now != null && (now.terminated || now.foreseen);
+    }
+
+    @Override
+    public boolean endedByItself() {
+        Run now = run;
+        return now != null && !now.attached.isAlive() && !now.terminated;
+    }
+
+    @Override
+    public long pid() {
+        Run now = run;
+        return now == null ? -1 : now.pid;
+    }
+
+    @Override
+    public OptionalInt exitCode() {
+        Run now = run;
+        return now == null || now.attached.isAlive() ? OptionalInt.empty() : OptionalInt.of(now.attached.exitValue());
+    }
+
+    @Override
+    public List<Long> family() {
+        return ProcessHandle.of(pid()).filter(any -> isAlive()).stream()
+                .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
+                .map(ProcessHandle::pid)
+                .toList();
+    }
+
+    @Override
+    public long cpuTicks() {
+        return ProcessHandle.of(pid())
+                .filter(any -> isAlive())
+                .flatMap(process -> process.info().totalCpuDuration())
+                .map(time -> time.toMillis() / 10)
+                .orElse(-1L);
+    }
+
+    @Override
+    public String describe() {
+        OptionalInt code = exitCode();
+        return "container " + instance.name() + " (pid " + pid() + ") is " + status()
+                + (code.isPresent() ? ", exit code " + code.getAsInt() : "");
+    }
+
+    @Override
+    public void strobe(Duration running, Duration stand) throws IOException {
+        throw new IOException("strobe " + ContainerFaults.UNAVAILABLE);
+    }
+
+    @Override
+    public void endStrobe() {}
+
+    @Override
+    public boolean isStrobed() {
+        return false;
+    }
+
+    @Override
+    public void command(List<String> command) {
+        throw new UnsupportedOperationException("the Compose file gives a container's command");
+    }
+
+    @Override
+    public Limit limit(Scarcity scarcity) throws CannotInjectException {
+        throw new CannotInjectException("a resource limit " + ContainerFaults.UNAVAILABLE);
+    }
+
+    @Override
+    public void close() throws IOException {
+        kill();
+    }
+}

@@ -1,0 +1,106 @@
+package dev.minos.system.internal.compose;
+
+import dev.minos.fault.Fault;
+import dev.minos.fault.LinkFault;
+import dev.minos.fault.Ramp;
+import dev.minos.fault.Tools;
+import dev.minos.fault.Trouble;
+import dev.minos.fault.ssh.SshConnection;
+import dev.minos.fault.ssh.internal.Shaper;
+import dev.minos.fault.ssh.internal.Shell;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Which faults work in containers on this machine. Contacts no engine. Belongs to one thread. */
+public final class ContainerFaults {
+    static final String UNAVAILABLE = "is not available in containers";
+    private static final Set<String> BY_ENGINE =
+            Set.of("kill", "pause", "stop", "restart", "roll", "transfer", "snapshot", "purge");
+    private static final Set<String> ON_STORAGE = Set.of("wipe", "add", "remove", "replace");
+    private static final Set<String> FILTERED = Set.of("partition", "isolate", "flaky");
+
+    private @Nullable Shaper shaper;
+
+    /** What is missing for {@code --compose} itself; null if nothing. */
+    public static @Nullable String engineObstacle() {
+        return Engine.obstacle();
+    }
+
+    /** The rest of a sentence about a fault that cannot be injected; null if it can. */
+    public @Nullable String obstacle(Fault fault) {
+        String verb = fault.line().split(" ", 2)[0];
+        if (BY_ENGINE.contains(verb)) {
+            return null;
+        }
+        if (ON_STORAGE.contains(verb)) {
+            return isRoot() ? null : "needs root, to empty the container's volumes";
+        }
+        if (!FILTERED.contains(verb) && !(fault instanceof LinkFault) && !(fault instanceof Ramp)) {
+            return UNAVAILABLE;
+        }
+        String obstacle = networkObstacle();
+        if (obstacle != null || FILTERED.contains(verb)) {
+            return obstacle;
+        }
+        try {
+            if (shaper == null) {
+                shaper = Shaper.of(new Here(), List.of());
+            }
+            obstacle = shaper.obstacle(
+                    fault instanceof LinkFault link
+                            ? link.trouble()
+                            : new Trouble.Delay(Duration.ofMillis(1), Duration.ZERO));
+        } catch (IOException e) {
+            obstacle = e.getMessage();
+        }
+        return obstacle == null ? null : "is not available on " + obstacle;
+    }
+
+    static @Nullable String networkObstacle() {
+        if (!isRoot()) {
+            return "needs root, to enter the containers' network namespaces";
+        }
+        return Stream.of("nsenter", "nft", "bash")
+                        .allMatch(tool -> Tools.find(tool).isPresent())
+                ? null
+                : "needs nsenter, nft and bash: apt-get install util-linux nftables bash";
+    }
+
+    static boolean isRoot() {
+        try {
+            return Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
+        } catch (IOException notLinux) {
+            return false;
+        }
+    }
+
+    static SshConnection.Output shell(List<String> prefix, String command) throws IOException {
+        Commands.Result result = Commands.run(Commands.concat(prefix, List.of("sh", "-c", "exec 2>&1; " + command)));
+        return new SshConnection.Output(result.code(), (result.out() + "\n" + result.err()).strip());
+    }
+
+    /** Only for trying out queues, which {@link Shaper} does in a namespace of its own. */
+    private record Here() implements Shell {
+        @Override
+        public String label() {
+            return "this machine";
+        }
+
+        @Override
+        public InetAddress address() {
+            return InetAddress.getLoopbackAddress();
+        }
+
+        @Override
+        public SshConnection.Output execute(String command) throws IOException {
+            return shell(List.of(), command);
+        }
+    }
+}

@@ -1,0 +1,248 @@
+package dev.minos.system.internal.compose;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.minos.fault.internal.support.Directories;
+import dev.minos.system.internal.spi.SystemFileException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Private stand-ins for the host paths that a project could write: a data directory starts empty, and anything else is
+ * copied. The originals are only read. One thread at a time uses it.
+ */
+final class HostFiles {
+    private static final long MAX_COPY_BYTES = 256 << 20;
+    private static final long MAX_TEXT_BYTES = 1 << 20;
+    private static final int MAX_FILES = 20_000;
+    private static final Pattern DATA =
+            Pattern.compile("(?i)/var/lib/.*|.*/[^/]*(data|datalog|storage|wal|logs?)[-_]?\\d*/?|(/bitnami)?/data/.*");
+    /** Files of a store, as opposed to programs, keys and configuration. */
+    private static final Pattern STORED = Pattern.compile(
+            ".*\\.(wal|snap|rdb|aof|sst|db|wt|ibd|sqlite)|db|PG_VERSION|raft-meta|(log|snapshot)\\.[0-9a-f]+");
+
+    private final Layout layout;
+    private final Path directory;
+    private final UnaryOperator<String> rewrite;
+    /** By original; none lies within another. */
+    private final Map<Path, Path> copies = new LinkedHashMap<>();
+
+    private final List<String> notes = new ArrayList<>();
+
+    /** @param rewrite applied to text files; null if no text changes */
+    HostFiles(Layout layout, Path directory, @Nullable UnaryOperator<String> rewrite) throws IOException {
+        this.layout = layout;
+        this.directory = directory;
+        this.rewrite = rewrite == null ? UnaryOperator.identity() : rewrite;
+        SortedSet<Path> sources = new TreeSet<>();
+        for (ObjectNode mount : binds().toList()) {
+            Path source = source(mount);
+            // The engine would create a missing one.
+            if (!source.startsWith("/dev")
+                    && (!mount.path("read_only").asBoolean()
+                            || !Files.exists(source)
+                            || (rewrite != null && changes(source)))) {
+                sources.add(source);
+            }
+        }
+        for (Path source : sources) {
+            if (copies.keySet().stream().noneMatch(source::startsWith)) {
+                Path copy = this.directory.resolve("mount" + copies.size());
+                copies.put(source, copy);
+                fill(source);
+                notes.add(source + (isData(source) ? " is replaced by an empty directory" : " is replaced by a copy"));
+            }
+        }
+        for (Path source : binds().map(HostFiles::source).toList()) {
+            if (!Files.exists(standIn(source), LinkOption.NOFOLLOW_LINKS)) {
+                fill(source);
+            }
+        }
+    }
+
+    private Stream<ObjectNode> binds() {
+        return layout.file().services().stream()
+                .flatMap(service -> service.mounts().stream())
+                .filter(mount -> mount.path("type").asText().equals("bind"));
+    }
+
+    private static Path source(ObjectNode mount) {
+        return Path.of(mount.path("source").asText());
+    }
+
+    /** The path to mount instead; the same if it needs no stand-in. */
+    Path standIn(Path source) {
+        return copies.entrySet().stream()
+                .filter(entry -> source.startsWith(entry.getKey()))
+                .map(entry -> entry.getValue().resolve(entry.getKey().relativize(source)))
+                .findFirst()
+                .orElse(source);
+    }
+
+    List<String> notes() {
+        return List.copyOf(notes);
+    }
+
+    static boolean isDataPath(String target) {
+        return DATA.matcher(target).matches();
+    }
+
+    private boolean isData(Path source) throws IOException {
+        if (!Files.isDirectory(source)) {
+            return !Files.exists(source);
+        }
+        List<ObjectNode> writable = binds().filter(mount ->
+                        source(mount).equals(source) && !mount.path("read_only").asBoolean())
+                .toList();
+        if (writable.stream().anyMatch(mount -> isDataPath(mount.path("target").asText()))) {
+            return true;
+        }
+        // A directory that only a container's user can read was written by a container.
+        return !writable.isEmpty()
+                && !isSourceTree(source)
+                && (!Files.isReadable(source) || files(source).stream().anyMatch(HostFiles::isStored));
+    }
+
+    private boolean isSourceTree(Path source) {
+        return layout.file().file().toAbsolutePath().normalize().startsWith(source);
+    }
+
+    private static boolean isStored(Path file) {
+        return STORED.matcher(String.valueOf(file.getFileName())).matches();
+    }
+
+    /** Puts a stand-in back as it was at the start. */
+    void reset(Path source) throws IOException {
+        if (Files.isDirectory(standIn(source), LinkOption.NOFOLLOW_LINKS)
+                && standIn(source).startsWith(directory)) {
+            Directories.empty(standIn(source));
+        }
+        fill(source);
+    }
+
+    private void fill(Path source) throws IOException {
+        requireNoLink(standIn(source));
+        boolean isData = isData(source);
+        copy(source, true);
+        long bytes = 0;
+        List<Path> files = Files.isDirectory(source) ? files(source) : List.of();
+        for (Path file : files) {
+            if (!isStored(file) && (!isData || isNamed(source, file))) {
+                bytes += Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) ? Files.size(file) : 0;
+                if (bytes > MAX_COPY_BYTES || (!isData && files.size() == MAX_FILES)) {
+                    throw new SystemFileException(layout.file().file() + ": " + source
+                            + " is mounted writable and is too large to copy. Mount it with ':ro', or use a volume.");
+                }
+                copy(file, false);
+            }
+        }
+    }
+
+    /** A link in a copy may lead back to the user's files, and the engine would follow it. */
+    private void requireNoLink(Path copy) throws IOException {
+        for (Path part = copy;
+                part != null && part.startsWith(directory) && !part.equals(directory);
+                part = part.getParent()) {
+            if (Files.isSymbolicLink(part)) {
+                throw new SystemFileException(layout.file().file() + ": A mount leads through the link '"
+                        + part.getFileName() + "' inside another mount. Mount the link's target instead.");
+            }
+        }
+    }
+
+    /** Whether a file in a data directory is configuration: a service names its path. */
+    private boolean isNamed(Path source, Path file) {
+        return Files.isRegularFile(file)
+                && layout.file().services().stream()
+                        .anyMatch(service -> service.mounts().stream()
+                                .filter(mount -> source(mount).equals(source))
+                                .anyMatch(mount -> service.mentions(
+                                        Path.of(mount.path("target").asText())
+                                                .resolve(source.relativize(file))
+                                                .toString())));
+    }
+
+    private void copy(Path original, boolean isMounted) throws IOException {
+        Path copy = standIn(original);
+        if (!copy.startsWith(directory)) {
+            return;
+        }
+        Files.createDirectories(Objects.requireNonNull(copy.getParent()));
+        if (!isMounted && Files.isSymbolicLink(original)) {
+            Files.createSymbolicLink(copy, Files.readSymbolicLink(original));
+            if (binds().anyMatch(mount -> source(mount).startsWith(original))) {
+                requireNoLink(copy);
+            }
+            return;
+        }
+        if (Files.isRegularFile(original)) {
+            Files.copy(original, copy, StandardCopyOption.REPLACE_EXISTING);
+            if (changes(original)) {
+                Files.writeString(copy, rewrite.apply(text(original)), StandardCharsets.ISO_8859_1);
+            }
+        } else if (Files.isDirectory(original) || isMounted) {
+            Files.createDirectories(copy);
+        } else {
+            return;
+        }
+        if (Files.exists(original) && ContainerFaults.isRoot()) {
+            for (String attribute : List.of("unix:uid", "unix:gid", "unix:mode")) {
+                Files.setAttribute(copy, attribute, Files.getAttribute(original, attribute));
+            }
+        } else if (Files.isDirectory(copy)) {
+            // For whichever user the container has. Nobody else gets past the project's directory.
+            Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rwxrwxrwx"));
+        }
+    }
+
+    private boolean changes(Path source) throws IOException {
+        for (Path file : Files.isDirectory(source) ? files(source) : List.of(source)) {
+            String text = text(file);
+            if (!text.equals(rewrite.apply(text))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Empty for anything but a small text file. */
+    private static String text(Path file) throws IOException {
+        if (!Files.isRegularFile(file)
+                || !Files.isReadable(file)
+                || Files.size(file) > MAX_TEXT_BYTES
+                || file.startsWith("/proc")
+                || file.startsWith("/sys")) {
+            return "";
+        }
+        String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+        return text.indexOf(0) < 0 ? text : "";
+    }
+
+    /** What can be read below a directory, parents first. The user's running store may change it meanwhile. */
+    private static List<Path> files(Path root) {
+        List<Path> found = new ArrayList<>(List.of(root));
+        for (int i = 0; i < found.size() && found.size() <= MAX_FILES; i++) {
+            File[] children = i > 0 && Files.isSymbolicLink(found.get(i))
+                    ? null
+                    : found.get(i).toFile().listFiles();
+            Stream.ofNullable(children).flatMap(Stream::of).map(File::toPath).forEach(found::add);
+        }
+        return found.subList(1, Math.min(found.size(), MAX_FILES + 1));
+    }
+}

@@ -1,0 +1,294 @@
+package dev.minos.system.internal.compose;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.minos.fault.Proc;
+import dev.minos.fault.Trees;
+import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.support.Directories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Everything that the engine holds for one cluster. The network is created first and removed last, and its labels name
+ * the testbed's process, so that a later run can remove what a killed one left. Thread-safe.
+ */
+final class Project implements AutoCloseable {
+    private static final String PREFIX = "minos-";
+    private static final String OWNER = "dev.minos.owner";
+    private static final String DIRECTORY = "dev.minos.directory";
+    /** Includes pulling and building images. */
+    private static final Duration CREATE_PATIENCE = Duration.ofMinutes(30);
+    /** After a signal, a run that has begun ends in order; this is shorter than the time that the command gives it. */
+    private static final Duration SIGNAL_PATIENCE = Duration.ofSeconds(30);
+
+    private final Engine engine;
+    private final Layout layout;
+    private final String name = PREFIX + UUID.randomUUID().toString().substring(0, 8);
+    private final Path directory;
+    private final Subnet subnet;
+    private final SafeCopy copy;
+    private final Thread hook = new Thread(this::onSignal, "compose-cleanup");
+    private volatile boolean serving;
+    private volatile boolean closing;
+    private volatile boolean closed;
+
+    Project(Engine engine, Layout layout) throws IOException {
+        this.engine = engine;
+        this.layout = layout;
+        removeAbandoned(engine);
+        this.directory = Path.of(System.getProperty("java.io.tmpdir"), name).toAbsolutePath();
+        synchronized (this) {
+            Runtime.getRuntime().addShutdownHook(hook);
+            try {
+                String owner = owner(ProcessHandle.current().pid());
+                this.subnet = Subnet.create(
+                        engine,
+                        layout,
+                        name,
+                        List.of("--label", OWNER + "=" + owner, "--label", DIRECTORY + "=" + directory));
+                Files.createDirectory(
+                        directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                this.copy = new SafeCopy(layout, name, directory, subnet);
+            } catch (IOException | RuntimeException e) {
+                try (Project failed = this) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Host, PID namespace, process and its start time. */
+    private static String owner(long pid) throws IOException {
+        return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip() + "/"
+                + Files.readSymbolicLink(Path.of("/proc/self/ns/pid"))
+                        .toString()
+                        .replaceAll("\\D", "") + "/" + pid + "/" + Proc.startTime(pid);
+    }
+
+    /** Only a process of this host and PID namespace can be known to have ended. */
+    static boolean hasEnded(String owner) throws IOException {
+        Matcher parts = Pattern.compile("(.*/\\d+/)(\\d{1,9})/\\d+").matcher(owner);
+        if (!parts.matches()) {
+            return false;
+        }
+        String now = owner(Long.parseLong(parts.group(2)));
+        return now.startsWith(parts.group(1)) && !now.equals(owner);
+    }
+
+    private static void removeAbandoned(Engine engine) throws IOException {
+        for (String name : engine.run("network", "ls", "--filter", "label=" + OWNER, "--format", "{{.Name}}")
+                .lines()
+                .toList()) {
+            try {
+                JsonNode network = engine.inspect("network", name);
+                JsonNode labels = network.has("labels") ? network.get("labels") : network.path("Labels");
+                Path directory = Path.of(labels.path(DIRECTORY).asText());
+                if (name.startsWith(PREFIX)
+                        && directory.endsWith(name)
+                        && hasEnded(labels.path(OWNER).asText())) {
+                    remove(engine, name, directory);
+                }
+            } catch (IOException e) {
+                // Another run is removing it, or the next one will.
+            }
+        }
+    }
+
+    private static void remove(Engine engine, String name, Path directory) throws IOException {
+        String label = "label=com.docker.compose.project=" + name;
+        for (String paused : engine.run("ps", "--all", "--quiet", "--filter", label, "--filter", "status=paused")
+                .lines()
+                .toList()) {
+            engine.attempt("unpause", paused);
+        }
+        // Podman's rm would wait ten seconds for each, and refuses a container whose namespace another one shares.
+        removeListed(engine, List.of("ps", "--quiet", "--filter", label), List.of("kill"));
+        for (int round = 0; round < 3; round++) {
+            if (removeListed(
+                    engine,
+                    List.of("ps", "--all", "--quiet", "--filter", label),
+                    List.of("rm", "--force", "--volumes"))) {
+                break;
+            }
+        }
+        removeListed(engine, List.of("volume", "ls", "--quiet", "--filter", label), List.of("volume", "rm"));
+        for (String image :
+                engine.run("images", "--format", "{{.Repository}}").lines().toList()) {
+            if (image.startsWith("localhost/" + name + "-")) {
+                engine.run("rmi", image);
+            }
+        }
+        if (!engine.run("ps", "--all", "--quiet", "--filter", label).isEmpty()
+                || !engine.run("volume", "ls", "--quiet", "--filter", label).isEmpty()) {
+            throw new IOException(
+                    "Containers or volumes of " + name + " could not be removed; the next run tries again.");
+        }
+        try {
+            Trees.remove(directory);
+        } catch (IOException e) {
+            throw new IOException("Containers have left files in " + directory + " that only root can remove.", e);
+        } finally {
+            removeListed(
+                    engine, List.of("network", "ls", "--quiet", "--filter", "name=" + name), List.of("network", "rm"));
+        }
+    }
+
+    /** Whether that succeeded. */
+    private static boolean removeListed(Engine engine, List<String> list, List<String> remove) throws IOException {
+        List<String> names = engine.run(list).lines().toList();
+        return names.isEmpty()
+                || engine.attempt(Commands.concat(remove, names).toArray(String[]::new))
+                                .code()
+                        == 0;
+    }
+
+    /** Lets Compose create containers, and gives them their addresses and the names that the user's file implies. */
+    synchronized void create(List<Layout.Instance> instances) throws IOException {
+        requireOpen();
+        List<String> command = new ArrayList<>(engine.compose());
+        command.addAll(List.of("-p", name, "-f", copy.write().toString(), "up", "--no-start", "--no-recreate"));
+        instances.forEach(instance -> command.add(instance.name()));
+        Commands.Result result = Commands.run(command, CREATE_PATIENCE, () -> closing);
+        // podman-compose exits with 0 after a failure.
+        List<String> created = engine.run("ps", "--all", "--filter", "name=" + name, "--format", "{{.Names}}")
+                .lines()
+                .toList();
+        for (Layout.Instance instance : instances) {
+            String container = copy.container(instance);
+            if (!created.contains(container)) {
+                String why = result.err()
+                        .lines()
+                        .filter(line -> line.matches("(?i).*\\berror\\b.*"))
+                        .findFirst()
+                        .orElse(result.complaint());
+                throw new IOException("Compose could not create " + instance.name() + ": " + why.strip());
+            }
+            if (instance.service().hasAddress()) {
+                List<String> connect = new ArrayList<>(List.of(
+                        "network",
+                        "connect",
+                        "--ip",
+                        subnet.address(instance.id()).getHostAddress()));
+                layout.aliases(instance).forEach(alias -> connect.add("--alias=" + alias));
+                engine.run("network", "disconnect", name, container);
+                engine.run(Commands.concat(connect, List.of(name, container)));
+            }
+        }
+    }
+
+    /** Removes a stopped node's containers and the storage that is its own. */
+    synchronized void wipe(Layout.Instance node, List<Layout.Instance> sidecars) throws IOException {
+        copy.setDefaultCommand(
+                node, engine.inspect("container", copy.container(node)).at("/Config/Cmd"));
+        List<String> volumes = new ArrayList<>();
+        for (ObjectNode mount : node.service().mounts()) {
+            String source = mount.path("source").asText("");
+            if (source.isEmpty() || mount.path("read_only").asBoolean()) {
+                continue;
+            }
+            List<Layout.Instance> sharers = layout.instances().stream()
+                    .filter(other -> !other.equals(node)
+                            && other.service().mounts().stream()
+                                    .anyMatch(
+                                            its -> its.path("source").asText("").equals(source)))
+                    .toList();
+            boolean isData = HostFiles.isDataPath(mount.path("target").asText());
+            if (isData && sharers.stream().anyMatch(Layout.Instance::isNode)) {
+                throw new IOException(node.id() + " cannot be wiped: it shares " + source + " with another node");
+            }
+            if (!sharers.isEmpty() && !isData) {
+                continue;
+            }
+            if (mount.path("type").asText().equals("bind")) {
+                copy.hostFiles().reset(Path.of(source));
+            } else if (sharers.isEmpty()) {
+                volumes.add(copy.volume(source));
+            } else {
+                Directories.empty(Path.of(engine.inspect("volume", copy.volume(source))
+                                .path("Mountpoint")
+                                .asText())
+                        .toRealPath());
+            }
+        }
+        for (Layout.Instance instance :
+                Stream.concat(sidecars.stream(), Stream.of(node)).toList()) {
+            engine.run("rm", "--force", "--volumes", copy.container(instance));
+        }
+        for (String volume : volumes.stream().distinct().toList()) {
+            engine.run("volume", "rm", volume);
+        }
+    }
+
+    synchronized void setArguments(Layout.Instance instance, List<String> arguments) {
+        arguments.forEach(argument -> copy.setArgument(instance, argument));
+    }
+
+    void requireOpen() throws IOException {
+        if (closing) {
+            throw new IOException("The Compose project is being removed.");
+        }
+    }
+
+    boolean isClosing() {
+        return closing;
+    }
+
+    void serving() {
+        serving = true;
+    }
+
+    Engine engine() {
+        return engine;
+    }
+
+    Layout layout() {
+        return layout;
+    }
+
+    Subnet subnet() {
+        return subnet;
+    }
+
+    SafeCopy copy() {
+        return copy;
+    }
+
+    private void onSignal() {
+        boolean ignored = Waiting.until(() -> closed || !serving, SIGNAL_PATIENCE);
+        try {
+            close();
+        } catch (IOException e) {
+            System.err.println("minos: " + e.getMessage());
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        closing = true;
+        synchronized (this) {
+            if (closed) {
+                return;
+            }
+            try {
+                remove(engine, name, directory);
+            } finally {
+                closed = true;
+                try {
+                    Runtime.getRuntime().removeShutdownHook(hook);
+                } catch (IllegalStateException shuttingDown) {
+                    // The hook is running, and finds nothing to do.
+                }
+            }
+        }
+    }
+}
