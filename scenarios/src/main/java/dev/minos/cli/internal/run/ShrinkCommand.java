@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -71,6 +72,9 @@ public final class ShrinkCommand implements Callable<Integer> {
             description = "Directory for the runs. Default: ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs");
 
+    @Mixin
+    private ComposeOptions compose = new ComposeOptions();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         atLeastOne("--times", times);
@@ -83,7 +87,7 @@ public final class ShrinkCommand implements Callable<Integer> {
         if (kinds.isEmpty()) {
             throw new UsageException("The store did not fail in " + run + ", so there is nothing to shrink.");
         }
-        SystemChoice system = SystemChoice.ofRun(original);
+        SystemChoice system = SystemChoice.ofRun(original, compose);
         Relaunch relaunch = Relaunch.of(spec, system, recorded);
         if (relaunch.isDue()) {
             return relaunch.call();
