@@ -36,7 +36,9 @@ public final class ReplayLine {
         } else if (Files.exists(run.systemClass())) {
             words.addAll(List.of("--system", Files.readString(run.systemClass()).strip()));
         }
-        if (Files.exists(run.hosts())) {
+        if (Files.exists(run.compose())) {
+            words.addAll(Files.readAllLines(run.compose()));
+        } else if (Files.exists(run.hosts())) {
             words.addAll(List.of("--hosts", path(run.hosts())));
         } else if (RunFiles.object(run.run()).path("network").asText().equals("namespace")) {
             words.addAll(List.of("--network", "namespace"));
