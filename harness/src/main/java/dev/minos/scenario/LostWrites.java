@@ -7,13 +7,20 @@ import java.util.Locale;
  * Acknowledged writes, cas operations and deletes that no node holds at the end of a run. The count is a lower bound:
  * the final reads cannot show the loss of a write whose key was written again.
  *
- * @param keys the affected keys, those with the most lost writes first
+ * @param keys the workload's affected keys, those with the most lost writes first; the methods count only these
+ * @param modes the system's write modes, each with its own keys and its own count
  */
-public record LostWrites(List<Key> keys) {
+public record LostWrites(List<Key> keys, List<WriteModeResult> modes) {
     public static final LostWrites NONE = new LostWrites(List.of());
 
     public LostWrites {
         keys = List.copyOf(keys);
+        modes = List.copyOf(modes);
+    }
+
+    /** Of a system without write modes. */
+    public LostWrites(List<Key> keys) {
+        this(keys, List.of());
     }
 
     /**

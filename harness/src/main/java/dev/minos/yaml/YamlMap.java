@@ -126,6 +126,30 @@ public final class YamlMap {
         return entries.containsKey(key);
     }
 
+    /** This map with the entries of another map of the same file. Maps are merged; any other value is replaced. */
+    public YamlMap mergedWith(YamlMap changes) {
+        Map<String, NodeTuple> merged = new LinkedHashMap<>();
+        node.getValue().forEach(tuple -> merged.put(scalar(tuple.getKeyNode()), tuple));
+        for (NodeTuple tuple : changes.node.getValue()) {
+            String key = scalar(tuple.getKeyNode());
+            Node value = tuple.getValueNode();
+            if (value instanceof MappingNode && entries.get(key) instanceof MappingNode) {
+                value = map(key).mergedWith(changes.map(key)).node;
+            }
+            merged.put(key, new NodeTuple(tuple.getKeyNode(), value));
+        }
+        MappingNode at = changes.node;
+        return new YamlMap(
+                file,
+                new MappingNode(
+                        at.getTag(),
+                        true,
+                        new ArrayList<>(merged.values()),
+                        at.getFlowStyle(),
+                        at.getStartMark(),
+                        at.getEndMark()));
+    }
+
     /** Rejects every key that is not one of these. */
     public YamlMap allowing(List<String> known) {
         for (NodeTuple tuple : node.getValue()) {

@@ -101,7 +101,7 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
                 .orElse(null);
         Nodes started = new Started();
         this.connector = description.driver().connect(started);
-        this.access = description.access(connector, client -> client);
+        this.access = description.access(connector, started, client -> client);
         this.statuses = description.statuses(connector, started);
     }
 

@@ -44,7 +44,7 @@ public final class DrivenSystem extends UnbreakableCluster implements DescribedC
         Endpoints endpoints = new Endpoints(
                 description.endpoints(), description.ports().get(0).name(), prefix);
         this.connector = description.driver().connect(endpoints);
-        this.access = description.access(connector, written::remembering);
+        this.access = description.access(connector, endpoints, written::remembering);
         this.statuses = description.statuses(connector, endpoints);
     }
 

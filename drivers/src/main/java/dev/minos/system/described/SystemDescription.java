@@ -12,6 +12,7 @@ import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.described.internal.driver.Primaries;
 import dev.minos.system.described.internal.driver.StoreAccess;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
+import dev.minos.system.described.internal.driver.WriteMode;
 import dev.minos.system.described.internal.http.HttpDriver;
 import dev.minos.system.described.internal.launch.Checks;
 import dev.minos.system.described.internal.launch.Launch;
@@ -36,6 +37,7 @@ public final class SystemDescription {
     private final @Nullable Launch launch;
     private final Map<String, InetSocketAddress> endpoints;
     private final Driver driver;
+    private final List<WriteMode> writeModes;
     private final Checks checks;
     private final List<Port> ports;
     private final Set<Capability> capabilities;
@@ -48,6 +50,7 @@ public final class SystemDescription {
             @Nullable Launch launch,
             Map<String, InetSocketAddress> endpoints,
             Driver driver,
+            List<WriteMode> writeModes,
             Checks checks,
             List<Port> ports,
             Set<Capability> capabilities,
@@ -58,6 +61,7 @@ public final class SystemDescription {
         this.launch = launch;
         this.endpoints = Collections.unmodifiableMap(new LinkedHashMap<>(endpoints));
         this.driver = driver;
+        this.writeModes = List.copyOf(writeModes);
         this.checks = checks;
         this.ports = List.copyOf(ports);
         this.capabilities = Set.copyOf(capabilities);
@@ -198,8 +202,9 @@ public final class SystemDescription {
         return new Statuses(checks, launch, connector, driver.capabilities().contains(Capability.LEADER), nodes);
     }
 
-    StoreAccess access(Connector connector, UnaryOperator<DriverClient> wrapper) {
-        return new StoreAccess(this, driver, connector, wrapper, new UnexplainedTally(), new Primaries());
+    StoreAccess access(Connector connector, Nodes nodes, UnaryOperator<DriverClient> wrapper) {
+        return new StoreAccess(
+                this, driver, writeModes, connector, nodes, wrapper, new UnexplainedTally(), new Primaries());
     }
 
     Driver driver() {

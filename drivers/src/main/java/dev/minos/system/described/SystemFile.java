@@ -11,6 +11,7 @@ import dev.minos.system.described.internal.file.CapabilityReader;
 import dev.minos.system.described.internal.file.Drivers;
 import dev.minos.system.described.internal.file.LaunchReader;
 import dev.minos.system.described.internal.file.LogReader;
+import dev.minos.system.described.internal.file.WriteModeReader;
 import dev.minos.system.described.internal.launch.Launch;
 import dev.minos.system.described.internal.launch.Placeholders;
 import dev.minos.yaml.YamlMap;
@@ -27,7 +28,17 @@ import java.util.Map;
 public final class SystemFile {
     /** The keys of every driver's file. */
     static final List<String> KEYS = Fields.concat(
-            List.of("name", "description", "driver", "command", "endpoints", "ready", "leads", "capabilities", "log"),
+            List.of(
+                    "name",
+                    "description",
+                    "driver",
+                    "command",
+                    "endpoints",
+                    "ready",
+                    "leads",
+                    "capabilities",
+                    "log",
+                    WriteModeReader.KEY),
             LaunchReader.KEYS);
 
     private SystemFile() {}
@@ -60,6 +71,7 @@ public final class SystemFile {
                 launch,
                 endpoints,
                 driver,
+                WriteModeReader.modes(yaml, kind, node),
                 LaunchReader.checks(yaml, node.placeholders()),
                 node.ports(),
                 CapabilityReader.capabilities(yaml, driver),

@@ -161,9 +161,12 @@ final class PreflightTest {
 
     private boolean preflight(String text, boolean isStopped) throws DescriptionMismatchException {
         SystemDescription description = SystemFile.parse("mock.yaml", text);
-        Connector connector = description.driver().connect(new Endpoints(description.endpoints(), "http", ""));
+        Endpoints nodes = new Endpoints(description.endpoints(), "http", "");
+        Connector connector = description.driver().connect(nodes);
         return new DescribedTarget(
-                        description.access(connector, client -> client), new DrivenSystem(description), () -> isStopped)
+                        description.access(connector, nodes, client -> client),
+                        new DrivenSystem(description),
+                        () -> isStopped)
                 .preflight(warnings::add, time);
     }
 }

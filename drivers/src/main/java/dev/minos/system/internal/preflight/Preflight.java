@@ -74,6 +74,9 @@ public final class Preflight {
 
     private static void checkSingleKeys(ProbeTarget target, Session session) throws DescriptionMismatchException {
         Observer observer = new ReadWriteCheck(session).run();
+        for (String mode : target.writeModes()) {
+            new WriteModeCheck(session, observer, mode).run();
+        }
         if (target.has(Capability.DELETE)) {
             new DeleteCheck(session, observer).run();
         }

@@ -19,6 +19,11 @@ public interface ProbeTarget {
     /** The read modes that the file describes, strongest first. */
     List<ReadMode> modes();
 
+    /** The names of the write modes. */
+    default List<String> writeModes() {
+        return List.of();
+    }
+
     /** Whether a cas that expects null creates the key. */
     default boolean creates() {
         return false;

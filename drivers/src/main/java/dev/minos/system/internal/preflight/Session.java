@@ -4,6 +4,7 @@ import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Request;
 import dev.minos.system.Transaction;
+import dev.minos.system.internal.spi.WriteModes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -94,7 +95,7 @@ final class Session {
         if (target.isAborted()) {
             throw new CancellationException();
         }
-        if (request instanceof Request.Write || request instanceof Request.Cas) {
+        if (request instanceof Request.Write || request instanceof WriteModes.Write || request instanceof Request.Cas) {
             written.add(request.key());
         } else if (request instanceof Transaction && request.changes()) {
             written.addAll(request.keys());

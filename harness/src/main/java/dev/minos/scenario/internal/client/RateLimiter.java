@@ -7,7 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /** The pace of one client. Belongs to its thread. */
-final class RateLimiter {
+public final class RateLimiter {
     /** A client that is refused at once does not ask again before this time; otherwise it would only burn the CPU. */
     private static final long AFTER_FAILURE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -15,13 +15,13 @@ final class RateLimiter {
     private final long intervalNanos;
 
     /** @param rate operations a second; 0 is a closed loop */
-    RateLimiter(RunState state, int rate) {
+    public RateLimiter(RunState state, int rate) {
         this.state = state;
         this.intervalNanos = rate == 0 ? 0 : TimeUnit.SECONDS.toNanos(1) / rate;
     }
 
     /** Has {@code turn} done again and again, until clients shall stop. */
-    void keep(Supplier<Reply> turn) {
+    public void keep(Supplier<Reply> turn) {
         long due = System.nanoTime();
         while (!state.clientsShallStop()) {
             long started = System.nanoTime();

@@ -69,6 +69,9 @@ public final class JUnitXml {
         if (!result.lostWrites().isEmpty() && result.conclusion() == Conclusion.EXPECTED) {
             lines.add(result.lostWrites().sentence());
         }
+        result.lostWrites()
+                .modes()
+                .forEach(mode -> lines.add("Writes in the mode " + mode.mode() + ": " + mode.text()));
         result.unexplained().forEach(one -> lines.add("No rule matches " + one.text()));
         return lines.isEmpty() ? "" : "<system-out>" + text(String.join("\n", lines)) + "</system-out>";
     }

@@ -23,6 +23,7 @@ import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.file.AtomicFiles;
 import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
@@ -99,6 +100,7 @@ public final class RunJson {
                 .put("operations", result.operations());
         root.set("observations", RunFiles.fields(result.observations()));
         lostWrites(root.putObject("lostWrites"), result.lostWrites());
+        RunVerdict.of(result).writeModes(root);
         ArrayNode unexplained = root.putArray("unexplainedResponses");
         result.unexplained().forEach(one -> unexplained.add(RunFiles.fields(one)));
         ObjectNode modes = root.putObject("modes");

@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.result;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
 
 /**
@@ -36,6 +37,13 @@ public record ModeStatus(String label, Kind kind) {
 
         public boolean isTolerated() {
             return this == EXPECTED || this == ALLOWED;
+        }
+
+        public static Kind of(WriteModeResult mode) {
+            if (mode.lost() > 0) {
+                return mode.durable() ? UNEXPECTED : ALLOWED;
+            }
+            return mode.checked() > 0 && mode.checked() == mode.acknowledged() ? HOLDS : UNKNOWN;
         }
 
         /** What a violation is under this expectation. */

@@ -1,9 +1,12 @@
 package dev.minos.scenario.internal.result;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
+import dev.minos.scenario.WriteModeResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +43,20 @@ public record RunVerdict(
 
     public long lostWrites() {
         return recorded.lostWrites().count();
+    }
+
+    /** Adds the field {@code writeModes} if the run has any. */
+    public void writeModes(ObjectNode json) {
+        for (WriteModeResult mode : recorded.lostWrites().modes()) {
+            ArrayNode keys = json.withObjectProperty("writeModes")
+                    .putObject(mode.mode())
+                    .put("guarantee", mode.guarantee())
+                    .put("acknowledged", mode.acknowledged())
+                    .put("checked", mode.checked())
+                    .put("lost", mode.lost())
+                    .putArray("keys");
+            mode.keys().forEach(key -> keys.add(RunFiles.fields(key)));
+        }
     }
 
     /** The conclusion in words. */

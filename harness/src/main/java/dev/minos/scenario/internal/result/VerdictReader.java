@@ -16,6 +16,7 @@ import dev.minos.scenario.Recovery;
 import dev.minos.scenario.RunConditions;
 import dev.minos.scenario.Saturation;
 import dev.minos.scenario.Window;
+import dev.minos.scenario.WriteModeResult;
 import dev.minos.system.UnexplainedResponses;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -50,7 +51,11 @@ record VerdictReader(Set<String> nodeLocal) {
         JsonNode load = json.path("saturation");
         RunRecord recorded = new RunRecord(
                 RunFiles.record(json.path("observations"), Observations.class),
-                new LostWrites(each(json.at("/lostWrites/keys"), key -> RunFiles.record(key, LostWrites.Key.class))),
+                new LostWrites(
+                        lostKeys(json.path("lostWrites")),
+                        json.path("writeModes").properties().stream()
+                                .map(mode -> writeMode(mode.getKey(), mode.getValue()))
+                                .toList()),
                 online(json.path("online"), cause),
                 json.path("operations").asLong(leastOperations(modes)),
                 json.path("windows")
@@ -67,6 +72,19 @@ record VerdictReader(Set<String> nodeLocal) {
                                 : null,
                         RunFiles.texts(json.path("earlierScenarios"))));
         return new RunVerdict(conclusion, cause, json.path("sentence").asText(""), modes, recorded);
+    }
+
+    private static List<LostWrites.Key> lostKeys(JsonNode json) {
+        return each(json.path("keys"), key -> RunFiles.record(key, LostWrites.Key.class));
+    }
+
+    private static WriteModeResult writeMode(String name, JsonNode json) {
+        return new WriteModeResult(
+                name,
+                json.path("guarantee").asText().equals("durable"),
+                json.path("acknowledged").asLong(),
+                json.path("checked").asLong(),
+                lostKeys(json));
     }
 
     /** Releases before 0.3.0 wrote no {@code operations}, but a mode of registers counts only those of the history. */

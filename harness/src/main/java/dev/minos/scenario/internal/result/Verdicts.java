@@ -9,6 +9,7 @@ import dev.minos.scenario.Expectation;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Observations;
+import dev.minos.scenario.WriteModeResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +29,7 @@ public final class Verdicts {
         Verdicts rules = new Verdicts(modes, recorded);
         List<String> contradictions = rules.contradictions();
         RunVerdict verdict = contradictions.isEmpty()
-                ? rules.withLostWrites(rules.firstThatApplies())
+                ? rules.withWriteModes(rules.withLostWrites(rules.firstThatApplies()))
                 : rules.verdict(
                         Conclusion.FAILED,
                         Cause.TESTBED_FAILURE,
@@ -107,6 +108,29 @@ public final class Verdicts {
                 Conclusion.VIOLATED,
                 Cause.LOST_WRITES,
                 other.conclusion() == Conclusion.EXPECTED ? lost.sentence() : both);
+    }
+
+    /** A write mode's loss fails the run if the mode promises durability, whatever the scenario expects of its reads. */
+    private RunVerdict withWriteModes(RunVerdict other) {
+        List<WriteModeResult> all = recorded.lostWrites().modes();
+        if (all.isEmpty()) {
+            return other;
+        }
+        String counts = all.stream()
+                .map(mode -> mode.mode() + ": " + mode.text())
+                .collect(Collectors.joining("; ", "Writes by mode: ", "."));
+        WriteModeResult broken =
+                all.stream().filter(WriteModeResult::violated).findFirst().orElse(null);
+        if (broken == null) {
+            return other.saying(other.conclusion(), other.cause(), other.sentence() + " " + counts);
+        }
+        String loss = new LostWrites(broken.keys()).headline() + " in the write mode '" + broken.mode()
+                + "', which promises durability. " + broken.keys().get(0).sentence();
+        boolean hasFailed = other.conclusion() == Conclusion.VIOLATED && other.cause() != Cause.VIOLATION_NOT_SHOWN;
+        return other.saying(
+                Conclusion.VIOLATED,
+                hasFailed ? other.cause() : Cause.LOST_WRITES,
+                loss + (other.conclusion() == Conclusion.EXPECTED ? "" : " " + other.sentence()) + " " + counts);
     }
 
     private static String violated(ModeResult mode) {

@@ -5,6 +5,7 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.Transaction;
+import dev.minos.system.internal.spi.WriteModes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -81,6 +82,9 @@ record KeySpace(int number, boolean isNumeric) {
         }
         if (request instanceof Request.Write write) {
             return new Request.Write(key, write.value());
+        }
+        if (request instanceof WriteModes.Write write) {
+            return new WriteModes.Write(key, write.value(), write.writeMode());
         }
         if (request instanceof Request.Cas cas) {
             return new Request.Cas(key, cas.expected(), cas.value());

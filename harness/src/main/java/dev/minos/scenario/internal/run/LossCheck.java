@@ -48,12 +48,30 @@ final class LossCheck {
     private final ClientLog log;
     private final History history;
     private final LossProof proof;
+    private final Duration searchPatience;
+    private long undecided;
 
     LossCheck(ClientContext shift) {
+        this(shift, shift.recorder().snapshot(), shift.closingLog(), Duration.ZERO);
+    }
+
+    /**
+     * For a history other than the workload's.
+     *
+     * @param log records the reads that prove a loss
+     * @param moreSearch how much longer than usual the write-once keys may be read
+     */
+    LossCheck(ClientContext shift, History history, ClientLog log, Duration moreSearch) {
         this.shift = shift;
-        this.log = shift.closingLog();
-        this.history = shift.recorder().snapshot();
+        this.log = log;
+        this.history = history;
         this.proof = new LossProof(history);
+        this.searchPatience = SEARCH_PATIENCE.plus(moreSearch);
+    }
+
+    /** How many keys {@link #run} could not read, or missed at some nodes while others did not respond. */
+    long undecided() {
+        return undecided;
     }
 
     /**
@@ -73,6 +91,7 @@ final class LossCheck {
                     readAgain(suspects, isLast ? this::recorded : (client, node, request) -> client.execute(request));
             lost = losses(values);
             if (isLast) {
+                suspects.removeAll(values.keySet());
                 break;
             }
             Set<String> still = lost.keySet();
@@ -81,6 +100,7 @@ final class LossCheck {
                 Thread.sleep(PAUSE.toMillis());
             }
         }
+        undecided += suspects.size();
         return shift.state().interrupted()
                 ? LostWrites.NONE
                 : new LostWrites(lost.values().stream()
@@ -107,7 +127,7 @@ final class LossCheck {
     private List<String> missingWriteOnceKeys() {
         Deque<String> unread = new ArrayDeque<>(WriteOnceKeys.acknowledged(history));
         List<String> missing = new ArrayList<>();
-        long deadline = System.nanoTime() + SEARCH_PATIENCE.toNanos();
+        long deadline = System.nanoTime() + searchPatience.toNanos();
         for (String node : unread.isEmpty() ? List.<String>of() : shift.system().members()) {
             try (SystemClient client = shift.system().client(node, TIMEOUT)) {
                 while (!unread.isEmpty()
@@ -125,6 +145,7 @@ final class LossCheck {
                 }
             }
         }
+        undecided += unread.size();
         return missing;
     }
 

@@ -11,6 +11,7 @@ import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Progress;
 import dev.minos.scenario.Saturation;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.Clients;
 import dev.minos.scenario.internal.client.RunState;
@@ -212,7 +213,6 @@ public final class RunExecution {
 
     /** Clients and faults, then everything healed, then the last questions. */
     private End drive(FaultLog faults, Recorder recorder) throws IOException, InterruptedException {
-        SplittableRandom random = new SplittableRandom(run.setup().seed());
         ClientContext shift = new ClientContext(
                 scenario.workload(),
                 system,
@@ -221,6 +221,14 @@ public final class RunExecution {
                 scenario.needs(),
                 scenario.timing().settleWithin(),
                 writeOnceInterval());
+        try (WriteModeClients writers = new WriteModeClients(run, shift)) {
+            return drive(faults, shift, writers);
+        }
+    }
+
+    private End drive(FaultLog faults, ClientContext shift, WriteModeClients writers)
+            throws IOException, InterruptedException {
+        SplittableRandom random = new SplittableRandom(run.setup().seed());
         Clients stopped;
         List<String> troubles = new ArrayList<>();
         long endNanos;
@@ -234,7 +242,8 @@ public final class RunExecution {
             if (tally != null) {
                 tally.follow(injector);
             }
-            phases(injector, recorder, clients);
+            writers.start();
+            phases(injector, shift.recorder(), clients);
             saturation = load.read();
             state.enter("stopping clients");
             endNanos = run.clock().getAsLong();
@@ -243,6 +252,8 @@ public final class RunExecution {
                 troubles.add("a client did not stop within " + CLIENT_PATIENCE.toSeconds() + " s");
             }
             stopped = clients;
+            writers.stop();
+            troubles.addAll(writers.failures());
             Stream.ofNullable(complaints.shortage()).forEach(troubles::add);
             // What could not be undone while the clients ran may be undone now.
             injector.healAll();
@@ -267,13 +278,14 @@ public final class RunExecution {
                 && tally == null
                 && scenario.workload().kind().isOfRegisters();
         LostWrites lost = canProveLoss ? new LossCheck(shift).run(finalFromNanos, LossCheck.PATIENCE) : LostWrites.NONE;
+        List<WriteModeResult> modes = isAsked ? writers.check(LossCheck.PATIENCE) : writers.unchecked();
         boolean isWhole = isAsked && allStopped && late.isEmpty() && last.wereComplete();
         long rereadFromNanos = run.clock().getAsLong();
         Rereads rereads = isWhole && lease != null ? lease.finish(shift) : Rereads.NONE;
         for (String replica : rereads.lagging()) {
             late.add(new LivenessViolation(replica, rereadFromNanos, run.clock().getAsLong()));
         }
-        return new End(troubles, rereads.violations(), late, lost, endNanos, allStopped);
+        return new End(troubles, rereads.violations(), late, new LostWrites(lost.keys(), modes), endNanos, allStopped);
     }
 
     /** Minos' own nodes keep the exact workloads with which the planted bugs are found. */
@@ -348,6 +360,7 @@ public final class RunExecution {
                     + " should have been available without it");
             timeline.loses(node);
         }
+        untested.addAll(WriteModeClients.untested(end.lost().modes()));
         system.fetchLogs();
         for (String words : scenario.evidence()) {
             if (!LogScan.tells(run.directory().nodes(), system.nodes(), words)) {

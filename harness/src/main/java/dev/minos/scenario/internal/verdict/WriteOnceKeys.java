@@ -29,8 +29,13 @@ public final class WriteOnceKeys {
     /** The request, or the same write to a key named after its value, which is unique in the run. */
     public Request divert(Request request) {
         return interval != NEVER && request instanceof Request.Write write && ++writes % interval == 0
-                ? new Request.Write(PREFIX + write.value(), write.value())
+                ? new Request.Write(keyOf(write.value()), write.value())
                 : request;
+    }
+
+    /** The key for a value that is unique in the run. */
+    public static String keyOf(String value) {
+        return PREFIX + value;
     }
 
     /** The keys of this kind whose write was acknowledged, oldest first. */

@@ -49,7 +49,7 @@ public final class Summary {
                 <h1 id="verdict-heading">{}</h1>{}
                 <ul class="sentences">{}</ul>
                 </section>
-                {}{}
+                {}{}{}
                 """,
                 outcome.text(),
                 VerdictMarkup.mark(outcome),
@@ -61,7 +61,8 @@ public final class Summary {
                                 runs.get(0).info(), runs.get(0).judgement())
                         : reasons(),
                 new SystemSection(runs).markup(),
-                comparison());
+                comparison(),
+                new WriteModeComparison(runs).markup());
     }
 
     private Markup comparison() {

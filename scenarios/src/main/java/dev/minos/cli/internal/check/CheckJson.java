@@ -108,6 +108,7 @@ public final class CheckJson {
 
     /** Adds the outcome of a run, in the fields of {@code verdict.json}. */
     private static ObjectNode withVerdict(ObjectNode json, RunVerdict verdict) {
+        verdict.writeModes(json);
         return json.put("expected", verdict.conclusion() == Conclusion.EXPECTED)
                 .put("outcome", verdict.conclusion().text())
                 .put("exit", verdict.conclusion().exitCode())

@@ -4,16 +4,18 @@ import dev.minos.checker.Anomaly;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
+import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.ModeStatus;
 import dev.minos.scenario.internal.result.RunVerdict;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Scenario × read mode, for the terminal. */
+/** Scenario × read mode and scenario × write mode, for the terminal. */
 final class Matrix {
     private static final String RED = "\033[31m";
     private static final String GREEN = "\033[32m";
@@ -51,6 +53,7 @@ final class Matrix {
             text.append(
                     String.format(Locale.ROOT, "  %10d  %s%n", result.operations(), outcome(result) + lost(result)));
         }
+        text.append(writeModes(results, first));
         for (RunResult result : results) {
             if (result.conclusion() != Conclusion.EXPECTED) {
                 text.append('\n')
@@ -61,6 +64,43 @@ final class Matrix {
             }
         }
         return text.toString();
+    }
+
+    /** Scenario × write mode, after an empty line. All runs are of one system, so those with write modes have the same. */
+    private String writeModes(List<RunResult> results, int first) {
+        Map<String, Integer> widths = new LinkedHashMap<>();
+        results.stream()
+                .flatMap(result -> result.lostWrites().modes().stream())
+                .forEach(mode -> widths.merge(
+                        heading(mode),
+                        Math.max(heading(mode).length(), mode.text().length()),
+                        Math::max));
+        if (widths.isEmpty()) {
+            return "";
+        }
+        StringBuilder text = new StringBuilder("\n" + pad("scenario", first));
+        widths.forEach((heading, width) -> text.append("  ").append(pad(heading, width)));
+        for (RunResult result : results) {
+            if (!result.lostWrites().modes().isEmpty()) {
+                text.append('\n').append(pad(result.scenario().name(), first));
+            }
+            for (WriteModeResult mode : result.lostWrites().modes()) {
+                String cell = pad(mode.text(), widths.getOrDefault(heading(mode), 1));
+                text.append("  ")
+                        .append(
+                                switch (ModeStatus.Kind.of(mode)) {
+                                    case UNEXPECTED -> paint(RED, cell);
+                                    case UNKNOWN -> paint(YELLOW, cell);
+                                    case HOLDS -> paint(GREEN, cell);
+                                    default -> cell;
+                                });
+            }
+        }
+        return text.append('\n').toString();
+    }
+
+    private static String heading(WriteModeResult mode) {
+        return mode.mode() + " writes" + (mode.durable() ? " (durable)" : "");
     }
 
     private String outcome(RunResult result) {

@@ -7,13 +7,14 @@ import dev.minos.system.SystemClient;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.UnexplainedResponses;
 import dev.minos.system.internal.preflight.Probeable;
+import dev.minos.system.internal.spi.WriteModes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
 /** The part of a system that follows from its file and driver. An implementation adds how the nodes run and fail. */
-public interface DescribedCluster extends SystemUnderTest, Probeable {
+public interface DescribedCluster extends SystemUnderTest, Probeable, WriteModes {
     /** Not API. */
     StoreAccess access();
 
@@ -25,6 +26,11 @@ public interface DescribedCluster extends SystemUnderTest, Probeable {
     @Override
     default List<ReadMode> readModes() {
         return access().description().readModes();
+    }
+
+    @Override
+    default List<Mode> writeModes() {
+        return access().writeModes().stream().map(WriteMode::declared).toList();
     }
 
     @Override

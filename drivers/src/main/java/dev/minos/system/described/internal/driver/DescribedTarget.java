@@ -50,6 +50,11 @@ public record DescribedTarget(StoreAccess store, SystemUnderTest system, Boolean
     }
 
     @Override
+    public List<String> writeModes() {
+        return store.writeModes().stream().map(mode -> mode.declared().name()).toList();
+    }
+
+    @Override
     public boolean creates() {
         return store.driver().creates();
     }

@@ -3,6 +3,7 @@ package dev.minos.system.described.internal.driver;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.described.SystemDescription;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -15,12 +16,15 @@ import java.util.function.UnaryOperator;
 public record StoreAccess(
         SystemDescription description,
         Driver driver,
+        List<WriteMode> writeModes,
         Connector connector,
+        Nodes nodes,
         UnaryOperator<DriverClient> wrapper,
         UnexplainedTally unexplained,
         Primaries primaries) {
     DriverClient client(SystemUnderTest system, String node, Duration timeout, UnexplainedTally tally) {
-        Function<String, DriverClient> open = target -> connector.client(target, timeout, tally);
+        Function<String, DriverClient> open =
+                target -> new WriteMode.Client(writeModes, nodes, connector, its -> its.client(target, timeout, tally));
         if (driver.routing().equals(Routing.NONE)) {
             return wrapper.apply(open.apply(node));
         }

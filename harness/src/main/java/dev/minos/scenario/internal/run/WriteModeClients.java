@@ -1,0 +1,170 @@
+package dev.minos.scenario.internal.run;
+
+import dev.minos.history.History;
+import dev.minos.history.Recorder;
+import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.WriteModeResult;
+import dev.minos.scenario.internal.client.ClientContext;
+import dev.minos.scenario.internal.client.ClientLog;
+import dev.minos.scenario.internal.client.RateLimiter;
+import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.output.RunFacts;
+import dev.minos.scenario.internal.verdict.Thrown;
+import dev.minos.scenario.internal.verdict.WriteOnceKeys;
+import dev.minos.system.SystemClient;
+import dev.minos.system.internal.spi.WriteModes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Writes in each of the system's write modes beside the workload, and counts what each mode lost. Belongs to the thread
+ * of the run.
+ *
+ * <p>A mode has a client at every node, a new key for every write, and a history of its own. Its writes are therefore no
+ * part of any other check: their loss cannot convict a read mode or another write mode, and a write that a deposed
+ * primary acknowledges does not count as progress of the cluster.
+ */
+final class WriteModeClients implements AutoCloseable {
+    /** Writes a second of each client. */
+    private static final int RATE = 10;
+
+    /** A scenario's timeout may be too short for a durable write, or for a client program that starts with the run. */
+    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(3);
+
+    private static final Duration STOP_PATIENCE = Duration.ofSeconds(10);
+
+    private final ClientContext context;
+    private final Map<WriteModes.Mode, Recorder> recorders = new LinkedHashMap<>();
+    private final List<Thread> threads = new ArrayList<>();
+    private final Queue<String> failures = new ConcurrentLinkedQueue<>();
+    /** Counts these writes, which keeps them out of the run's figures. */
+    private final RunState uncounted = new RunState();
+
+    /** Without clients unless the run can prove a loss: it must end, and read single keys. */
+    WriteModeClients(RunFacts run, ClientContext context) throws IOException {
+        this.context = context;
+        if (run.scenario().timing().endless()
+                || !context.workload().kind().isOfRegisters()
+                || context.workload().readModes().isEmpty()) {
+            return;
+        }
+        for (WriteModes.Mode mode : WriteModes.of(context.system())) {
+            Path directory = Files.createDirectories(run.directory().path().resolve("write-modes"));
+            recorders.put(mode, Recorder.create(directory.resolve(mode.name() + ".jsonl"), run.clock()));
+        }
+    }
+
+    /** The clients write until those of the workload are told to stop. */
+    void start() {
+        List<String> nodes = context.system().nodes();
+        recorders.forEach((mode, recorder) -> {
+            for (int i = 0; i < nodes.size(); i++) {
+                String node = nodes.get(i);
+                String name = mode.name() + "-" + i;
+                ClientLog log = log(recorder, i);
+                Thread thread = new Thread(() -> write(mode, name, node, log), "writer-" + name);
+                thread.setDaemon(true);
+                threads.add(thread);
+                thread.start();
+            }
+        });
+    }
+
+    /** The number after those of the clients is that of the final reads. */
+    private ClientLog log(Recorder recorder, int client) {
+        return new ClientLog(
+                recorder, uncounted, client, context.system().nodes().size() + 1);
+    }
+
+    private void write(WriteModes.Mode mode, String name, String node, ClientLog log) {
+        AtomicLong writes = new AtomicLong();
+        Duration timeout = Collections.max(List.of(context.workload().timeout(), MIN_TIMEOUT));
+        try (SystemClient client = context.system().client(node, timeout)) {
+            new RateLimiter(context.state(), RATE).keep(() -> {
+                String value = name + "-" + writes.incrementAndGet();
+                WriteModes.Write write = new WriteModes.Write(WriteOnceKeys.keyOf(value), value, mode.name());
+                return log.record(write.plain(), node, () -> client.execute(write));
+            });
+        } catch (RuntimeException | Error e) {
+            failures.add("a client of the write mode '" + mode.name() + "' threw " + Thrown.text(e));
+        }
+    }
+
+    /** What the first client that failed has thrown. */
+    List<String> failures() {
+        return failures.stream().limit(1).toList();
+    }
+
+    /** The results of a run that cannot read its writes back. */
+    List<WriteModeResult> unchecked() {
+        List<WriteModeResult> results = new ArrayList<>();
+        recorders.forEach((mode, recorder) -> {
+            long acknowledged = WriteOnceKeys.acknowledged(recorder.snapshot()).size();
+            results.add(new WriteModeResult(mode.name(), mode.durable(), acknowledged, 0, List.of()));
+        });
+        return results;
+    }
+
+    /** Reads the acknowledged writes back. A client that still waits for a response changes nothing about them. */
+    List<WriteModeResult> check(Duration patience) throws InterruptedException {
+        List<WriteModeResult> results = new ArrayList<>();
+        for (Map.Entry<WriteModes.Mode, Recorder> entry : recorders.entrySet()) {
+            WriteModes.Mode mode = entry.getKey();
+            Recorder recorder = entry.getValue();
+            History history = recorder.snapshot();
+            long acknowledged = WriteOnceKeys.acknowledged(history).size();
+            LossCheck check = new LossCheck(
+                    context,
+                    history,
+                    log(recorder, context.system().nodes().size()),
+                    context.state().elapsed());
+            LostWrites lost = check.run(Long.MAX_VALUE, patience);
+            long checked = context.state().interrupted() ? 0 : acknowledged - check.undecided();
+            results.add(new WriteModeResult(mode.name(), mode.durable(), acknowledged, checked, lost.keys()));
+        }
+        return results;
+    }
+
+    /** Why these results leave a mode untested. */
+    static List<String> untested(List<WriteModeResult> results) {
+        return results.stream()
+                .filter(result ->
+                        result.checked() == 0 || (result.durable() && result.checked() < result.acknowledged()))
+                .map(result -> result.acknowledged() == 0
+                        ? "no write in the mode '" + result.mode() + "' was acknowledged"
+                        : (result.acknowledged() - result.checked()) + " of " + result.acknowledged()
+                                + " writes in the mode '" + result.mode() + "' could not be read back")
+                .toList();
+    }
+
+    /** Stops the clients. Their histories stay readable, and open for the reads of {@link #check}. */
+    void stop() throws InterruptedException {
+        context.state().stopClients();
+        long deadline = System.nanoTime() + STOP_PATIENCE.toNanos();
+        for (Thread thread : threads) {
+            thread.join(Math.max(1, (deadline - System.nanoTime()) / 1_000_000));
+        }
+        threads.clear();
+    }
+
+    @Override
+    public void close() throws IOException, InterruptedException {
+        try {
+            stop();
+        } finally {
+            for (Recorder recorder : recorders.values()) {
+                recorder.close();
+            }
+        }
+    }
+}
