@@ -54,7 +54,7 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
         Nodes containers = new Containers(site.directory().toAbsolutePath());
         this.connector = description.driver().connect(containers);
         this.statuses = description.statuses(connector, containers);
-        this.access = description.access(connector, client -> client);
+        this.access = description.access(connector, containers, client -> client);
     }
 
     /** @param nodes as {@code --compose-nodes} gives them */
