@@ -75,7 +75,7 @@ public final class HistoryFiles {
         for (Path entry : entries) {
             String name = name(entry);
             boolean ofThisRun = (jepsen && !here.isEmpty() && name.equals("independent"))
-                    || (preferred != null && name.equals("nodes"));
+                    || (preferred != null && (name.equals("nodes") || name.equals("write-modes")));
             if (!name.startsWith(".") && !ofThisRun && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
                 search(entry, below);
             }

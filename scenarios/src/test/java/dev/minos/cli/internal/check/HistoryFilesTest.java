@@ -98,4 +98,12 @@ class HistoryFilesTest {
                 .map(file -> root.relativize(file).toString())
                 .toList();
     }
+
+    @Test
+    void theHistoriesOfWriteModesArePartOfTheirRun(@TempDir Path run) throws IOException {
+        String line = "{\"process\":0,\"type\":\"invoke\",\"f\":\"write\",\"key\":\"k\",\"value\":\"1\"}\n";
+        Path history = Files.writeString(run.resolve("history.jsonl"), line);
+        Files.writeString(Files.createDirectory(run.resolve("write-modes")).resolve("w1.jsonl"), line);
+        assertEquals(List.of(history), HistoryFiles.in(run));
+    }
 }
