@@ -67,3 +67,8 @@ requests:
 
 log:
   crash: ['\bPANIC: ', 'was terminated by signal (6|7|11)\b']
+
+# A durable commit also flushes earlier asynchronous ones, so a crash loses few of those, and often none.
+write-modes:
+  sync: {guarantee: durable, session: SET synchronous_commit = on}
+  async: {guarantee: none, session: SET synchronous_commit = off}

@@ -14,6 +14,7 @@ public final class ShippedSystems {
             "consul",
             "etcd",
             "mariadb",
+            "mongodb",
             "postgres",
             "postgres-replica",
             "pysyncobj",
