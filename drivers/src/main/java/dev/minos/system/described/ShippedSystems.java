@@ -15,6 +15,7 @@ public final class ShippedSystems {
             "etcd",
             "mariadb",
             "mongodb",
+            "nats",
             "postgres",
             "postgres-replica",
             "pysyncobj",

@@ -1,0 +1,127 @@
+# yaml-language-server: $schema=system.schema.json
+# Tested with NATS 2.9.10 from Debian (apt install nats-server). The client below needs only Python 3.
+#   ./minos run --system nats isolated-leader
+name: nats
+description: A NATS JetStream key-value bucket with three replicas; reads go to the stream's leader or to any replica.
+driver: process
+nodes: 3
+network: namespace
+ports: {client: nats, peer: cluster}
+peers: {each: 'nats://{cluster}'}
+path: [/usr/sbin]
+command: [nats-server, --name, '{id}', --addr, '{host}', --port, '{nats-port}', --jetstream, --store_dir, '{data}',
+          --cluster_name, minos, --cluster, 'nats://{cluster}', --routes, '{peers}']
+
+client:
+  supports: [delete, leader]
+  modes:
+    leader: {at: primary, guarantee: none, role: leader-local}
+    direct: {guarantee: none, role: node-local}
+  command:
+    - python3
+    - -c
+    - &client |
+      import base64, json, socket, sys, uuid
+
+      STREAM, KEYS, API = 'KV_minos', '$KV.minos.', '$JS.API.'
+      NO_MESSAGE = 10037
+      INBOX = '_INBOX.' + uuid.uuid4().hex
+      link = None
+
+
+      class Refused(Exception):
+          """A Maelstrom error code and its text."""
+
+
+      def ask(subject, body='', header='', patience=None):
+          """Sends one request, once, and returns the headers and the body of its response."""
+          global link, connection
+          if link is None:
+              try:
+                  connection = socket.create_connection((sys.argv[1], int(sys.argv[2])))
+              except OSError as error:
+                  raise Refused(11, str(error))
+              link = connection.makefile('rwb')
+              link.readline()
+              link.write(b'CONNECT {"verbose":false,"headers":true,"no_responders":true}\r\n')
+              link.write(b'SUB %s.* 1\r\n' % INBOX.encode())
+          connection.settimeout(patience)
+          reply = (INBOX + '.' + uuid.uuid4().hex).encode()
+          head = ('NATS/1.0\r\n' + header + '\r\n\r\n').encode() if header else b''
+          whole = head + body.encode()
+          route = subject.encode() + b' ' + reply
+          start = b'HPUB %s %d' % (route, len(head)) if head else b'PUB ' + route
+          link.write(b'%s %d\r\n%s\r\n' % (start, len(whole), whole))
+          link.flush()
+          while True:
+              words = link.readline().split()
+              if not words or words[0] == b'-ERR':
+                  raise ConnectionError('the server closed the connection')
+              if words[0] == b'PING':
+                  link.write(b'PONG\r\n')
+                  link.flush()
+              if words[0] in (b'MSG', b'HMSG'):
+                  data = link.read(int(words[-1]) + 2)[:-2].decode()
+                  split = int(words[-2]) if words[0] == b'HMSG' else 0
+                  if words[1] == reply and data.startswith('NATS/1.0 503', 0, split):
+                      raise Refused(11, 'no responders')
+                  if words[1] == reply:
+                      return data[:split], data[split:]
+
+
+      def call(subject, body='', header='', patience=None, expected=None):
+          """The JSON response, or None for the expected error. Any other error is indeterminate."""
+          response = json.loads(ask(subject, body, header, patience)[1])
+          if 'error' not in response:
+              return response
+          if expected and response['error'].get('err_code') == expected:
+              return None
+          raise Refused(13, json.dumps(response['error']))
+
+
+      def at_leader(key):
+          """A deleted key has an empty value."""
+          found = call(API + 'STREAM.MSG.GET.' + STREAM, json.dumps(dict(last_by_subj=key)), expected=NO_MESSAGE)
+          if found is None:
+              return None
+          return base64.b64decode(found['message'].get('data', '')).decode() or None
+
+
+      def direct(key):
+          head, value = ask(API + 'DIRECT.GET.' + STREAM + '.' + key)
+          if head.startswith('NATS/1.0 ') and not head.startswith('NATS/1.0 404'):
+              raise Refused(13, head.strip())
+          return value or None
+
+
+      def handle(request):
+          kind, key = request['type'], KEYS + request.get('key', '').encode().hex()
+          if kind == 'status':
+              cluster = call(API + 'STREAM.INFO.' + STREAM, patience=0.7)['cluster']
+              return dict(leader=cluster.get('leader'), ready=bool(cluster.get('leader')))
+          if kind == 'read':
+              return dict(value=direct(key) if request['mode'] == 'direct' else at_leader(key))
+          if kind == 'write':
+              call(key, request['value'])
+          if kind == 'delete':
+              call(key, header='KV-Operation: DEL')
+          return dict()
+
+
+      # Only the setup creates the bucket: a client that did would hide its loss.
+      if sys.argv[3:] == ['setup']:
+          call(API + 'STREAM.CREATE.' + STREAM, patience=2, body=json.dumps(dict(
+              name=STREAM, subjects=[KEYS + '>'], num_replicas=3, storage='file', max_msgs_per_subject=1,
+              discard='new', allow_direct=True, allow_rollup_hdrs=True, deny_delete=True)))
+          sys.exit()
+      for request in map(json.loads, sys.stdin):
+          try:
+              response = dict(handle(request), type=request['type'] + '_ok')
+          except Refused as error:
+              response = dict(type='error', code=error.args[0], text=error.args[1])
+          except OSError as error:
+              link, response = None, dict(type='error', code=13, text=str(error))
+          print(json.dumps(dict(response, in_reply_to=request['msg_id'])), flush=True)
+    - '{host}'
+    - '{nats-port}'
+setup: [python3, -c, *client, '{host}', '{nats-port}', setup]
