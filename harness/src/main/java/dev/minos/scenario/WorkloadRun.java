@@ -37,7 +37,8 @@ public interface WorkloadRun {
     Duration settleWithin();
 
     /**
-     * Repeats a final check until it passes or {@link #settleWithin} is over. For {@link WorkloadClients#finish}.
+     * Repeats a final check until it passes or {@link #settleWithin} is over. In a run that has already failed it is
+     * made only once. For {@link WorkloadClients#finish}.
      *
      * @param check returns what is wrong, or null if it passes
      * @return the last result of the check

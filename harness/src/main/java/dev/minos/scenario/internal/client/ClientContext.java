@@ -9,6 +9,7 @@ import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Capability;
 import dev.minos.system.Reply;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.FailureSource;
 import dev.minos.system.internal.spi.ForwardingSystem;
 import dev.minos.system.internal.spi.FromSystemFile;
 import java.time.Duration;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the clients of one run share, with the parts that only the harness uses. */
@@ -29,6 +29,8 @@ public final class ClientContext implements WorkloadRun {
     private final Duration settleWithin;
     private final int writeOnceInterval;
     private final ClientLog closingLog;
+    /** Whether a {@linkplain #require required} check has run out of time. */
+    private volatile boolean isOverdue;
 
     /** @param writeOnceInterval {@link WriteOnceKeys#NEVER} unless the run searches for lost writes */
     public ClientContext(
@@ -123,11 +125,39 @@ public final class ClientContext implements WorkloadRun {
     public @Nullable String settle(Supplier<@Nullable String> check) throws InterruptedException {
         long deadline = System.nanoTime() + settleWithin.toNanos();
         String found = check.get();
-        while (found != null && System.nanoTime() < deadline && !state.interrupted() && !state.hasFailed()) {
+        while (found != null && System.nanoTime() < deadline && !state.interrupted() && !isDecided()) {
             Thread.sleep(100);
             found = check.get();
         }
         return found;
+    }
+
+    /** A workload's set-up has its full time even after a crash, or its failure would count against the testbed. */
+    private boolean isDecided() {
+        return isOverdue || (state.clientsShallStop() && hasFailed());
+    }
+
+    /**
+     * Settles a check whose failure fails the run, and returns that failure. Later checks are then made only once, for
+     * the history. Their failures are not returned, since they did not have their time.
+     */
+    public List<String> require(Supplier<@Nullable String> check) throws InterruptedException {
+        String found = settle(check);
+        if (found == null || isOverdue) {
+            return List.of();
+        }
+        isOverdue = true;
+        return List.of(found);
+    }
+
+    /** Whether the run has failed, whatever the final checks find. */
+    public boolean hasFailed() {
+        return state.hasFailed() || hasCrashed();
+    }
+
+    /** Whether a node has exited by itself, or the system reports a failure of its own. */
+    public boolean hasCrashed() {
+        return !system.crashes().isEmpty() || !FailureSource.failuresOf(system).isEmpty();
     }
 
     /** See {@link LeaderOnlyReads#rejections}. */
@@ -152,6 +182,6 @@ public final class ClientContext implements WorkloadRun {
         if (workload.nodeLocalMode() == null || !system.capabilities().contains(Capability.RANGE)) {
             return List.of();
         }
-        return Stream.ofNullable(settle(new NodeStates(this)::difference)).toList();
+        return require(new NodeStates(this)::difference);
     }
 }

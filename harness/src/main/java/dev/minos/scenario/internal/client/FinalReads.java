@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +47,8 @@ final class FinalReads {
         String local = workload.nodeLocalMode();
         for (String mode : workload.readModes()) {
             if (workload.role(mode) != ReadMode.Role.NODE_LOCAL) {
-                Stream.ofNullable(refusedForGood(mode)).forEach(wrong::add);
+                Set<String> byDesign = shift.rejectionsByDesign(mode);
+                wrong.addAll(shift.require(() -> refused(mode, byDesign)));
             } else if (!mode.equals(local)) {
                 shift.system().members().forEach(node -> all(node, mode));
             }
@@ -56,14 +56,9 @@ final class FinalReads {
         // A mode that the clients have used is known to work.
         if (local != null
                 && (shift.system().showsReplicas() || workload.readModes().contains(local))) {
-            Stream.ofNullable(shift.settle(() -> difference(local))).forEach(wrong::add);
+            wrong.addAll(shift.require(() -> difference(local)));
         }
         return wrong;
-    }
-
-    private @Nullable String refusedForGood(String mode) throws InterruptedException {
-        Set<String> byDesign = shift.rejectionsByDesign(mode);
-        return shift.settle(() -> refused(mode, byDesign));
     }
 
     /** With nothing broken any more every node must answer; or one, if the others reject reads with these errors. */

@@ -9,7 +9,6 @@ import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongSupplier;
@@ -38,9 +37,9 @@ record FinalChecks(ClientContext shift, Supervisor supervisor, LongSupplier cloc
                 .toList();
     }
 
-    /** False if a node is lost to damaged files, or a violation cut the checks short; then they prove nothing. */
+    /** False if a node is lost to damaged files, or a violation or a crash cut the checks short; then they prove nothing. */
     boolean wereComplete() {
-        return supervisor.lost().isEmpty() && !shift.state().hasFailed();
+        return supervisor.lost().isEmpty() && !shift.hasFailed();
     }
 
     /** Whether all nodes serve, or the run was stopped before it could be told. */
@@ -49,6 +48,10 @@ record FinalChecks(ClientContext shift, Supervisor supervisor, LongSupplier cloc
         Duration patience = shift.state().hasFailed() ? AFTER_VIOLATION : shift.settleWithin();
         long deadline = System.nanoTime() + patience.toNanos();
         while (!shift.system().isReady() && !shift.state().interrupted() && !supervisor.hasLost()) {
+            // Nobody starts a node that has crashed.
+            if (shift.hasCrashed()) {
+                return false;
+            }
             if (supervisor.startAgain(node -> false)) {
                 deadline = System.nanoTime() + patience.toNanos();
             }
@@ -72,13 +75,9 @@ record FinalChecks(ClientContext shift, Supervisor supervisor, LongSupplier cloc
             return List.of();
         }
         shift.state().enter("final reads");
-        List<String> wrong = new ArrayList<>();
-        String refused = shift.settle(this::writesRefused);
-        if (refused != null) {
-            wrong.add(refused);
-        }
-        wrong.addAll(clients.finish());
-        return wrong;
+        List<String> refused = shift.require(this::writesRefused);
+        List<String> unread = clients.finish();
+        return refused.isEmpty() ? unread : refused;
     }
 
     /** Why no node takes a write of some key that nobody else uses and no verdict is about; null when all are taken. */

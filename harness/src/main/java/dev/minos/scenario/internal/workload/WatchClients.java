@@ -55,7 +55,8 @@ final class WatchClients implements WorkloadClients {
             return List.of("after all faults were healed, no write is acknowledged");
         }
         for (Watcher watcher : watchers) {
-            if (!watcher.goOnUntil(last, System.nanoTime() + run.settleWithin().toNanos())) {
+            long deadline = System.nanoTime() + run.settleWithin().toNanos();
+            if (wrong.isEmpty() && !watcher.goOnUntil(last, deadline)) {
                 wrong.add("after all faults were healed, watcher " + watcher.number()
                         + " did not receive the last write within "
                         + run.settleWithin().toSeconds() + " s; its cursor is " + watcher.cursor());
