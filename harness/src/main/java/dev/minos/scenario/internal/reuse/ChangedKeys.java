@@ -5,6 +5,7 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.Transaction;
+import dev.minos.system.internal.spi.WriteModes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -72,6 +73,10 @@ final class ChangedKeys {
     }
 
     private synchronized void note(Request request, boolean isAcknowledged) {
+        if (request instanceof WriteModes.Write) {
+            // A weak mode may lose its write, or show it late. These keys have a check of their own.
+            return;
+        }
         if (request instanceof Transaction transaction) {
             transaction.steps().stream().filter(step -> !step.isRead()).forEach(step -> note(step, isAcknowledged));
             return;

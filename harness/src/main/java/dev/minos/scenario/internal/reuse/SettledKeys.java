@@ -96,12 +96,18 @@ final class SettledKeys {
         boolean showsViolation = episode.expectations().entrySet().stream()
                 .anyMatch(expected -> expected.getValue() == Expectation.VIOLATION
                         && workload.role(expected.getKey()) != ReadMode.Role.NODE_LOCAL);
+        // For a mode that the episode does not use, such as beside a set that may lose elements.
+        List<String> checked = workload.modes().stream()
+                .filter(mode -> workload.role(mode) != ReadMode.Role.NODE_LOCAL)
+                .toList();
+        boolean isStrict = !checked.isEmpty()
+                && checked.stream().allMatch(mode -> episode.expected(mode).isStrict());
         return workload.systemModes().stream()
                 .filter(mode -> !showsViolation && mode.guarantee().impliesLinearizability())
                 .map(ReadMode::name)
                 .findFirst()
-                .filter(mode -> !workload.modes().contains(mode)
-                        || episode.expected(mode).isStrict())
+                .filter(mode ->
+                        workload.modes().contains(mode) ? episode.expected(mode).isStrict() : isStrict)
                 .orElse(null);
     }
 

@@ -7,6 +7,7 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.file.RecordedWorkload;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunFiles;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record FailureKind(
         String key, String description, @Nullable String mode) {
-    private static final FailureKind LOST_WRITES = new FailureKind("lost-writes", "acknowledged writes are lost", null);
+    static final FailureKind LOST_WRITES = new FailureKind("lost-writes", "acknowledged writes are lost", null);
 
     private static final List<ReadMode.Role> STRONGEST_FIRST =
             List.of(ReadMode.Role.STRONGEST, ReadMode.Role.LEADER_LOCAL, ReadMode.Role.OTHER, ReadMode.Role.NODE_LOCAL);
@@ -74,7 +75,8 @@ public record FailureKind(
             return List.of();
         }
         List<FailureKind> kinds = new ArrayList<>();
-        if (verdict.lostWrites() > 0) {
+        if (verdict.lostWrites() > 0
+                || verdict.recorded().lostWrites().modes().stream().anyMatch(WriteModeResult::violated)) {
             kinds.add(LOST_WRITES);
         }
         kinds.addAll(anomalies(run, verdict, Set.of(Expectation.LINEARIZABLE, Expectation.KEPT)));
@@ -85,7 +87,7 @@ public record FailureKind(
                         ? List.of(verdict.sentence().split("; "))
                         : failures,
                 run.nodes()));
-        return kinds;
+        return kinds.stream().distinct().toList();
     }
 
     /** The strongest mode comes first, because what violates it also shows in the weaker ones. */

@@ -14,7 +14,11 @@ final class StoreFailures {
     private static final Pattern EXIT = Pattern.compile(
             "(?is)node (\\w+) (?:crashed with exit|exited with) code (-?\\d+)(?: \\(the end of its log: (.*)\\))?.*");
     private static final Pattern ERROR = Pattern.compile("(?i)error|exception|fatal|panic|assert|abort");
-    private static final Pattern DIVERGED = Pattern.compile("(?is)the replicas still differ.*");
+    private static final Pattern DIVERGED =
+            Pattern.compile("(?is)the replicas still differ.*|a key of an earlier episode .*, even after \\d+ s\\.?");
+    /** One long run with the same faults shows this as lost writes, so a scenario file can reproduce it. */
+    private static final Pattern REREAD = Pattern.compile("(?is)a key of an earlier episode .*");
+
     private static final Pattern STUCK = Pattern.compile("(?is)(the cluster did not recover|after all faults were).*");
     private static final Pattern STALL = Pattern.compile("(?is)no (write was acknowledged|\\S+ read succeeded).*");
 
@@ -70,6 +74,9 @@ final class StoreFailures {
         }
         if (DIVERGED.matcher(sentence).matches()) {
             return new Symptom(Stage.DIVERGED, "diverged", "the replicas do not converge");
+        }
+        if (REREAD.matcher(sentence).matches()) {
+            return new Symptom(Stage.OTHER, FailureKind.LOST_WRITES.key(), FailureKind.LOST_WRITES.description());
         }
         if (STUCK.matcher(sentence).matches()) {
             return new Symptom(Stage.STUCK, "no-recovery", "the cluster does not recover after its faults");

@@ -97,6 +97,13 @@ final class ShrinkingTest {
     }
 
     @Test
+    void aWrongRereadIsOfTheKindThatOneLongRunWouldShow() {
+        String lost = "a key of an earlier episode was lost: k0 had \"1\" at the end of a, but a read returns no value";
+        assertEquals(List.of(FailureKind.LOST_WRITES), kinds(lost));
+        assertEquals(kinds("the replicas still differ 30 s after the last write"), kinds(lost + ", even after 30 s"));
+    }
+
+    @Test
     void theCommandQuotesWhatTheShellWouldInterpret(@TempDir Path directory) throws Exception {
         RunDirectory run = new RunDirectory(directory);
         Files.writeString(run.systemClass(), "a.B$C\n");

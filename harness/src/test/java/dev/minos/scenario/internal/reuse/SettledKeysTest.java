@@ -1,0 +1,142 @@
+package dev.minos.scenario.internal.reuse;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.history.Recorder;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioFile;
+import dev.minos.scenario.internal.client.ClientContext;
+import dev.minos.scenario.internal.client.RunState;
+import dev.minos.system.InProcessSystem;
+import dev.minos.system.Reply;
+import dev.minos.system.Request;
+import dev.minos.system.SystemClient;
+import dev.minos.system.internal.spi.WriteModes;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The test decides what the store holds, whatever the episodes write. */
+final class SettledKeysTest {
+    private static final Request WRITE = new Request.Write("k0", "a");
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private final SettledKeys settled = new SettledKeys();
+    private final Map<String, String> data = new HashMap<>();
+    /** For how many more stale reads the replica is empty. */
+    private int lag;
+
+    private int episodes;
+
+    private final class Store extends InProcessSystem implements SystemClient {
+        Store() {
+            super("map", 1);
+        }
+
+        @Override
+        public boolean showsReplicas() {
+            return true;
+        }
+
+        @Override
+        public SystemClient client(String node, Duration timeout) {
+            return this;
+        }
+
+        @Override
+        public Reply execute(Request request) {
+            if (request.changes()) {
+                return "late".equals(request.argument()) ? Reply.info("timeout", null) : Reply.ok(null, -1, null);
+            }
+            boolean isBehind = "stale".equals(request.mode()) && lag-- > 0;
+            return Reply.ok(isBehind ? null : data.get(request.key()), -1, null);
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    @Test
+    void aDeletedKeyMustNotComeBack() throws Exception {
+        episode(WRITE, new Request.Delete("k0"));
+        data.put("k0", "a");
+        assertEquals(
+                List.of("a key of an earlier episode came back after its deletion: k0 had no value at the end of e1 and"
+                        + " has not been written since, but a consistent read at n1 returns \"a\""),
+                episode().violations());
+    }
+
+    @Test
+    void anIndeterminateWriteMayTakeEffectInALaterEpisode() throws Exception {
+        data.put("k0", "a");
+        episode(new Request.Write("k0", "late"), WRITE);
+        data.put("k0", "late");
+        assertEquals(Rereads.NONE, episode());
+        data.put("k0", "never written");
+        assertEquals(1, episode().violations().size());
+    }
+
+    @Test
+    void aWriteOfAWeakModeMayBeLost() throws Exception {
+        data.put("k0", "a");
+        episode(new WriteModes.Write("k0", "a", "async"));
+        data.clear();
+        assertEquals(Rereads.NONE, episode());
+    }
+
+    @Test
+    void aReplicaMayLagUntilItsTimeIsOver() throws Exception {
+        data.put("k0", "a");
+        episode(WRITE);
+        lag = 1;
+        assertEquals(Rereads.NONE, episode());
+        lag = Integer.MAX_VALUE;
+        Rereads found = episode();
+        assertEquals(List.of(), found.violations());
+        assertTrue(found.lagging().get(0).endsWith("a stale read at n1 returns no value, even after 1 s"), "" + found);
+    }
+
+    @Test
+    void anEpisodeThatRequiresNothingClaimsNothing() throws Exception {
+        data.put("k0", "a");
+        episode(WRITE);
+        data.clear();
+        assertEquals(Rereads.NONE, episode("stale", "any"));
+        assertEquals(Rereads.NONE, episode());
+    }
+
+    private Rereads episode(Request... requests) throws Exception {
+        return episode("consistent", "linearizable", requests);
+    }
+
+    private Rereads episode(String mode, String expected, Request... requests) throws Exception {
+        Scenario episode = ScenarioFile.parse("s.yaml", """
+                name: e%d
+                description: No faults.
+                workload:
+                  keys: 1
+                  clients:
+                    - {count: 1, rate: 1, mix: {write: 1, %s-read: 1}}
+                time: 1s
+                expect: {%s: %s}
+                """.formatted(++episodes, mode, mode, expected));
+        Store store = new Store();
+        ChangedKeys changed = new ChangedKeys();
+        for (Request request : requests) {
+            changed.following(store).execute(request);
+        }
+        try (Recorder recorder = Recorder.create(directory.resolve(episodes + ".jsonl"), System::nanoTime)) {
+            ClientContext run = new ClientContext(
+                    episode.workload(), store, recorder, new RunState(), Set.of(), Duration.ofSeconds(1));
+            return settled.check(store, run, episode, new KeySpace(episodes, false), changed);
+        }
+    }
+}
