@@ -18,6 +18,11 @@ command:
   - --initial-cluster-state=new
   - --initial-cluster-token=minos
 rejoin: [--initial-cluster-state=existing]
+# etcd requires an election timeout of at least five heartbeats; the defaults are 1000 and 100 ms.
+options:
+  snapshot-every: ['--snapshot-count={value}']
+  election-timeout-ms: ['--election-timeout={value}']
+  heartbeat-ms: ['--heartbeat-interval={value}']
 
 status:
   post: /v3/maintenance/status
@@ -151,3 +156,6 @@ members:
 errors:
   - {contains: 'etcdserver: too many requests', means: fail}
   - {status: 400, means: fail}
+
+log:
+  snapshot: ['start to snapshot|triggering snapshot', '(send|sending|receiving) database snapshot', 'applying snapshot']

@@ -50,4 +50,5 @@ requests:
   create: {commands: 'SET {key} {value} NX'}
 
 log:
+  snapshot: ['Starting BGSAVE for SYNC', 'REPLICA sync: receiving']
   crash: ['(REDIS|VALKEY) BUG REPORT START']

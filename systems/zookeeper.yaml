@@ -45,3 +45,6 @@ requests:
     quorum: {before: write, guarantee: strict-serializable}
     sync: {before: sync, guarantee: sequential, role: leader-local}
     plain: {before: nothing, guarantee: sequential, role: node-local}
+
+log:
+  snapshot: ['Snapshotting: 0x', 'Sending snapshot', 'Getting a snapshot from leader']

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,23 @@ public interface Disk extends AutoCloseable {
      * The results of a probing write, read and fsync, each 0 or an errno (man 3 errno), and how long the fsync took.
      */
     record Look(int write, int read, int fsync, Duration fsyncTook) {}
+
+    /** Hears of a node's file operations, on the disk's own thread. */
+    interface Observer {
+        /**
+         * A file or directory has been created, renamed or deleted, or is about to be synced.
+         *
+         * @param operation {@code create}, {@code rename}, {@code delete} or {@code fsync}
+         * @param path below the node's directory; of a rename, the new one
+         * @return whether the node must still wait for the operation, which it does for at most half a second
+         */
+        BooleanSupplier sees(String operation, String path);
+    }
+
+    /** Replaces the observer; null removes it. False if this disk cannot report operations. */
+    default boolean observe(@Nullable Observer observer) {
+        return false;
+    }
 
     /** The directory as the node sees it. */
     Path directory();

@@ -35,6 +35,14 @@ public final class FaultLog implements AutoCloseable {
     }
 
     /**
+     * The trigger of a fault.
+     *
+     * @param node that of the event; null if it never came
+     */
+    public record Armed(
+            Trigger trigger, long nanos, @Nullable String node) {}
+
+    /**
      * One step. {@code nanos} since the run's start, and {@code begunNanos}, when it was begun, which is long before
      * for a fault like a rolling restart; {@code id} ties installed to healed; {@code fault} is what was actually
      * injected and what a replay repeats, {@code intent} what was requested.
@@ -49,10 +57,26 @@ public final class FaultLog implements AutoCloseable {
             List<String> links,
             List<String> nodes,
             Evidence evidence,
-            @Nullable String reason) {
+            @Nullable String reason,
+            @Nullable Armed armed) {
         public Entry {
             links = List.copyOf(links);
             nodes = List.copyOf(nodes);
+        }
+
+        /** An entry of a fault without a trigger. */
+        public Entry(
+                long nanos,
+                long begunNanos,
+                int id,
+                Phase phase,
+                String fault,
+                String intent,
+                List<String> links,
+                List<String> nodes,
+                Evidence evidence,
+                @Nullable String reason) {
+            this(nanos, begunNanos, id, phase, fault, intent, links, nodes, evidence, reason, null);
         }
 
         String json() {
@@ -63,6 +87,12 @@ public final class FaultLog implements AutoCloseable {
                     .put("phase", phase.text())
                     .put("fault", fault)
                     .put("intent", intent);
+            if (armed != null) {
+                object.putObject("trigger")
+                        .put("on", armed.trigger().text())
+                        .put("armed", armed.nanos())
+                        .put("node", armed.node());
+            }
             array(object, "links", links);
             array(object, "nodes", nodes);
             ObjectNode facts = object.putObject("evidence");

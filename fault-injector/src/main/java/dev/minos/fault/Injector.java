@@ -37,11 +37,27 @@ public final class Injector implements AutoCloseable {
     /** What is being brought about at the moment, and since when. */
     private final Map<Effect, Long> underWay = new ConcurrentHashMap<>();
 
+    private volatile Events events = new Events() {};
+
     /** The seed determines the random choices, such as the node for "one" and the halves of a partition. */
     public Injector(Cluster cluster, FaultLog log, long seed) {
         this.cluster = cluster;
         this.log = log;
         this.random = new Random(seed);
+    }
+
+    /** From now on aliases, triggers and counts of writes come from this source. */
+    public void observe(Events source) {
+        events = source;
+    }
+
+    Events events() {
+        return events;
+    }
+
+    /** The time on the log's clock. */
+    long nanos() {
+        return log.nanos();
     }
 
     /** Resolves the intent against the cluster's current state, installs it and verifies that it took effect. */
@@ -55,26 +71,35 @@ public final class Injector implements AutoCloseable {
 
     /** The same with its own random source. */
     public Injection inject(Fault intent, Random chance) {
+        return inject(intent, chance, null, null);
+    }
+
+    /** @param it the node of the event that the fault follows, if any */
+    Injection inject(Fault intent, Random chance, @Nullable String it, FaultLog.@Nullable Armed armed) {
         int id = ids.incrementAndGet();
         Fault fault = intent;
         try {
-            fault = intent.resolve(scope(chance));
-            return install(new Attempt(id, intent.line(), fault.line(), fault.on(cluster)));
+            fault = intent.resolve(scope(chance, it));
+            return install(new Attempt(id, intent.line(), fault.line(), fault.on(cluster), armed));
         } catch (CannotInjectException e) {
-            return skipped(id, intent, fault, String.valueOf(e.getMessage()));
+            return skipped(id, intent, fault, String.valueOf(e.getMessage()), armed);
         }
     }
 
     /** Whoever is found to lead is the leader for all of an intent. */
-    private Scope scope(Random chance) {
+    private Scope scope(Random chance, @Nullable String it) {
         AtomicReference<@Nullable String> leader = new AtomicReference<>();
         BooleanSupplier isFound = () -> leader.updateAndGet(known -> known == null ? cluster.leader() : known) != null;
-        return new Scope(cluster.nodes(), () -> Waiting.until(isFound, LEADER_PATIENCE) ? leader.get() : null, chance);
+        return new Scope(
+                cluster.nodes(),
+                () -> Waiting.until(isFound, LEADER_PATIENCE) ? leader.get() : null,
+                chance,
+                alias -> alias.equals(Alias.IT) ? it : events.node(alias));
     }
 
     /** Leaves a fault out, and logs why. */
-    void skip(Fault intent, String reason) {
-        skipped(ids.incrementAndGet(), intent, intent, reason);
+    void skip(Fault intent, String reason, FaultLog.@Nullable Armed armed) {
+        skipped(ids.incrementAndGet(), intent, intent, reason, armed);
     }
 
     /** Heals all active faults, the newest first. */
@@ -110,12 +135,12 @@ public final class Injector implements AutoCloseable {
     }
 
     /** A fault made fast to the cluster, with its number and its lines. */
-    private record Attempt(int id, String intent, String fault, Effect effect) {
+    private record Attempt(int id, String intent, String fault, Effect effect, FaultLog.@Nullable Armed armed) {
         FaultLog.Entry entry(
                 FaultLog.Phase phase, long begunNanos, long nanos, Evidence evidence, @Nullable String reason) {
             List<String> links = effect.links().stream().map(Link::toString).toList();
             return new FaultLog.Entry(
-                    nanos, begunNanos, id, phase, fault, intent, links, effect.nodes(), evidence, reason);
+                    nanos, begunNanos, id, phase, fault, intent, links, effect.nodes(), evidence, reason, armed);
         }
     }
 
@@ -183,7 +208,7 @@ public final class Injector implements AutoCloseable {
         if (undone) {
             open.remove(injection);
         }
-        Attempt attempt = new Attempt(installed.id(), installed.intent(), installed.fault(), effect);
+        Attempt attempt = new Attempt(installed.id(), installed.intent(), installed.fault(), effect, installed.armed());
         write(attempt.entry(phase, begun, nanos, evidence, reason));
         return undone;
     }
@@ -202,7 +227,7 @@ public final class Injector implements AutoCloseable {
         return injection;
     }
 
-    private Injection skipped(int id, Fault intent, Fault fault, String reason) {
+    private Injection skipped(int id, Fault intent, Fault fault, String reason, FaultLog.@Nullable Armed armed) {
         long nanos = log.nanos();
         FaultLog.Entry entry = new FaultLog.Entry(
                 nanos,
@@ -214,7 +239,8 @@ public final class Injector implements AutoCloseable {
                 List.of(),
                 List.of(),
                 NOTHING,
-                reason);
+                reason,
+                armed);
         write(entry);
         return new Injection(this, entry, null);
     }

@@ -9,10 +9,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which fault is active at which times, as plain data. Steps may overlap. A plan prints as lines and is read back from
@@ -21,42 +25,96 @@ import java.util.function.BinaryOperator;
  * <pre>
  * 3s +2s isolate leader        three seconds after the start, for two seconds
  * 4500ms +1s slow n3 200ms
+ * 8s +1s until 50 writes within 5s: kill follower-1
+ * with 0s +1s on restart after 50ms within 9s: kill it
+ * then 200ms +1s pause first-leader
  * </pre>
  */
 public record Plan(List<Step> steps) {
 
-    /** One fault: injected {@code at} after the start, healed {@code hold} later. */
-    public record Step(Duration at, Duration hold, Fault fault) {
+    /** From when a step's {@code at} counts. */
+    public enum Start {
+        /** The start of the plan. */
+        AT,
+        /** The end of the step before: its fault has been healed, or was skipped. */
+        THEN,
+        /** The moment at which the injection of the step before begins. */
+        WITH
+    }
+
+    /** Prolongs a fault until so many writes were acknowledged under it, to at most {@code within}. */
+    public record Until(int writes, Duration within) {
+        public Until {
+            if (writes < 1 || within.isNegative() || within.isZero()) {
+                throw new IllegalArgumentException("the number of writes and the limit must be positive");
+            }
+        }
+    }
+
+    /** One fault: injected {@code at} after its start, or armed then if it has a trigger, and healed {@code hold} later. */
+    public record Step(
+            Duration at,
+            Duration hold,
+            Fault fault,
+            Start start,
+            @Nullable Trigger trigger,
+            @Nullable Until until) {
         public Step {
             Durations.notNegative(at);
             Durations.notNegative(hold);
         }
 
+        /** A step at a fixed time and of a fixed length. */
+        public Step(Duration at, Duration hold, Fault fault) {
+            this(at, hold, fault, Start.AT, null, null);
+        }
+
+        /** Its earliest end, counted like {@code at}. */
         public Duration end() {
-            return at.plus(hold);
+            return at.plus(trigger == null ? Duration.ZERO : trigger.delay()).plus(hold);
+        }
+
+        public Step withTimes(Duration otherAt, Duration otherHold) {
+            return new Step(otherAt, otherHold, fault, start, trigger, until);
+        }
+
+        public Step withFault(Fault other) {
+            return new Step(at, hold, other, start, trigger, until);
+        }
+
+        private Step starting(Start from, Duration otherAt) {
+            return new Step(otherAt, hold, fault, from, trigger, until);
         }
 
         /** The line that {@link #parse} reads back. */
         public String line() {
-            return Durations.text(at) + " +" + Durations.text(hold) + " " + fault.line();
+            String conditions = (trigger == null ? "" : " on " + trigger.text())
+                    + (until == null
+                            ? ""
+                            : " until " + until.writes() + " writes within " + Durations.text(until.within()));
+            return (start == Start.AT ? "" : start.name().toLowerCase(Locale.ROOT) + " ") + Durations.text(at) + " +"
+                    + Durations.text(hold) + conditions + (conditions.isEmpty() ? " " : ": ") + fault.line();
         }
 
         public static Step parse(String line) {
-            String[] parts = line.strip().split("\\s+", 3);
-            if (parts.length < 3 || !parts[1].startsWith("+")) {
-                throw new IllegalArgumentException(
-                        "expected a step such as '3s +2s isolate leader', not '" + line + "'");
-            }
-            return new Step(Durations.parse(parts[0]), Durations.parse(parts[1].substring(1)), Fault.parse(parts[2]));
+            return PlanStepParser.parse(line);
         }
     }
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
+    /** Sorts the steps by time. A relative step stays behind the one before it; the first counts from the start. */
     public Plan {
-        List<Step> sorted = new ArrayList<>(steps);
-        sorted.sort(Comparator.comparing(Step::at));
-        steps = List.copyOf(sorted);
+        List<List<Step>> chains = new ArrayList<>();
+        for (Step step : steps) {
+            if (chains.isEmpty() || step.start() == Start.AT) {
+                chains.add(new ArrayList<>(List.of(step.starting(Start.AT, step.at()))));
+            } else {
+                chains.get(chains.size() - 1).add(step);
+            }
+        }
+        chains.sort(Comparator.comparing(chain -> chain.get(0).at()));
+        steps = chains.stream().flatMap(List::stream).toList();
     }
 
     public static Plan of(Step... steps) {
@@ -75,9 +133,64 @@ public record Plan(List<Step> steps) {
         return steps.stream().map(Step::line).toList();
     }
 
-    /** When the last fault is healed. */
+    /** When the last fault is healed, at the earliest. */
     public Duration length() {
-        return steps.stream().map(Step::end).max(Comparator.naturalOrder()).orElse(Duration.ZERO);
+        return ends().stream().max(Comparator.naturalOrder()).orElse(Duration.ZERO);
+    }
+
+    /** The earliest end of each step, from the start of the plan. */
+    private List<Duration> ends() {
+        List<Duration> ends = new ArrayList<>();
+        Duration begin = Duration.ZERO;
+        Duration end = Duration.ZERO;
+        for (Step step : steps) {
+            end = step.end().plus(step.start() == Start.AT ? Duration.ZERO : step.start() == Start.THEN ? end : begin);
+            begin = end.minus(step.hold());
+            ends.add(end);
+        }
+        return ends;
+    }
+
+    /** Whether the time or the length of a step depends on what happens in the run. */
+    public boolean isAdaptive() {
+        return steps.stream()
+                .anyMatch(step -> step.start() != Start.AT || step.trigger() != null || step.until() != null);
+    }
+
+    /** Without the steps that cannot be over by this time. */
+    public Plan endingBy(Duration time) {
+        Iterator<Duration> ends = ends().iterator();
+        return retain(step -> ends.next().compareTo(time) <= 0);
+    }
+
+    /**
+     * Only the steps that pass the test, which is applied once to each, in order. A step that was relative to a dropped
+     * one takes its place. One that refers to the node of an event is dropped with the trigger.
+     */
+    public Plan retain(Predicate<Step> test) {
+        List<Step> kept = new ArrayList<>();
+        Step dropped = null;
+        boolean hasEvent = false;
+        for (Step written : steps) {
+            Step step = dropped == null || written.start() == Start.AT
+                    ? written
+                    : written.starting(
+                            dropped.start() == Start.WITH ? written.start() : dropped.start(),
+                            dropped.at().plus(written.at()));
+            hasEvent &= written.start() != Start.AT;
+            boolean stays = test.test(written)
+                    && (hasEvent
+                            || step.trigger() != null
+                            || !Alias.needsEvent(step.fault().line()));
+            if (stays) {
+                kept.add(step);
+            }
+            if (step.trigger() != null) {
+                hasEvent = stays;
+            }
+            dropped = stays ? null : step;
+        }
+        return new Plan(kept);
     }
 
     /** Both plans at the same time. */
@@ -90,13 +203,14 @@ public record Plan(List<Step> steps) {
     /** The same plan, shifted later. */
     public Plan after(Duration pause) {
         return new Plan(steps.stream()
-                .map(step -> new Step(step.at().plus(pause), step.hold(), step.fault()))
+                .map(step -> step.start() == Start.AT ? step.withTimes(step.at().plus(pause), step.hold()) : step)
                 .toList());
     }
 
     /**
      * What a run did, from its log: every fault that was installed, with the names that roles had then, from when it
-     * was begun, and held for as long as it was active. The first step keeps its offset from the run's start.
+     * was begun, and held for as long as it was active. The first step keeps its offset from the run's start. A
+     * triggered fault keeps its trigger, armed at the same time.
      */
     public static Plan replayOf(Path faultsJsonl) throws IOException {
         return replayOf(faultsJsonl, (intent, realised) -> realised, Long.MAX_VALUE);
@@ -138,7 +252,14 @@ public record Plan(List<Step> steps) {
         Fault fault = Fault.parse(line.apply(
                 installed.path("intent").asText(), installed.path("fault").asText()));
         Duration held = Duration.ofNanos(Math.max(0, endNanos - installedNanos));
-        return new Step(Duration.ofNanos(begunNanos), endNanos < stoppedNanos ? held : held.multipliedBy(2), fault);
+        JsonNode trigger = installed.path("trigger");
+        return new Step(
+                Duration.ofNanos(trigger.path("armed").asLong(begunNanos)),
+                endNanos < stoppedNanos ? held : held.multipliedBy(2),
+                fault,
+                Start.AT,
+                trigger.has("on") ? Trigger.parse(trigger.path("on").asText()) : null,
+                null);
     }
 
     private static JsonNode read(Path file, String line) throws IOException {

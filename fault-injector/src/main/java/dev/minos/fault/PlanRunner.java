@@ -1,7 +1,9 @@
 package dev.minos.fault;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
@@ -12,9 +14,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Executes a plan: injects every step at its time and heals it when it has been active for its duration. Injecting and
+ * Executes a plan: injects every step at its time or its event and heals it when it has been active for its duration. Injecting and
  * healing take time (a probe waits, a node starts), so each step has a thread of its own and none delays another.
  * Belongs to the thread that calls it.
  */
@@ -24,6 +28,8 @@ public final class PlanRunner {
     private static final Duration LAST_HEALS = Duration.ofMinutes(10);
     /** So long after the plan's end a step may still begin that had to wait for its turn. */
     private static final Duration LAST_TURNS = Duration.ofSeconds(10);
+
+    private static final Duration DEFAULT_LIMIT = Duration.ofSeconds(10);
 
     private final Injector injector;
     private final long seed;
@@ -47,65 +53,217 @@ public final class PlanRunner {
         this(injector, seed, isOver, fault -> {});
     }
 
-    /** Returns when the plan has finished or was stopped early, and all its faults are healed. */
+    /**
+     * Returns when the plan has finished or was stopped early, and all its faults are healed. A trigger without a limit
+     * waits for ten seconds.
+     */
     public void follow(Plan plan) {
+        follow(plan, null);
+    }
+
+    /** The same in a fault phase of this length, at whose end triggers stop waiting; null if the plan sets its end. */
+    public void follow(Plan plan, @Nullable Duration phase) {
         long origin = System.nanoTime();
         ExecutorService hands = Executors.newCachedThreadPool(work -> {
             Thread thread = new Thread(work, "minos-plan");
             thread.setDaemon(true);
             return thread;
         });
-        long latest = origin + plan.length().plus(LAST_TURNS).toNanos();
+        Bounds bounds = new Bounds(origin, origin + plan.length().toNanos(), phase);
         Random seeds = new Random(seed);
         Map<String, Lock> turns = new HashMap<>();
+        List<Execution> executions = new ArrayList<>();
+        Duration patience = plan.length().plus(LAST_HEALS);
+        Execution previous = null;
+        for (Plan.Step step : plan.steps()) {
+            Lock turn = turns.computeIfAbsent(step.fault().line(), line -> new ReentrantLock(true));
+            previous = new Execution(step, new Random(seeds.nextLong()), turn, bounds, previous);
+            executions.add(previous);
+            patience = patience.plus(step.trigger() == null ? Duration.ZERO : bounds.limit(step.trigger()))
+                    .plus(step.until() == null ? Duration.ZERO : step.until().within());
+        }
         try {
-            for (Plan.Step step : plan.steps()) {
-                Random chance = new Random(seeds.nextLong());
-                if (!await(origin + step.at().toNanos())) {
+            for (Execution execution : executions) {
+                if (execution.before == null
+                        && !await(origin + execution.step.at().toNanos())) {
                     break;
                 }
-                Lock turn = turns.computeIfAbsent(step.fault().line(), line -> new ReentrantLock(true));
-                hands.execute(() -> perform(step, chance, turn, latest));
+                hands.execute(execution::run);
             }
         } finally {
-            end(hands, plan.length().plus(LAST_HEALS));
+            end(hands, patience);
         }
     }
 
-    /**
-     * However long it takes to bring it about: it is in force for as long as the plan says. The same fault never meets
-     * itself: a node that was killed comes up again before it is killed again, even if that takes longer than planned.
-     */
-    private void perform(Plan.Step step, Random chance, Lock turn, long latestNanos) {
-        turn.lock();
-        try {
-            if (System.nanoTime() - latestNanos > 0) {
+    /** The times of one execution of a plan. */
+    private record Bounds(
+            long originNanos,
+            long plannedEndNanos,
+            @Nullable Duration phase) {
+        /** How long a trigger that is armed now may wait. */
+        Duration limit(Trigger trigger) {
+            Duration own = trigger.limit();
+            if (phase == null) {
+                return own == null ? DEFAULT_LIMIT : own;
+            }
+            Duration left = phase.minusNanos(System.nanoTime() - originNanos);
+            return own != null && own.compareTo(left) < 0 ? own : left;
+        }
+    }
+
+    /** One step on its thread. Others read only its volatile fields. */
+    private final class Execution {
+        private final Plan.Step step;
+        private final Random chance;
+        private final Lock turn;
+        private final Bounds bounds;
+        /** The step to which this one is relative. */
+        private final @Nullable Execution before;
+
+        /** The next step, if its trigger must be armed before this fault strikes. */
+        private volatile @Nullable Execution listener;
+
+        private volatile @Nullable String it;
+        private volatile boolean isArmed;
+        private volatile boolean hasBegun;
+        private volatile boolean hasEnded;
+
+        Execution(Plan.Step step, Random chance, Lock turn, Bounds bounds, @Nullable Execution previous) {
+            this.step = step;
+            this.chance = chance;
+            this.turn = turn;
+            this.bounds = bounds;
+            this.before = step.start() == Plan.Start.AT ? null : previous;
+            if (before != null && step.start() == Plan.Start.WITH && step.at().isZero() && step.trigger() != null) {
+                before.listener = this;
+            }
+        }
+
+        void run() {
+            try {
+                if (before != null && !follows(before)) {
+                    return;
+                }
+                if (step.trigger() == null) {
+                    takeTurn();
+                } else {
+                    strikeOn(step.trigger());
+                }
+            } finally {
+                hasEnded = true;
+            }
+        }
+
+        /** Waits until the step is due; false if it never is. */
+        private boolean follows(Execution other) {
+            boolean isWith = step.start() == Plan.Start.WITH;
+            if (!await(() -> other.hasEnded || (isWith && other.hasBegun))) {
+                return false;
+            }
+            if (isWith && !other.hasBegun) {
+                injector.skip(step.fault(), "the step before it was skipped", null);
+                return false;
+            }
+            it = other.it;
+            return await(System.nanoTime() + step.at().toNanos());
+        }
+
+        /**
+         * The same fault never meets itself: a node that was killed comes up again before it is killed again, even if that
+         * takes longer than planned. Only a trigger overrides this.
+         */
+        private void takeTurn() {
+            long latest = Math.max(bounds.plannedEndNanos(), System.nanoTime()) + LAST_TURNS.toNanos();
+            turn.lock();
+            try {
+                if (System.nanoTime() - latest > 0) {
+                    injector.skip(
+                            step.fault(),
+                            "an earlier instance of this fault was still active long after the plan ended",
+                            null);
+                    return;
+                }
+                beforehand.accept(step.fault());
+                if (!isOver.getAsBoolean()) {
+                    hold(inject(null));
+                }
+            } finally {
+                turn.unlock();
+            }
+        }
+
+        private void strikeOn(Trigger trigger) {
+            it = null;
+            long armedNanos = injector.nanos();
+            Duration limit = bounds.limit(trigger);
+            long deadline = System.nanoTime() + limit.toNanos();
+            Injection injection;
+            try (Events.Watch watch = injector.events().watch(trigger)) {
+                isArmed = true;
+                beforehand.accept(step.fault());
+                do {
+                    it = watch.await(Duration.ofNanos(GLANCE_NANOS));
+                } while (it == null && System.nanoTime() - deadline < 0 && !isStopped());
+                if (it == null && !isStopped()) {
+                    throw new CannotInjectException("the event never came ("
+                            + (limit.equals(trigger.limit()) || bounds.phase() == null
+                                    ? "waited " + Durations.text(limit)
+                                    : "the fault phase ended")
+                            + ")");
+                }
+                if (it == null || !await(System.nanoTime() + trigger.delay().toNanos())) {
+                    return;
+                }
+                injection = inject(new FaultLog.Armed(trigger, armedNanos, it));
+            } catch (CannotInjectException e) {
                 injector.skip(
-                        step.fault(), "an earlier instance of this fault was still active long after the plan ended");
+                        step.fault(), String.valueOf(e.getMessage()), new FaultLog.Armed(trigger, armedNanos, null));
                 return;
             }
-            beforehand.accept(step.fault());
-            if (!isOver.getAsBoolean()) {
-                perform(step, chance);
+            hold(injection);
+        }
+
+        private Injection inject(FaultLog.@Nullable Armed armed) {
+            hasBegun = true;
+            Execution next = listener;
+            boolean ignored = next == null || await(() -> next.isArmed || next.hasEnded);
+            return injector.inject(step.fault(), chance, it, armed);
+        }
+
+        /** However long it took to inject the fault, it is active for as long as the plan says. */
+        private void hold(Injection injection) {
+            // What could neither be done nor undone waits for the end, when others are healed, too.
+            if (!injection.isInstalled()) {
+                return;
             }
-        } finally {
-            turn.unlock();
+            long start = System.nanoTime();
+            LongSupplier writes = injector.events().countWrites();
+            Plan.Until until = step.until();
+            boolean ignored = await(start + step.hold().toNanos())
+                    && (until == null
+                            || await(() -> writes.getAsLong() >= until.writes()
+                                    || System.nanoTime() - start
+                                            >= until.within().toNanos()));
+            injection.close();
         }
     }
 
-    private void perform(Plan.Step step, Random chance) {
-        Injection injection = injector.inject(step.fault(), chance);
-        // What could neither be done nor undone waits for the end, when others are healed, too.
-        if (injection.isInstalled()) {
-            boolean ignored = await(System.nanoTime() + step.hold().toNanos());
-            injection.close();
+    private boolean isStopped() {
+        return isOver.getAsBoolean() || Thread.currentThread().isInterrupted();
+    }
+
+    /** Whether the condition came true before it was all over. */
+    private boolean await(BooleanSupplier condition) {
+        while (!condition.getAsBoolean() && !isStopped()) {
+            LockSupport.parkNanos(GLANCE_NANOS);
         }
+        return !isStopped();
     }
 
     /** Whether that moment came before it was all over. */
     private boolean await(long momentNanos) {
         for (long left = momentNanos - System.nanoTime(); left > 0; left = momentNanos - System.nanoTime()) {
-            if (isOver.getAsBoolean() || Thread.currentThread().isInterrupted()) {
+            if (isStopped()) {
                 return false;
             }
             LockSupport.parkNanos(Math.min(left, GLANCE_NANOS));

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -12,11 +13,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param leader supplies the current leader, or null if there is none; called only for an intent that refers to the
  *     leader
+ * @param aliases gives the node that an {@link Alias} stands for, or null if there is none
  */
-public record Scope(List<String> nodes, Supplier<@Nullable String> leader, Random random) {
+public record Scope(
+        List<String> nodes,
+        Supplier<@Nullable String> leader,
+        Random random,
+        Function<String, @Nullable String> aliases) {
 
     public Scope {
         nodes = List.copyOf(nodes);
+    }
+
+    /** A scope in which no alias names a node. */
+    public Scope(List<String> nodes, Supplier<@Nullable String> leader, Random random) {
+        this(nodes, leader, random, alias -> null);
     }
 
     /** A scope for resolved faults, which make no more random choices. */

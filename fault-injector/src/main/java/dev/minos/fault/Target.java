@@ -2,8 +2,10 @@ package dev.minos.fault;
 
 import dev.minos.fault.internal.support.Names;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The nodes that a fault is aimed at: names, or a role that is resolved at the moment of injection. */
@@ -29,7 +31,7 @@ public sealed interface Target {
         return new Named(Arrays.asList(text.split(",", -1)));
     }
 
-    /** Nodes by name. */
+    /** Nodes by name or by {@link Alias}. */
     record Named(List<String> nodes) implements Target {
         public Named {
             nodes = nodes.stream().map(Names::check).distinct().collect(Collectors.toUnmodifiableList());
@@ -50,12 +52,17 @@ public sealed interface Target {
 
         @Override
         public List<String> resolve(Scope scope) throws CannotInjectException {
+            Set<String> named = new HashSet<>();
             for (String node : nodes) {
-                if (!scope.nodes().contains(node)) {
+                if (scope.nodes().contains(node)) {
+                    named.add(node);
+                } else if (Alias.is(node)) {
+                    named.addAll(Alias.resolve(node, scope));
+                } else {
                     throw new NoSuchNodeException(node, scope.nodes());
                 }
             }
-            return scope.nodes().stream().filter(nodes::contains).toList();
+            return scope.nodes().stream().filter(named::contains).toList();
         }
     }
 

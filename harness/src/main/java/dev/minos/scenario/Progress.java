@@ -38,7 +38,7 @@ public final class Progress implements AutoCloseable {
 
     private Progress(Scenario scenario, RunState state, ProgressSources sources, Display display) {
         this.scenario = scenario.name();
-        this.expected = scenario.timing().all();
+        this.expected = scenario.length();
         this.state = state;
         this.leader = sources.leader();
         this.faults = sources.faults();

@@ -1,6 +1,7 @@
 package dev.minos.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.minos.fault.Alias;
 import dev.minos.fault.Plan;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunFiles;
@@ -54,7 +55,10 @@ public record Replay(
         Map<String, String> verdicts = new LinkedHashMap<>();
         verdict.modes().forEach(mode -> verdicts.put(mode.mode(), mode.verdict().text()));
         return new Replay(
-                scenario.following(scenario.name(), plan, after(scenario, plan, ended(facts, begun))),
+                // The recorded times of steps that follow events would miss those events the next time.
+                scenario.plan().isAdaptive()
+                        ? scenario.following(scenario.name(), scenario.plan())
+                        : scenario.following(scenario.name(), plan, after(scenario, plan, ended(facts, begun))),
                 scenario.breaks() && plan.steps().isEmpty(),
                 facts.path("seed").asLong(),
                 facts.path("network").asText().equals("namespace"),
@@ -73,6 +77,7 @@ public record Replay(
     /** How long it went on after the last fault: a run that ends when something has been seen may have ended sooner. */
     private static Duration after(Scenario scenario, Plan plan, Duration atWork) {
         boolean endsEarly = scenario.until() != null
+                || plan.isAdaptive()
                 || !scenario.stopAt().isEmpty()
                 || scenario.timing().endless();
         Duration time = endsEarly
@@ -87,7 +92,7 @@ public record Replay(
      * node is elected, and cutting off a node that does not lead this time would be another fault.
      */
     private static String again(String intent, String realised) {
-        if (!Nemesis.meansTheLeader(intent)) {
+        if (!Nemesis.meansTheLeader(intent) && Alias.in(intent).isEmpty()) {
             return realised;
         }
         Matcher drawn = SEED.matcher(realised);

@@ -64,7 +64,7 @@ public final class RunView {
 
     /** The planned duration of the scenario's phases; starting and stopping the cluster takes extra time. */
     public Duration expected() {
-        return scenario.timing().all();
+        return scenario.length();
     }
 
     /** The latest status of each node; nodes that do not respond are missing. */

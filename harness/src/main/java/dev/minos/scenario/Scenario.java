@@ -4,6 +4,7 @@ import dev.minos.fault.Durations;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
+import dev.minos.fault.Trigger;
 import dev.minos.scenario.internal.file.FaultLineCheck;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.verdict.TrafficKinds;
@@ -82,7 +83,24 @@ public record Scenario(
 
     /** What its faults need beside processes and links; the cluster must be given it before its nodes start. */
     public Set<Need> needs() {
-        return faults().stream().flatMap(fault -> fault.needs().stream()).collect(Collectors.toUnmodifiableSet());
+        return Stream.concat(
+                        faults().stream().map(Fault::needs), triggers().stream().map(Trigger::needs))
+                .flatMap(Set::stream)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** The triggers of its plan or schedule. */
+    public List<Trigger> triggers() {
+        return Stream.concat(
+                        plan.steps().stream().map(Plan.Step::trigger),
+                        schedule.stream().map(Step::on))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** The least time for which its clients run. */
+    Duration length() {
+        return timing.all().plus(timing.time().equals(Timing.AS_PLANNED) ? plan.length() : Duration.ZERO);
     }
 
     /** Every fault that may come, by plan or by schedule. */
@@ -128,9 +146,7 @@ public record Scenario(
             }
             fitting.add(step);
         }
-        Plan planned = new Plan(plan.steps().stream()
-                .filter(step -> step.end().compareTo(time) <= 0)
-                .toList());
+        Plan planned = plan.endingBy(time);
         if (breaks() && !breaks(fitting) && planned.steps().isEmpty()) {
             throw new IllegalArgumentException(
                     name + " cannot run in " + Durations.text(time) + ": its first fault takes longer");
@@ -179,11 +195,14 @@ public record Scenario(
         return following(otherName, faults, after.compareTo(SHORTEST_END) < 0 ? SHORTEST_END : after);
     }
 
-    /** The same, ending this long after the last fault. */
+    /** The same, ending this long after the last fault, unless this one ends with its plan. */
     Scenario following(String otherName, Plan faults, Duration after) {
         return ScenarioBuilder.of(this, draft -> {
             draft.name = otherName;
-            draft.timing = timing.withTime(faults.length().plus(after));
+            boolean endsWithPlan =
+                    timing.time().equals(Timing.AS_PLANNED) && !faults.steps().isEmpty();
+            draft.timing =
+                    endsWithPlan ? timing : timing.withTime(faults.length().plus(after));
             draft.schedule = List.of();
             draft.plan = faults;
             draft.until = null;

@@ -39,7 +39,9 @@ public final class ScenarioYaml {
         lines.add("  clients:");
         scenario.workload().groups().forEach(group -> lines.add("    - " + group(group)));
         lines.add("warm-up: " + Durations.text(scenario.timing().warmUp()));
-        if (!scenario.timing().time().equals(Timing.ENDLESS)) {
+        boolean endsWithPlan = scenario.timing().time().equals(Timing.AS_PLANNED)
+                && !scenario.plan().steps().isEmpty();
+        if (!scenario.timing().time().equals(Timing.ENDLESS) && !endsWithPlan) {
             lines.add("time: " + Durations.text(scenario.timing().time()));
         }
         lines.add("quiet: " + Durations.text(scenario.timing().quiet()));
@@ -90,7 +92,8 @@ public final class ScenarioYaml {
     }
 
     private static String step(Step step) {
-        String before = "wait: " + Durations.text(step.before());
+        String before = "wait: " + Durations.text(step.before())
+                + (step.on() == null ? "" : ", on: " + quoted(step.on().text()));
         Step.Until until = step.until();
         String end = until == null
                 ? "}"

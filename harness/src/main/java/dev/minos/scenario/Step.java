@@ -1,6 +1,7 @@
 package dev.minos.scenario;
 
 import dev.minos.fault.Schedules;
+import dev.minos.fault.Trigger;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,13 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param faults lines as {@code dev.minos.fault.Fault} prints them; none is a step that only waits
  * @param drawn how faults are chosen at random from the lines during {@code hold}; null holds all of them all the time
  * @param until prolongs the hold, or the wait of a step without faults; null if the step has a fixed length
+ * @param on the event for which the faults wait after {@code before}; null if they do not
  */
 public record Step(
         Duration before,
         List<String> faults,
         Duration hold,
         @Nullable Drawn drawn,
-        @Nullable Until until) {
+        @Nullable Until until,
+        @Nullable Trigger on) {
     public Step {
         if (before.isNegative() || hold.isNegative()) {
             throw new IllegalArgumentException("a duration must not be negative");
@@ -25,7 +28,14 @@ public record Step(
         if (drawn != null && until != null) {
             throw new IllegalArgumentException("a step with a pattern has a fixed length");
         }
+        if (on != null && (drawn != null || faults.isEmpty())) {
+            throw new IllegalArgumentException("a step with a trigger needs faults and has no pattern");
+        }
         faults = List.copyOf(faults);
+    }
+
+    public Step(Duration before, List<String> faults, Duration hold, @Nullable Drawn drawn, @Nullable Until until) {
+        this(before, faults, hold, drawn, until, null);
     }
 
     public Step(Duration before, List<String> faults, Duration hold, @Nullable Drawn drawn) {
@@ -56,6 +66,6 @@ public record Step(
 
     /** The shortest time that the step takes. */
     public Duration length() {
-        return before.plus(hold);
+        return before.plus(on == null ? Duration.ZERO : on.delay()).plus(hold);
     }
 }

@@ -15,6 +15,9 @@ public record Timing(Duration warmUp, Duration time, Duration quiet, Duration re
     /** The duration of an endless run: longer than any machine lasts. */
     public static final Duration ENDLESS = Duration.ofDays(3650);
 
+    /** The {@code time} of a fault phase that ends with the last step of its plan. */
+    public static final Duration AS_PLANNED = Duration.ofNanos(1);
+
     public static final Duration RECOVER_WITHIN = Duration.ofSeconds(15);
 
     static final Duration SETTLE_WITHIN = Duration.ofSeconds(30);

@@ -56,6 +56,9 @@ public record Capability(String name) {
     /** A restriction: the system accepts {@link Transaction} but no request for a single key. */
     public static final Capability TRANSACTIONS_ONLY = new Capability("transactions-only");
 
+    /** Nodes log their snapshots in lines that {@link LogRules#snapshots} recognises. {@link #MINOS_NODE} implies it. */
+    public static final Capability SNAPSHOT_LOG = new Capability("snapshot-log");
+
     public Capability {
         if (!name.matches("[a-z0-9][a-z0-9-]*")) {
             throw new IllegalArgumentException(

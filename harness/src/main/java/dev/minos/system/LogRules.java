@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param crashes what such a line contains
  * @param allowed the exceptions, each with its reason
+ * @param snapshots what a line contains when the node takes, sends or receives a snapshot
  */
-public record LogRules(List<Pattern> crashes, List<Allowed> allowed) {
+public record LogRules(List<Pattern> crashes, List<Allowed> allowed, List<Pattern> snapshots) {
     /** What runtimes print when a program breaks down: JVM, Go, C. */
     private static final List<String> GENERAL = List.of(
             "^Exception in thread ",
@@ -45,6 +46,17 @@ public record LogRules(List<Pattern> crashes, List<Allowed> allowed) {
     public LogRules {
         crashes = List.copyOf(crashes);
         allowed = List.copyOf(allowed);
+        snapshots = List.copyOf(snapshots);
+    }
+
+    /** Rules that recognise no snapshot. */
+    public LogRules(List<Pattern> crashes, List<Allowed> allowed) {
+        this(crashes, allowed, List.of());
+    }
+
+    /** The same with these patterns for snapshots, which the trigger {@code snapshot} needs. */
+    public LogRules withSnapshots(List<Pattern> patterns) {
+        return new LogRules(crashes, allowed, patterns);
     }
 
     /** The rules for an unknown program. */
@@ -58,7 +70,7 @@ public record LogRules(List<Pattern> crashes, List<Allowed> allowed) {
         patterns.addAll(moreCrashes);
         List<Allowed> exceptions = new ArrayList<>(allowed);
         exceptions.addAll(moreAllowed);
-        return new LogRules(patterns, exceptions);
+        return new LogRules(patterns, exceptions, snapshots);
     }
 
     /** Whether the line indicates a crash, given the verbs of the faults injected anywhere and at that node. */

@@ -228,6 +228,7 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
         for (Step step : scenario.schedule()) {
             for (String fault : step.faults()) {
                 String obstacle = FaultSupport.obstacle(Fault.parse(fault), capabilities);
+                obstacle = obstacle == null ? FaultSupport.obstacle(step.on(), capabilities) : obstacle;
                 if (obstacle != null) {
                     throw new UnfitException("'" + fault + "' of " + scenario.name() + " " + obstacle);
                 }
@@ -306,18 +307,24 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
 
     /** What was drawn is still worth running with one fault less. */
     private Plan plan(Scenario scenario, Set<String> leftOut) {
-        List<Plan.Step> steps = new ArrayList<>(scenario.plan().steps());
-        steps.removeIf(step -> {
-            boolean without = FaultSupport.obstacle(step.fault(), capabilities) != null;
-            if (without) {
-                leftOut.add("'" + step.fault().line() + "'");
+        List<String> reasons = new ArrayList<>();
+        Plan plan = scenario.plan().retain(step -> {
+            String fault = "'" + step.fault().line() + "'";
+            String unseen = FaultSupport.obstacle(step.trigger(), capabilities);
+            boolean stays = unseen == null && FaultSupport.obstacle(step.fault(), capabilities) == null;
+            if (unseen != null) {
+                reasons.add(fault + " " + unseen);
             }
-            return without;
+            if (!stays) {
+                leftOut.add(unseen == null ? fault : fault + " (it " + unseen + ")");
+            }
+            return stays;
         });
-        if (steps.isEmpty() && !scenario.plan().steps().isEmpty()) {
-            throw new UnfitException("this system supports none of the faults of " + scenario.name());
+        if (plan.steps().isEmpty() && !scenario.plan().steps().isEmpty()) {
+            throw new UnfitException("this system supports none of the faults of " + scenario.name()
+                    + (reasons.isEmpty() ? "" : ": " + reasons.get(0)));
         }
-        return new Plan(steps);
+        return plan;
     }
 
     /** A run that stops at a violation also stops at one of a mode that is strict only by its claim. */

@@ -130,6 +130,12 @@ public final class VolatileDisk implements Disk {
     }
 
     @Override
+    public boolean observe(@Nullable Observer observer) {
+        operations.observe(observer);
+        return true;
+    }
+
+    @Override
     public Path directory() {
         return directory;
     }

@@ -1,5 +1,6 @@
 package dev.minos.fault.disk.internal;
 
+import dev.minos.fault.Disk;
 import dev.minos.fault.DiskTrouble;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -8,6 +9,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What each request of the kernel means (linux/fuse.h, version 7.31). The disk's lock guards it. Whatever is not here is
@@ -38,11 +41,38 @@ public final class Operations {
     private final Inode probe;
     private final Map<Long, List<Map.Entry<String, Long>>> listings = new HashMap<>();
     private long handles;
+    private volatile Disk.@Nullable Observer observer;
 
     public Operations(Tree tree, Troubles troubles, Inode probe) {
         this.tree = tree;
         this.troubles = troubles;
         this.probe = probe;
+    }
+
+    public void observe(Disk.@Nullable Observer other) {
+        observer = other;
+    }
+
+    /** Reports a request that changed a name, or an fsync, to the observer. Null if there is nothing to report. */
+    @Nullable
+    BooleanSupplier report(Request q) throws Refusal {
+        Disk.Observer current = observer;
+        if (current == null || q.node() == PROBE) {
+            return null;
+        }
+        return switch (q.opcode()) {
+            case 8, 35 -> current.sees("create", path(q.node(), q.name(16)));
+            case 9 -> current.sees("create", path(q.node(), q.name(8)));
+            case 10, 11 -> current.sees("delete", path(q.node(), q.name(0)));
+            case 12 -> current.sees("rename", path(q.longNumber(0), q.nameAfter(8)));
+            case 45 -> current.sees("rename", path(q.longNumber(0), q.nameAfter(16)));
+            case 20, 30 -> current.sees("fsync", tree.path(inode(q.node())));
+            default -> null;
+        };
+    }
+
+    private String path(long directory, String name) throws Refusal {
+        return directory == Tree.ROOT ? name : tree.path(tree.get(directory)) + "/" + name;
     }
 
     /** Puts the answer into the reply, which is begun. */

@@ -64,11 +64,12 @@ public final class ProcessEffect extends NodeEffect {
                 notes.put(node, "skipped, already paused");
             } else {
                 pidBefore.put(node, process.isAlive() ? process.pid() : -1);
+                hit.add(node);
+                hit(process, node);
+                // Only now, since the disk may be holding an operation until the fault has struck.
                 if (verb != ProcessFault.Verb.WIPE && !Directories.isEmpty(cluster.directory(node))) {
                     hadData.add(node);
                 }
-                hit.add(node);
-                hit(process, node);
             }
         }
         if (hit.isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.file;
 
+import dev.minos.fault.Alias;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Fault;
 import dev.minos.fault.NoSuchNodeException;
@@ -8,8 +9,12 @@ import dev.minos.fault.Split;
 import dev.minos.fault.Target;
 import dev.minos.yaml.internal.Suggestion;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +53,7 @@ public final class FaultLineCheck {
         for (int i = 0; i < TRIES; i++) {
             String leader = names.get(i % nodes);
             try {
-                fault.resolve(new Scope(names, () -> leader, new Random(i)));
+                fault.resolve(new Scope(names, () -> leader, new Random(i), standIns(names, leader, i)));
                 return null;
             } catch (NoSuchNodeException e) {
                 return "'" + line + "' refers to " + e.node() + ", but the nodes are n1 to n" + nodes + "."
@@ -60,12 +65,32 @@ public final class FaultLineCheck {
         return "'" + line + "' cannot be applied to " + nodes + " nodes: " + reason + ".";
     }
 
+    /** One possible meaning of each alias; the seed chooses those that depend on the run. */
+    private static Function<String, @Nullable String> standIns(List<String> nodes, String leader, long seed) {
+        Map<String, String> aliases = new HashMap<>(Map.of(Alias.FIRST_LEADER, leader));
+        nodes.stream()
+                .filter(node -> !node.equals(leader))
+                .forEach(node -> aliases.put(Alias.follower(aliases.size()), node));
+        SplittableRandom random = new SplittableRandom(seed);
+        for (String alias : List.of(Alias.IT, Alias.PREVIOUS_LEADER, Alias.LAST_RESTARTED)) {
+            aliases.put(alias, nodes.get(random.nextInt(nodes.size())));
+        }
+        return aliases::get;
+    }
+
     /** What was meant by a word that looks like no node's name. */
     private static String role(String word, String line) {
         if (word.matches("n\\d*")) {
             return "";
         }
-        Stream<String> roles = Arrays.stream(Target.Role.values()).map(Target.Role::text);
+        Stream<String> roles = Stream.concat(
+                Arrays.stream(Target.Role.values()).map(Target.Role::text),
+                Stream.of(
+                        Alias.OTHERS,
+                        Alias.PREVIOUS_LEADER,
+                        Alias.LAST_RESTARTED,
+                        Alias.FIRST_LEADER,
+                        Alias.follower(1)));
         Stream<String> shapes = line.strip().startsWith("partition")
                 ? Arrays.stream(Split.Shape.values()).map(Split.Shape::text)
                 : Stream.of();

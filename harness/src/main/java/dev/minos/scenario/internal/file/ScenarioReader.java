@@ -57,7 +57,7 @@ public final class ScenarioReader {
         List<Step> schedule = ScheduleReader.schedule(yaml, check);
         Plan plan = ScheduleReader.plan(yaml, check);
         Duration once = schedule.stream().map(Step::length).reduce(plan.length(), Duration::plus);
-        if (once.compareTo(timing.time()) > 0 && !recorded) {
+        if (once.compareTo(timing.time()) > 0 && !recorded && yaml.has("time")) {
             throw yaml.mistake(
                     "time",
                     "'time' is " + Durations.text(timing.time()) + ", but the "
@@ -95,9 +95,12 @@ public final class ScenarioReader {
     }
 
     private static Timing timing(YamlMap yaml) {
+        Duration open = yaml.truth("endless") ? Timing.ENDLESS : Timing.AS_PLANNED;
+        boolean needsTime = !yaml.truth("endless")
+                && (!yaml.has("plan") || yaml.texts("plan").isEmpty());
         return new Timing(
                 yaml.duration("warm-up", Duration.ofSeconds(2)),
-                yaml.truth("endless") && !yaml.has("time") ? Timing.ENDLESS : Fields.positive(yaml, "time"),
+                needsTime || yaml.has("time") ? Fields.positive(yaml, "time") : open,
                 yaml.duration("quiet", Duration.ofSeconds(2)),
                 yaml.has("recover-within") ? Fields.positive(yaml, "recover-within") : Timing.RECOVER_WITHIN,
                 yaml.truth("endless"));

@@ -1,8 +1,10 @@
 package dev.minos.scenario.internal.file;
 
+import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Schedules;
+import dev.minos.fault.Trigger;
 import dev.minos.scenario.Step;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
@@ -10,13 +12,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the faults of a scenario file: its {@code schedule} or its {@code plan}. */
 public final class ScheduleReader {
     public static final List<String> STEP_KEYS =
-            List.of("wait", "fault", "faults", "for", "pattern", "rest", "hold", "until");
+            List.of("wait", "fault", "faults", "for", "pattern", "rest", "hold", "until", "on");
+
+    private static final Pattern FAULT_OF_STEP =
+            Pattern.compile("(?:then |with )?\\s*\\S+\\s+\\+\\S*\\s++(?:.*:\\s+)?+(?!on\\b|until\\b)(.+)");
 
     /** Says what is wrong with the line of a fault, or null. */
     interface Check {
@@ -40,13 +46,35 @@ public final class ScheduleReader {
             Duration hold = faults.isEmpty() ? Duration.ZERO : step.duration("for");
             Duration wait = step.duration("wait", Duration.ZERO);
             Step.Until until = step.has("until") ? until(step, faults.isEmpty() ? wait : hold) : null;
-            Step parsed = new Step(wait, faults, hold, drawn(step, faults, hold), until);
+            Step parsed = new Step(wait, faults, hold, drawn(step, faults, hold), until, trigger(step, faults));
             if (parsed.length().isZero()) {
                 throw step.mistake("wait", "This step has no duration.");
             }
             steps.add(parsed);
         }
         return steps;
+    }
+
+    private static @Nullable Trigger trigger(YamlMap step, List<String> faults) {
+        if (!step.has("on")) {
+            for (int i = 0; i < faults.size(); i++) {
+                if (Alias.needsEvent(faults.get(i))) {
+                    throw step.mistake(
+                            step.has("faults") ? "faults" : "fault",
+                            i,
+                            "'it' and 'others' require a trigger under 'on'.");
+                }
+            }
+            return null;
+        }
+        if (faults.isEmpty() || step.has("pattern")) {
+            throw step.mistake("on", "'on' requires a 'fault', and excludes 'pattern'.");
+        }
+        try {
+            return Trigger.parse(step.text("on"));
+        } catch (IllegalArgumentException e) {
+            throw step.mistake("on", "Invalid trigger: " + e.getMessage() + ".");
+        }
     }
 
     /** @param least the length of the phase that the condition prolongs */
@@ -103,10 +131,23 @@ public final class ScheduleReader {
             throw yaml.mistake("plan", "Give either 'schedule' or 'plan'.");
         }
         List<String> lines = yaml.texts("plan");
+        boolean hasEvent = false;
         for (int i = 0; i < lines.size(); i++) {
-            String problem = stepProblem(lines.get(i), check);
+            String line = lines.get(i).strip();
+            if (line.isEmpty() || line.startsWith("#")) {
+                continue;
+            }
+            String problem = stepProblem(line, check);
             if (problem != null) {
                 throw yaml.mistake("plan", i, problem);
+            }
+            Plan.Step step = Plan.Step.parse(line);
+            hasEvent = step.trigger() != null || (hasEvent && step.start() != Plan.Start.AT);
+            if (!hasEvent && Alias.needsEvent(step.fault().line())) {
+                throw yaml.mistake(
+                        "plan",
+                        i,
+                        "'it' and 'others' require a trigger in this step, or in one that it follows by 'then' or 'with'.");
             }
         }
         return Plan.parse(lines);
@@ -114,14 +155,10 @@ public final class ScheduleReader {
 
     private static @Nullable String stepProblem(String line, Check check) {
         try {
-            return Plan.parse(List.of(line)).steps().stream()
-                    .map(step -> check.problem(step.fault().line()))
-                    .filter(Objects::nonNull)
-                    .findFirst()
-                    .orElse(null);
+            return check.problem(Plan.Step.parse(line).fault().line());
         } catch (IllegalArgumentException e) {
-            String[] words = line.strip().split("\\s+", 3);
-            String fault = words.length == 3 && words[1].startsWith("+") ? check.problem(words[2]) : null;
+            Matcher step = FAULT_OF_STEP.matcher(line);
+            String fault = step.matches() ? check.problem(step.group(1)) : null;
             return fault != null ? fault : "Invalid plan: " + e.getMessage() + ".";
         }
     }

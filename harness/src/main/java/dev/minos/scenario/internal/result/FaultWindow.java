@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param phase what became of it: {@code installed}, {@code healed}, {@code skipped} or {@code failed}
  * @param evidence node → what proved that the fault was active
+ * @param trigger the trigger as written, and the node at which it fired; null if the fault had none
  */
 public record FaultWindow(
         int id,
@@ -28,7 +29,8 @@ public record FaultWindow(
         List<String> links,
         List<String> nodes,
         Map<String, String> evidence,
-        @Nullable String reason) {
+        @Nullable String reason,
+        @Nullable String trigger) {
 
     public FaultWindow {
         links = List.copyOf(links);
@@ -64,13 +66,20 @@ public record FaultWindow(
                 RunFiles.texts(line.path("links")),
                 RunFiles.texts(line.path("nodes")),
                 evidence,
-                line.path("reason").textValue());
+                line.path("reason").textValue(),
+                line.has("trigger") ? trigger(line.path("trigger")) : null);
+    }
+
+    private static String trigger(JsonNode trigger) {
+        return trigger.path("on").asText()
+                + (trigger.hasNonNull("node") ? ", at " + trigger.path("node").asText() : "");
     }
 
     private FaultWindow endedBy(FaultWindow step) {
         Map<String, String> both = new HashMap<>(evidence);
         step.evidence.forEach((node, text) -> both.merge(node, text, (first, then) -> first + "; then " + then));
-        return new FaultWindow(id, fault, intent, step.phase, fromNanos, step.toNanos, links, nodes, both, step.reason);
+        return new FaultWindow(
+                id, fault, intent, step.phase, fromNanos, step.toNanos, links, nodes, both, step.reason, trigger);
     }
 
     public boolean inForce() {

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Counts the writes that were both invoked and acknowledged since the last reset. A write that was already in flight
@@ -17,7 +18,11 @@ final class AcknowledgedWrites implements Consumer<RecordedEvent> {
     /** The processes whose open operation is a write that was invoked since the reset. */
     private final Set<Integer> writing = new HashSet<>();
 
+    /** The same, whenever it was invoked. */
+    private final Set<Integer> inFlight = new HashSet<>();
+
     private final WorkloadKind kind;
+    private long total;
     private long count;
 
     AcknowledgedWrites(WorkloadKind kind) {
@@ -43,9 +48,22 @@ final class AcknowledgedWrites implements Consumer<RecordedEvent> {
     private synchronized void write(RecordedEvent event) {
         if (event.type() == RecordedEvent.Type.INVOKED) {
             writing.add(event.process());
-        } else if (writing.remove(event.process()) && event.type() == RecordedEvent.Type.OK) {
-            count++;
+            inFlight.add(event.process());
+        } else {
+            boolean isOk = event.type() == RecordedEvent.Type.OK;
+            count += writing.remove(event.process()) && isOk ? 1 : 0;
+            total += inFlight.remove(event.process()) && isOk ? 1 : 0;
         }
+    }
+
+    /** A count from now on that no reset affects. It is a lower bound: it assumes that the writes in flight succeed. */
+    synchronized LongSupplier fromNow() {
+        long before = total + inFlight.size();
+        return () -> Math.max(0, total() - before);
+    }
+
+    private synchronized long total() {
+        return total;
     }
 
     synchronized void reset() {

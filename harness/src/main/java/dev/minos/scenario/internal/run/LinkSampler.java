@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.run;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
+import dev.minos.scenario.internal.file.SampleFile;
 import dev.minos.scenario.internal.output.RunJson;
 import java.io.IOException;
 import java.nio.file.Path;

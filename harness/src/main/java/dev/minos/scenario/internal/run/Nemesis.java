@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.run;
 
+import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Injection;
 import dev.minos.fault.Injector;
@@ -7,15 +8,20 @@ import dev.minos.fault.Plan;
 import dev.minos.fault.PlanRunner;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Step;
+import dev.minos.scenario.Timing;
 import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.event.EventMonitor;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,20 +31,21 @@ import org.jspecify.annotations.Nullable;
 public final class Nemesis {
     private static final Duration LEADER_PATIENCE = Duration.ofSeconds(10);
     private static final Pattern LEADER = Pattern.compile("\\b(leader|followers?)\\b");
+    private static final Pattern CURRENT_LEADER = Pattern.compile("(?<!-)\\b(leader|followers?)\\b(?!-\\d)");
     private static final long GLANCE_NANOS = Duration.ofMillis(50).toNanos();
 
     private final Injector injector;
     private final RunState state;
     private final AcknowledgedWrites writes;
     private final Runnable beforehand;
-    private final BooleanSupplier hasLeader;
+    private final Supplier<@Nullable String> leader;
     private final BooleanSupplier seen;
     /** Those of the last step. */
     private List<Injection> last = List.of();
 
     /**
      * @param beforehand what is done before each fault, by whichever thread will inject it
-     * @param hasLeader whether the cluster has one at the moment
+     * @param leader the leader at the moment, or null
      * @param seen whether the faults have brought about what they should; asked after each round
      */
     Nemesis(
@@ -46,19 +53,24 @@ public final class Nemesis {
             RunState state,
             AcknowledgedWrites writes,
             Runnable beforehand,
-            BooleanSupplier hasLeader,
+            Supplier<@Nullable String> leader,
             BooleanSupplier seen) {
         this.injector = injector;
         this.state = state;
         this.writes = writes;
         this.beforehand = beforehand;
-        this.hasLeader = hasLeader;
+        this.leader = leader;
         this.seen = seen;
     }
 
     /** What the scenario says, for its time. */
-    void follow(Scenario scenario, long seed) {
-        long deadline = System.nanoTime() + scenario.timing().time().toNanos();
+    void follow(Scenario scenario, long seed, EventMonitor events) {
+        injector.observe(events);
+        if (lines(scenario).flatMap(line -> Alias.in(line).stream()).anyMatch(Alias::isFixed)) {
+            Optional.ofNullable(awaitLeader()).ifPresent(events::bind);
+        }
+        Duration time = scenario.timing().time();
+        long deadline = System.nanoTime() + time.toNanos();
         if (scenario.plan().steps().isEmpty()) {
             if (scenario.schedule().isEmpty()) {
                 sleepUntil(deadline);
@@ -66,20 +78,39 @@ public final class Nemesis {
                 repeat(scenario.schedule(), deadline, new SplittableRandom(seed));
             }
         } else {
-            follow(scenario.plan(), seed);
+            runner(seed, state::ending).follow(scenario.plan(), time.equals(Timing.AS_PLANNED) ? null : time);
             sleepUntil(deadline);
         }
+    }
+
+    private static Stream<String> lines(Scenario scenario) {
+        return Stream.concat(
+                scenario.plan().steps().stream().map(step -> step.fault().line()),
+                scenario.schedule().stream().flatMap(step -> step.faults().stream()));
     }
 
     /** The schedule once, however long healing takes, then again and again until its next step does not fit into the time. */
     private void repeat(List<Step> schedule, long deadline, SplittableRandom seeds) {
         for (boolean again = false; !state.ending(); again = true) {
-            for (Step step : schedule) {
-                if (again && System.nanoTime() + step.length().toNanos() > deadline) {
+            for (List<Step> group : TriggeredSteps.groups(schedule)) {
+                Step step = group.get(group.size() - 1);
+                Plan triggered = step.on() == null ? null : TriggeredSteps.plan(group);
+                Duration length = triggered == null ? step.length() : triggered.length();
+                if (again && System.nanoTime() + length.toNanos() > deadline) {
                     sleepUntil(seen.getAsBoolean() ? System.nanoTime() : deadline);
                     return;
                 }
-                perform(step, seeds.nextLong());
+                if (triggered == null) {
+                    perform(step, seeds.nextLong());
+                } else if (again) {
+                    // A trigger has had its turn, so the end of the time ends its wait without a complaint.
+                    BooleanSupplier isOver = () -> state.ending()
+                            || (System.nanoTime() > deadline && injector.open().isEmpty());
+                    runner(seeds.nextLong(), isOver).follow(triggered, Timing.ENDLESS);
+                } else {
+                    Duration left = Duration.ofNanos(deadline - System.nanoTime());
+                    runner(seeds.nextLong(), state::ending).follow(triggered, TriggeredSteps.firstPass(group, left));
+                }
                 if (state.ending() || (!step.faults().isEmpty() && seen.getAsBoolean())) {
                     return;
                 }
@@ -128,12 +159,12 @@ public final class Nemesis {
         long end = System.nanoTime() + step.hold().toNanos();
         List<Fault> faults = step.faults().stream().map(Fault::parse).toList();
         Plan plan = drawn.pattern().plan(faults, drawn.rhythm(), step.hold(), seed);
-        follow(plan, seed);
+        runner(seed, state::ending).follow(plan);
         sleepUntil(end);
     }
 
-    private void follow(Plan plan, long seed) {
-        new PlanRunner(injector, seed, state::ending, fault -> prepare(fault.line())).follow(plan);
+    private PlanRunner runner(long seed, BooleanSupplier isOver) {
+        return new PlanRunner(injector, seed, isOver, fault -> prepare(fault.line()));
     }
 
     /** Whether one must know who leads to know whom a fault's line means. */
@@ -144,13 +175,21 @@ public final class Nemesis {
     /** Between two leaders a fault that is aimed at the leader would hit nobody. */
     private void prepare(String line) {
         beforehand.run();
-        if (!meansTheLeader(line)) {
-            return;
+        if (CURRENT_LEADER.matcher(line).find()) {
+            awaitLeader();
         }
+    }
+
+    private @Nullable String awaitLeader() {
         long deadline = System.nanoTime() + LEADER_PATIENCE.toNanos();
-        while (!state.ending() && !hasLeader.getAsBoolean() && System.nanoTime() < deadline) {
+        while (!state.ending() && System.nanoTime() < deadline) {
+            String node = leader.get();
+            if (node != null) {
+                return node;
+            }
             LockSupport.parkNanos(GLANCE_NANOS);
         }
+        return null;
     }
 
     private void sleepUntil(long deadlineNanos) {

@@ -15,6 +15,7 @@ import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.Clients;
 import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.event.EventMonitor;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.result.Judge;
@@ -125,7 +126,13 @@ public final class RunExecution {
             }
             long bytesBefore = linkBytes();
             begin(machine);
-            End end = drive(faults, recorder);
+            End end;
+            try (EventMonitor events = EventMonitor.start(
+                    system, run.directory().path(), run.clock(), writes::fromNow, sampler::expectChange)) {
+                sampler.reportTo(events);
+                faults.onEntry(events::fault);
+                end = drive(faults, recorder, events);
+            }
             Observations found = found(end, machine);
             OnlineResult online = checks.finish(end.allStopped());
             History history =
@@ -212,7 +219,8 @@ public final class RunExecution {
     }
 
     /** Clients and faults, then everything healed, then the last questions. */
-    private End drive(FaultLog faults, Recorder recorder) throws IOException, InterruptedException {
+    private End drive(FaultLog faults, Recorder recorder, EventMonitor events)
+            throws IOException, InterruptedException {
         ClientContext shift = new ClientContext(
                 scenario.workload(),
                 system,
@@ -222,11 +230,11 @@ public final class RunExecution {
                 scenario.timing().settleWithin(),
                 writeOnceInterval());
         try (WriteModeClients writers = new WriteModeClients(run, shift)) {
-            return drive(faults, shift, writers);
+            return drive(faults, shift, writers, events);
         }
     }
 
-    private End drive(FaultLog faults, ClientContext shift, WriteModeClients writers)
+    private End drive(FaultLog faults, ClientContext shift, WriteModeClients writers, EventMonitor events)
             throws IOException, InterruptedException {
         SplittableRandom random = new SplittableRandom(run.setup().seed());
         Clients stopped;
@@ -243,7 +251,7 @@ public final class RunExecution {
                 tally.follow(injector);
             }
             writers.start();
-            phases(injector, shift.recorder(), clients);
+            phases(injector, shift.recorder(), clients, events);
             saturation = load.read();
             state.enter("stopping clients");
             endNanos = run.clock().getAsLong();
@@ -295,7 +303,8 @@ public final class RunExecution {
         return canShowLoss ? WriteOnceKeys.USUAL_INTERVAL : WriteOnceKeys.NEVER;
     }
 
-    private void phases(Injector injector, Recorder recorder, Clients clients) throws InterruptedException {
+    private void phases(Injector injector, Recorder recorder, Clients clients, EventMonitor events)
+            throws InterruptedException {
         state.enter("warm-up");
         pause(scenario.timing().warmUp());
         state.enter("running");
@@ -305,10 +314,10 @@ public final class RunExecution {
                 state,
                 writes,
                 () -> keepUp(injector),
-                () -> system.cluster().leader() != null,
+                () -> system.cluster().leader(),
                 () -> until != null && Judge.isStale(recorder.snapshot(), until));
         try (StopMonitor lookout = lookout(clients)) {
-            nemesis.follow(scenario, run.setup().seed());
+            nemesis.follow(scenario, run.setup().seed(), events);
         }
         injector.healAll();
         state.enter("quiet");

@@ -1,6 +1,8 @@
 package dev.minos.scenario.internal.run;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.minos.scenario.internal.event.EventMonitor;
+import dev.minos.scenario.internal.file.SampleFile;
 import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.SystemUnderTest;
@@ -16,16 +18,19 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Polls every node's status and writes it to {@code status.jsonl}: five times a second around faults and role changes,
- * twice a second while the cluster is steady. One thread a node, so that a paused node does not hide the others. Safe
+ * twice a second while the cluster is steady. While a trigger waits it polls faster, and writes the additional samples only if they show a change. One thread a node, so that a paused node does not hide the others. Safe
  * for use by many threads.
  */
 final class StatusSampler implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMillis(200);
     private static final Duration STEADY_INTERVAL = Duration.ofMillis(500);
     private static final Duration STEADY_AFTER = Duration.ofSeconds(1);
+
+    private static final Duration ARMED_INTERVAL = Duration.ofMillis(20);
 
     private final SystemUnderTest system;
     private final LongSupplier nanos;
@@ -34,6 +39,7 @@ final class StatusSampler implements AutoCloseable {
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final BooleanSupplier hasFault;
     private volatile long changedNanos = System.nanoTime();
+    private volatile @Nullable EventMonitor events;
 
     private StatusSampler(SystemUnderTest system, LongSupplier nanos, SampleFile out, BooleanSupplier hasFault) {
         this.hasFault = hasFault;
@@ -64,6 +70,12 @@ final class StatusSampler implements AutoCloseable {
         return Map.copyOf(latest);
     }
 
+    /** Gives every status from now on to the monitor. */
+    void reportTo(EventMonitor monitor) {
+        events = monitor;
+        expectChange();
+    }
+
     /** Samples at once, and at the higher rate for a while. */
     void expectChange() {
         changedNanos = System.nanoTime();
@@ -76,15 +88,31 @@ final class StatusSampler implements AutoCloseable {
     }
 
     private void watch(String node) {
+        long writtenNanos = System.nanoTime();
+        String written = "";
         while (!out.isClosed()) {
             long started = System.nanoTime();
+            EventMonitor monitor = events;
             ObjectNode sample = sample(node);
+            if (monitor != null) {
+                monitor.status(node, latest.get(node));
+            }
+            boolean isArmed = monitor != null && monitor.awaitsStatus();
+            String state =
+                    sample.path("role").asText() + " " + sample.path("term").asText();
             try {
-                out.write(sample);
+                if (!isArmed || !state.equals(written) || started - writtenNanos >= INTERVAL.toNanos()) {
+                    out.write(sample);
+                    written = state;
+                    writtenNanos = started;
+                }
             } catch (IOException e) {
                 return; // The disk is full or the file is closed: the run's verdict does not rest on samples.
             }
-            LockSupport.parkNanos(interval().toNanos() - (System.nanoTime() - started));
+            long took = System.nanoTime() - started;
+            long rest = interval().toNanos() - took;
+            // A status that is costly, such as one that runs a command, gets at most half of the time.
+            LockSupport.parkNanos(isArmed ? Math.min(rest, Math.max(ARMED_INTERVAL.toNanos(), took)) : rest);
         }
     }
 

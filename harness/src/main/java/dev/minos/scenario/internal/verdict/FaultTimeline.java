@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.verdict;
 
 import dev.minos.fault.FaultLog;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,9 @@ public final class FaultTimeline {
     private final Map<Integer, Span> spans = new LinkedHashMap<>();
     /** What was begun and given up; it may have held the cluster up for long. */
     private final Map<Integer, Span> attempts = new LinkedHashMap<>();
+
+    /** What fired each active fault that has a trigger, by its id. */
+    private final Map<Integer, String> causes = new HashMap<>();
 
     private final FaultVerbs verbs = new FaultVerbs();
     private final List<String> skipped = new ArrayList<>();
@@ -58,6 +62,12 @@ public final class FaultTimeline {
         switch (entry.phase()) {
             case INSTALLED -> {
                 spans.put(entry.id(), Span.of(entry));
+                if (entry.armed() != null) {
+                    causes.put(
+                            entry.id(),
+                            " (on " + entry.armed().trigger().event().text() + " at "
+                                    + entry.armed().node() + ")");
+                }
                 verbs.add(entry.fault(), entry.nodes());
             }
             case HEALED -> {
@@ -67,7 +77,10 @@ public final class FaultTimeline {
             }
             case SKIPPED -> {
                 attempted(entry);
-                add(skipped, "'" + entry.intent() + "' did not apply: " + entry.reason());
+                String on = entry.armed() == null
+                        ? ""
+                        : "on " + entry.armed().trigger().text() + ": ";
+                add(skipped, "'" + on + entry.intent() + "' did not apply: " + entry.reason());
             }
             case FAILED -> {
                 boolean wasInForce = spans.containsKey(entry.id());
@@ -105,6 +118,7 @@ public final class FaultTimeline {
     }
 
     private void end(FaultLog.Entry entry) {
+        causes.remove(entry.id());
         if (forgetful) {
             spans.remove(entry.id());
             return;
@@ -118,7 +132,7 @@ public final class FaultTimeline {
     public synchronized @Nullable String inForce() {
         String lines = spans.values().stream()
                 .filter(span -> span.toNanos() == Long.MAX_VALUE)
-                .map(Span::fault)
+                .map(span -> span.fault() + causes.getOrDefault(span.id(), ""))
                 .collect(Collectors.joining(", "));
         return lines.isEmpty() ? null : lines;
     }

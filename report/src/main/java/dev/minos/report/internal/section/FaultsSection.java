@@ -40,10 +40,13 @@ final class FaultsSection {
     private Markup row(FaultWindow fault) {
         Window held = windows.get(fault.id());
         return Markup.of(
-                "<tr><th scope=\"row\">{}{}</th><td class=\"n\">{}</td><td class=\"n\">{}</td><td>{}</td>"
+                "<tr><th scope=\"row\">{}{}{}</th><td class=\"n\">{}</td><td class=\"n\">{}</td><td>{}</td>"
                         + "<td class=\"n\">{}</td><td class=\"n\">{}</td><td>{}</td></tr>",
                 Formats.visible(fault.fault(), 120),
                 intent(fault),
+                fault.trigger() == null
+                        ? Markup.NONE
+                        : Markup.of("<small>trigger: {}</small>", Formats.visible(fault.trigger(), 160)),
                 Formats.moment(fault.fromNanos()),
                 fault.inForce() ? Formats.duration(fault.toNanos() - fault.fromNanos()) : "–",
                 ended(fault),

@@ -1,10 +1,12 @@
 package dev.minos.cli.internal.run;
 
+import dev.minos.fault.Alias;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Scope;
+import dev.minos.fault.Trigger;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
@@ -62,6 +64,12 @@ record MaelstromChoice(NodeProgram program, Trace trace) implements SystemChoice
                                 .flatMap(step -> step.faults().stream())
                                 .map(Fault::parse))
                 .forEach(fault -> require(fault, scenario));
+        for (Trigger trigger : scenario.triggers()) {
+            String obstacle = FaultSupport.obstacle(trigger, MaelstromSystem.CAPABILITIES);
+            if (obstacle != null) {
+                throw new Fitting.UnfitException("a step of " + scenario.name() + " " + obstacle);
+            }
+        }
         return scenario;
     }
 
@@ -72,7 +80,13 @@ record MaelstromChoice(NodeProgram program, Trace trace) implements SystemChoice
             throw new Fitting.UnfitException(start + obstacle);
         }
         try {
-            fault.resolve(new Scope(MaelstromSystem.names(scenario.nodes()), () -> null, new Random(0)));
+            List<String> nodes = MaelstromSystem.names(scenario.nodes());
+            // Which node an alias means shows only in the run.
+            fault.resolve(new Scope(
+                    nodes,
+                    () -> null,
+                    new Random(0),
+                    alias -> nodes.get(alias.equals(Alias.IT) ? 0 : nodes.size() - 1)));
         } catch (CannotInjectException e) {
             throw new Fitting.UnfitException(start + "cannot be applied: " + e.getMessage());
         }

@@ -30,7 +30,7 @@ public final class ClusterSize {
 
     /** A single node is the leader, whether it says so or not. */
     private static String aimedAtTheOnlyNode(String line) {
-        return needsPeers(Fault.parse(line)) ? line : line.replaceFirst("(?<=\\s)leader(?=\\s|$)", "n1");
+        return needsPeers(Fault.parse(line)) ? line : line.replaceFirst("(?<=\\s)(first-)?leader(?=\\s|$)", "n1");
     }
 
     private static boolean needsPeers(Fault fault) {

@@ -35,15 +35,16 @@ public final class FaultOmission {
             List<String> faults =
                     step.faults().stream().filter(stays).map(rewrite).toList();
             if (!faults.isEmpty() || step.faults().isEmpty()) {
-                schedule.add(new Step(step.before(), faults, step.hold(), step.drawn(), step.until()));
+                schedule.add(new Step(step.before(), faults, step.hold(), step.drawn(), step.until(), step.on()));
             }
         }
-        List<Plan.Step> plan = scenario.plan().steps().stream()
-                .filter(step -> stays.test(step.fault().line()))
-                .map(step -> new Plan.Step(
-                        step.at(),
-                        step.hold(),
-                        Fault.parse(rewrite.apply(step.fault().line()))))
+        List<Plan.Step> plan = scenario
+                .plan()
+                .retain(step -> stays.test(step.fault().line()))
+                .steps()
+                .stream()
+                .map(step ->
+                        step.withFault(Fault.parse(rewrite.apply(step.fault().line()))))
                 .toList();
         return ScenarioBuilder.of(scenario, draft -> {
             draft.schedule = schedule;

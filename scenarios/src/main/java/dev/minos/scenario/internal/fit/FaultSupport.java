@@ -4,6 +4,7 @@ import dev.minos.fault.Failpoint;
 import dev.minos.fault.Fault;
 import dev.minos.fault.ProcessFault;
 import dev.minos.fault.RaftFault;
+import dev.minos.fault.Trigger;
 import dev.minos.scenario.internal.run.Nemesis;
 import dev.minos.system.Capability;
 import java.util.Set;
@@ -24,6 +25,22 @@ public final class FaultSupport {
         return !capabilities.contains(Capability.LEADER) && Nemesis.meansTheLeader(fault.line())
                 ? "targets the leader, and this system does not report its leader"
                 : null;
+    }
+
+    /** The same for the event of a trigger; null also if there is no trigger. */
+    public static @Nullable String obstacle(@Nullable Trigger trigger, Set<Capability> capabilities) {
+        if (trigger == null) {
+            return null;
+        }
+        String waits = "waits for the event '" + trigger.event().text() + "', and this system does not ";
+        return switch (trigger.event()) {
+            case ELECTION, NEW_LEADER -> capabilities.contains(Capability.LEADER) ? null : waits + "report its leader";
+            case SNAPSHOT ->
+                capabilities.contains(Capability.SNAPSHOT_LOG) || capabilities.contains(Capability.MINOS_NODE)
+                        ? null
+                        : waits + "declare which log lines show one ('log.snapshot')";
+            case RESTART, CATCH_UP, LOG, FILE -> null;
+        };
     }
 
     static @Nullable Capability needed(Fault fault) {

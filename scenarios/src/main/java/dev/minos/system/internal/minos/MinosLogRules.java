@@ -27,6 +27,7 @@ public final class MinosLogRules {
 
     public static LogRules rules() {
         return LogRules.general()
+                .withSnapshots(List.of(Pattern.compile("snapshot (taken|installed)")))
                 .with(
                         List.of(Pattern.compile("\\blevel=error\\b")),
                         List.of(

@@ -34,6 +34,9 @@ schedule:
 # plan:
 #   - '1s +3s pause n1'
 #   - '2s +3s slow n2 200ms'
+# A step can follow the one before it, or wait for an event. Without `time`, the faults end with the last step.
+#   - 'then 1s +3s isolate first-leader'
+#   - 'with 0s +1s on new-leader after 50ms within 5s: kill it'
 
 # For each read mode: `linearizable` must hold, `violation` must be found, `any` is only reported.
 expect: {consistent: linearizable, default: any, stale: any}

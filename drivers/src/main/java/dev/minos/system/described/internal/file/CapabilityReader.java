@@ -38,6 +38,9 @@ public final class CapabilityReader {
             throw routed.mistake(
                     Routing.KEY, "'at: primary' needs a status that names the leader, or a command 'leads'.");
         }
+        if (file.has("log") && file.map("log").has("snapshot")) {
+            capabilities.add(Capability.SNAPSHOT_LOG);
+        }
         if (file.has(KEY)) {
             List<String> names = file.texts(KEY);
             for (int i = 0; i < names.size(); i++) {
@@ -52,6 +55,9 @@ public final class CapabilityReader {
     }
 
     private static String whyNot(String name, String driver) {
+        if (name.equals(Capability.SNAPSHOT_LOG.name())) {
+            return "The capability '" + name + "' needs patterns under 'log.snapshot'.";
+        }
         List<String> known =
                 Capability.STANDARD.stream().map(Capability::name).sorted().toList();
         if (!known.contains(name)) {

@@ -13,11 +13,7 @@ public final class LogReader {
     private LogReader() {}
 
     public static LogRules log(YamlMap yaml) {
-        yaml.allowing(List.of("crash", "allow"));
-        List<Pattern> crashes = new ArrayList<>();
-        if (yaml.has("crash")) {
-            yaml.texts("crash").forEach(text -> crashes.add(pattern(yaml, "crash", text)));
-        }
+        yaml.allowing(List.of("crash", "allow", "snapshot"));
         List<LogRules.Allowed> allowed = new ArrayList<>();
         if (yaml.has("allow")) {
             for (YamlMap one : yaml.maps("allow")) {
@@ -27,7 +23,13 @@ public final class LogReader {
                         pattern(one, "line", one.text("line")), faults, false, one.text("because")));
             }
         }
-        return LogRules.general().with(crashes, allowed);
+        return LogRules.general().with(patterns(yaml, "crash"), allowed).withSnapshots(patterns(yaml, "snapshot"));
+    }
+
+    private static List<Pattern> patterns(YamlMap yaml, String key) {
+        return yaml.has(key)
+                ? yaml.texts(key).stream().map(text -> pattern(yaml, key, text)).toList()
+                : List.of();
     }
 
     private static Pattern pattern(YamlMap yaml, String key, String text) {

@@ -1,4 +1,4 @@
-package dev.minos.scenario.internal.run;
+package dev.minos.scenario.internal.file;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedWriter;
@@ -10,7 +10,7 @@ import java.nio.file.Path;
  * A file of samples, one JSON object a line, each on the disk as soon as it is written. It may be closed while others
  * still write: what comes later is dropped. Safe for use by many threads.
  */
-final class SampleFile implements AutoCloseable {
+public final class SampleFile implements AutoCloseable {
     private final BufferedWriter out;
     private boolean closed;
 
@@ -18,11 +18,11 @@ final class SampleFile implements AutoCloseable {
         this.out = out;
     }
 
-    static SampleFile create(Path file) throws IOException {
+    public static SampleFile create(Path file) throws IOException {
         return new SampleFile(Files.newBufferedWriter(file));
     }
 
-    synchronized void write(ObjectNode sample) throws IOException {
+    public synchronized void write(ObjectNode sample) throws IOException {
         if (!closed) {
             out.write(sample.toString());
             out.newLine();
@@ -30,7 +30,7 @@ final class SampleFile implements AutoCloseable {
         }
     }
 
-    synchronized boolean isClosed() {
+    public synchronized boolean isClosed() {
         return closed;
     }
 

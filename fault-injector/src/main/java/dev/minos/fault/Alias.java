@@ -1,0 +1,73 @@
+package dev.minos.fault;
+
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Words that may stand wherever a node's name may, and that the course of a run gives their meaning. A node that has
+ * such a name keeps it.
+ */
+public final class Alias {
+    /** The node of the event that triggered a step. */
+    public static final String IT = "it";
+    /** All nodes but {@link #IT}. */
+    public static final String OTHERS = "others";
+    /** The node that lost the leadership last. */
+    public static final String PREVIOUS_LEADER = "previous-leader";
+
+    public static final String LAST_RESTARTED = "last-restarted";
+    /** The leader at the start of the fault phase. */
+    public static final String FIRST_LEADER = "first-leader";
+
+    private static final String FOLLOWER = "follower-";
+
+    private Alias() {}
+
+    /** The node that was this follower, counted from 1 in the cluster's order, at the start of the fault phase. */
+    public static String follower(int number) {
+        return FOLLOWER + number;
+    }
+
+    /** Whether the word is an alias that is bound once, at the start of the fault phase. */
+    public static boolean isFixed(String word) {
+        return word.equals(FIRST_LEADER) || word.matches(FOLLOWER + "[1-9]\\d{0,3}");
+    }
+
+    /** The aliases in the line of a fault. */
+    public static List<String> in(String line) {
+        return Arrays.stream(line.split("[\\s,<>|]+", -1)).filter(Alias::is).toList();
+    }
+
+    /** Whether the line of a fault refers to the node of an event. */
+    public static boolean needsEvent(String line) {
+        return in(line).contains(IT) || in(line).contains(OTHERS);
+    }
+
+    static boolean is(String word) {
+        return isFixed(word)
+                || List.of(IT, OTHERS, PREVIOUS_LEADER, LAST_RESTARTED).contains(word);
+    }
+
+    static List<String> resolve(String alias, Scope scope) throws CannotInjectException {
+        String node = scope.aliases().apply(alias.equals(OTHERS) ? IT : alias);
+        if (node == null) {
+            throw new CannotInjectException("'" + alias + "' names no node: " + why(alias));
+        }
+        if (!alias.equals(OTHERS)) {
+            return List.of(node);
+        }
+        if (scope.nodes().size() < 2) {
+            throw new CannotInjectException("there is no other node");
+        }
+        return scope.nodes().stream().filter(other -> !other.equals(node)).toList();
+    }
+
+    private static String why(String alias) {
+        return switch (alias) {
+            case IT, OTHERS -> "no trigger has fired";
+            case PREVIOUS_LEADER -> "no leader has been lost in this run";
+            case LAST_RESTARTED -> "no node has restarted in this run";
+            default -> "no node had this role when the fault phase began";
+        };
+    }
+}

@@ -1,0 +1,123 @@
+package dev.minos.fault;
+
+import java.nio.file.FileSystems;
+import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The event for which a fault waits, written as {@code EVENT [after DELAY] [within LIMIT]}.
+ *
+ * @param argument the regular expression of {@code log}, or the operation and the glob of {@code file}; otherwise empty
+ * @param delay from the event to the fault
+ * @param limit how long the event is awaited; null for as long as the fault phase lasts
+ */
+public record Trigger(
+        Event event,
+        String argument,
+        Duration delay,
+        @Nullable Duration limit) {
+    private static final List<String> FILE_OPERATIONS = List.of("create", "rename", "delete", "fsync");
+    private static final Pattern TEXT =
+            Pattern.compile("(\\S*)(.*?)(?:\\s+after\\s+(\\d\\S*))?(?:\\s+within\\s+(\\d\\S*))?", Pattern.DOTALL);
+
+    /** What can happen at a node. */
+    public enum Event {
+        /** The leader is lost, or a term rises. */
+        ELECTION,
+        NEW_LEADER,
+        /** A node's process has just been started. */
+        RESTART,
+        /** A node that has missed writes is back, or its lag shrinks. */
+        CATCH_UP,
+        /** A node logs that it takes, sends or receives a snapshot. */
+        SNAPSHOT,
+        LOG,
+        FILE;
+
+        public String text() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    public Trigger {
+        Durations.notNegative(delay);
+        if (limit != null && Durations.notNegative(limit).isZero()) {
+            throw new IllegalArgumentException("the limit of a trigger must be positive");
+        }
+        Predicate<String> unused = matcher(event, argument);
+    }
+
+    /** Reads {@link #text}; an {@link IllegalArgumentException} says what was expected. */
+    public static Trigger parse(String text) {
+        Matcher parts = TEXT.matcher(text.strip());
+        List<String> events = Arrays.stream(Event.values()).map(Event::text).toList();
+        if (!parts.matches() || !events.contains(parts.group(1))) {
+            throw new IllegalArgumentException(
+                    "expected one of the events " + String.join(", ", events) + ", not '" + text.strip() + "'");
+        }
+        return new Trigger(
+                Event.values()[events.indexOf(parts.group(1))],
+                parts.group(2).strip(),
+                parts.group(3) == null ? Duration.ZERO : Durations.parse(parts.group(3)),
+                parts.group(4) == null ? null : Durations.parse(parts.group(4)));
+    }
+
+    public String text() {
+        return event.text()
+                + (argument.isEmpty() ? "" : " " + argument)
+                + (delay.isZero() ? "" : " after " + Durations.text(delay))
+                + (limit == null ? "" : " within " + Durations.text(limit));
+    }
+
+    /** What must be set up before the nodes start for the event to be visible. */
+    public Set<Need> needs() {
+        return event == Event.FILE ? Set.of(Need.DISK) : Set.of();
+    }
+
+    /** Tests the detail of an event of this kind: a log line, or a file operation, a space and the path. */
+    public Predicate<String> matcher() {
+        return matcher(event, argument);
+    }
+
+    private static Predicate<String> matcher(Event event, String argument) {
+        try {
+            if (event == Event.FILE) {
+                return fileMatcher(argument);
+            }
+            if (argument.isEmpty() == (event == Event.LOG)) {
+                throw new IllegalArgumentException(
+                        event == Event.LOG
+                                ? "'log' needs a regular expression"
+                                : "expected '" + event.text() + " [after DELAY] [within LIMIT]', not '" + event.text()
+                                        + " " + argument + "'");
+            }
+            return Pattern.compile(argument).asPredicate();
+        } catch (PatternSyntaxException e) {
+            throw new IllegalArgumentException(
+                    "'" + e.getPattern() + "' is not a valid pattern: " + e.getDescription(), e);
+        }
+    }
+
+    private static Predicate<String> fileMatcher(String argument) {
+        List<String> words = LinkPattern.words(argument);
+        if (words.isEmpty() || words.size() > 2 || !FILE_OPERATIONS.contains(words.get(0))) {
+            throw new IllegalArgumentException("expected 'file " + String.join("|", FILE_OPERATIONS) + " [GLOB]', not '"
+                    + ("file " + argument).strip() + "'");
+        }
+        String prefix = words.get(0) + " ";
+        PathMatcher glob = FileSystems.getDefault().getPathMatcher("glob:" + (words.size() == 2 ? words.get(1) : "**"));
+        // A path cannot hold other characters in every locale.
+        return detail -> detail.startsWith(prefix)
+                && glob.matches(Path.of(detail.substring(prefix.length()).replaceAll("[^ -~]", "?")));
+    }
+}

@@ -1,0 +1,230 @@
+package dev.minos.scenario.internal.event;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.minos.fault.Alias;
+import dev.minos.fault.CannotInjectException;
+import dev.minos.fault.Disk;
+import dev.minos.fault.Events;
+import dev.minos.fault.FaultLog;
+import dev.minos.fault.NodeProcess;
+import dev.minos.fault.Trigger;
+import dev.minos.fault.Trigger.Event;
+import dev.minos.scenario.internal.file.SampleFile;
+import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.system.NodeStatus;
+import dev.minos.system.SystemUnderTest;
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Observes a running cluster. It follows each node's process and log on a thread of its own, listens to the disks, and
+ * is told of statuses and faults. Safe for use by many threads.
+ */
+public final class EventMonitor implements Events, AutoCloseable {
+    private static final Set<Event> OF_STATUS = Set.of(Event.ELECTION, Event.NEW_LEADER, Event.CATCH_UP);
+    private static final Set<Event> OF_PROCESS = Set.of(Event.RESTART, Event.SNAPSHOT, Event.LOG);
+    private static final long ARMED_NANOS = Duration.ofMillis(2).toNanos();
+    private static final long IDLE_NANOS = Duration.ofMillis(50).toNanos();
+    /** Each look at a log on another host is a round trip. */
+    private static final int REMOTE_FACTOR = 10;
+
+    private final SystemUnderTest system;
+    private final Path directory;
+    private final SampleFile file;
+    private final Supplier<LongSupplier> writes;
+    private final Runnable sampleNow;
+    private final List<Pattern> snapshots;
+    private final EventLog log;
+    private final Elections elections;
+    private final Recoveries recoveries;
+    private final LogTemplates templates = new LogTemplates();
+    private final Map<String, String> fixed = new ConcurrentHashMap<>();
+    private final List<Thread> followers = new ArrayList<>();
+    private final List<Disk> disks = new ArrayList<>();
+    private volatile boolean isClosed;
+
+    /**
+     * Starts to observe a cluster that is running.
+     *
+     * @param directory that of the run
+     * @param writes starts a count of acknowledged writes
+     * @param sampleNow asks for the statuses without delay
+     */
+    public static EventMonitor start(
+            SystemUnderTest system,
+            Path directory,
+            LongSupplier clock,
+            Supplier<LongSupplier> writes,
+            Runnable sampleNow)
+            throws IOException {
+        EventMonitor monitor = new EventMonitor(system, directory, clock, writes, sampleNow);
+        system.nodes().forEach(monitor::attach);
+        return monitor;
+    }
+
+    private EventMonitor(
+            SystemUnderTest system,
+            Path directory,
+            LongSupplier clock,
+            Supplier<LongSupplier> writes,
+            Runnable sampleNow)
+            throws IOException {
+        this.system = system;
+        this.directory = directory;
+        this.writes = writes;
+        this.sampleNow = sampleNow;
+        this.snapshots = system.logRules().snapshots();
+        this.file = SampleFile.create(directory.resolve(RunEvents.FILE));
+        this.log = new EventLog(this::write, clock);
+        this.elections = new Elections(log);
+        this.recoveries = new Recoveries(log, writes);
+    }
+
+    private void write(ObjectNode event) {
+        try {
+            file.write(event);
+        } catch (IOException diskFull) {
+            // No verdict depends on this file, and triggers fire without it.
+        }
+    }
+
+    private void attach(String node) {
+        NodeProcess process;
+        try {
+            process = system.cluster().process(node);
+        } catch (UnsupportedOperationException notOurs) {
+            return;
+        }
+        Disk disk = system.cluster().disk(node);
+        if (disk != null && disk.observe((operation, path) -> log.happened(Event.FILE, node, operation + " " + path))) {
+            disks.add(disk);
+        }
+        LogTail tail = new LogTail(process.log());
+        long pid = pid(process);
+        Thread thread = new Thread(() -> follow(node, process, pid, tail), "events-" + node);
+        thread.setDaemon(true);
+        followers.add(thread);
+        thread.start();
+    }
+
+    private void follow(String node, NodeProcess process, long firstPid, LogTail tail) {
+        int factor = process.log().getFileSystem().equals(FileSystems.getDefault()) ? 1 : REMOTE_FACTOR;
+        long known = firstPid;
+        for (boolean isLast = false; !isLast; ) {
+            isLast = isClosed;
+            long pid = pid(process);
+            if (pid >= 0 && pid != known) {
+                known = pid;
+                elections.restarted(node);
+                recoveries.restarted(node);
+            }
+            if (!tail.read(line -> logged(node, line)) && !isClosed) {
+                LockSupport.parkNanos(factor * (log.awaits(OF_PROCESS) ? ARMED_NANOS : IDLE_NANOS));
+            }
+        }
+    }
+
+    private static long pid(NodeProcess process) {
+        try {
+            return process.pid();
+        } catch (IllegalStateException notStarted) {
+            return -1;
+        }
+    }
+
+    private void logged(String node, String line) {
+        log.happened(Event.LOG, node, line);
+        if (snapshots.stream().anyMatch(pattern -> pattern.matcher(line).find())) {
+            log.happened(Event.SNAPSHOT, node, line);
+        }
+        templates.add(line);
+    }
+
+    /** A node's status; null if it did not respond. */
+    public void status(String node, @Nullable NodeStatus status) {
+        if (status == null) {
+            elections.failed(node);
+            recoveries.failed(node);
+        } else {
+            elections.answered(status);
+            recoveries.answered(status);
+        }
+    }
+
+    public void fault(FaultLog.Entry entry) {
+        recoveries.fault(entry, elections.leader());
+    }
+
+    /** Whether a trigger waits for an event that shows in the statuses. */
+    public boolean awaitsStatus() {
+        return log.awaits(OF_STATUS);
+    }
+
+    /** Binds {@code first-leader} and the numbered followers. */
+    public void bind(String leader) {
+        fixed.put(Alias.FIRST_LEADER, leader);
+        List<String> others = new ArrayList<>(system.nodes());
+        others.remove(leader);
+        for (int i = 0; i < others.size(); i++) {
+            fixed.put(Alias.follower(i + 1), others.get(i));
+        }
+    }
+
+    @Override
+    public Watch watch(Trigger trigger) throws CannotInjectException {
+        if (trigger.event() == Event.SNAPSHOT && snapshots.isEmpty()) {
+            throw new CannotInjectException("this system does not declare which log lines show a snapshot");
+        }
+        if (trigger.event() == Event.FILE && disks.isEmpty()) {
+            throw new CannotInjectException("file operations are seen only on FUSE disks of this machine");
+        }
+        Watch watch = log.watch(trigger);
+        followers.forEach(LockSupport::unpark);
+        sampleNow.run();
+        return watch;
+    }
+
+    @Override
+    public @Nullable String node(String alias) {
+        return switch (alias) {
+            case Alias.PREVIOUS_LEADER -> elections.previousLeader();
+            case Alias.LAST_RESTARTED -> recoveries.lastRestarted();
+            default -> fixed.get(alias);
+        };
+    }
+
+    @Override
+    public LongSupplier countWrites() {
+        return writes.get();
+    }
+
+    /** Reads the last log lines and writes the rare templates. */
+    @Override
+    public void close() throws IOException, InterruptedException {
+        isClosed = true;
+        disks.forEach(disk -> disk.observe(null));
+        followers.forEach(LockSupport::unpark);
+        try (file) {
+            for (Thread follower : followers) {
+                follower.join(1_000);
+            }
+        }
+        ObjectNode rare = JsonNodeFactory.instance.objectNode();
+        templates.rare().forEach(rare::put);
+        Files.writeString(directory.resolve(RunEvents.TEMPLATES), rare.toPrettyString() + "\n");
+    }
+}

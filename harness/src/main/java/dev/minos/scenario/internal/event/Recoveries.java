@@ -1,0 +1,158 @@
+package dev.minos.scenario.internal.event;
+
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
+import dev.minos.fault.Fault;
+import dev.minos.fault.FaultLog;
+import dev.minos.fault.Trigger.Event;
+import dev.minos.system.NodeStatus;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows nodes that restart or catch up. A catch-up is often over between two statuses, and many stores report no log
+ * position, so a node counts as behind if clients had writes acknowledged while it was away. Safe for use by many
+ * threads.
+ */
+final class Recoveries {
+    private static final Set<String> STOPPING = Set.of("kill", "stop", "wipe", "pause", "unsync-drop", "torn-write");
+    /** Statuses are not simultaneous, so a node lags only if it lacks what another had this long ago. */
+    private static final long LAG_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private final EventLog log;
+    private final Supplier<LongSupplier> writes;
+    /** Counts the writes that each absent node misses. */
+    private final Map<String, LongSupplier> away = new HashMap<>();
+    /** The nodes that each active fault has taken away. */
+    private final Map<Integer, List<String>> taken = new HashMap<>();
+
+    private final Set<String> starting = new HashSet<>();
+    /** The log position at which each catch-up in progress ends. */
+    private final Map<String, Long> goals = new HashMap<>();
+
+    private final Map<String, Long> lags = new HashMap<>();
+    /** The highest log position of any node, by the recent times at which it rose. */
+    private final TreeMap<Long, Long> highest = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
+
+    private @Nullable String lastRestarted;
+
+    /** @param writes starts a count of acknowledged writes */
+    Recoveries(EventLog log, Supplier<LongSupplier> writes) {
+        this.log = log;
+        this.writes = writes;
+    }
+
+    synchronized @Nullable String lastRestarted() {
+        return lastRestarted;
+    }
+
+    synchronized void restarted(String node) {
+        failed(node);
+        if (!starting.add(node)) {
+            log.ended(Event.RESTART, node);
+        }
+        lastRestarted = node;
+        away.computeIfAbsent(node, absent -> writes.get());
+        log.began(Event.RESTART, node, "");
+    }
+
+    synchronized void fault(FaultLog.Entry entry, @Nullable String leader) {
+        if (entry.phase() == FaultLog.Phase.INSTALLED) {
+            List<String> nodes = takenBy(entry, leader);
+            taken.put(entry.id(), nodes);
+            nodes.forEach(node -> away.computeIfAbsent(node, absent -> writes.get()));
+            return;
+        }
+        List<String> nodes = taken.remove(entry.id());
+        for (String node : nodes == null ? List.<String>of() : nodes) {
+            if (!starting.contains(node) && taken.values().stream().noneMatch(others -> others.contains(node))) {
+                isBack(node);
+            }
+        }
+    }
+
+    /** Of a partition, the nodes that no longer hear the leader's majority; without a leader, those that hear fewest. */
+    private static List<String> takenBy(FaultLog.Entry entry, @Nullable String leader) {
+        String verb = entry.fault().split(" ", 2)[0];
+        if (!Fault.cutsLinks(verb) && !verb.equals("stall")) {
+            return STOPPING.contains(verb) ? entry.nodes() : List.of();
+        }
+        Map<String, Long> deafness = entry.links().stream()
+                .collect(groupingBy(link -> link.substring(link.indexOf('>') + 1), TreeMap::new, counting()));
+        long most = deafness.isEmpty() ? 0 : Collections.max(deafness.values());
+        List<String> deafest = deafness.keySet().stream()
+                .filter(node -> deafness.getOrDefault(node, 0L) == most)
+                .toList();
+        boolean isUniform = deafest.size() == deafness.size();
+        return leader == null || !isUniform
+                ? deafest
+                : deafest.stream()
+                        .filter(node -> entry.links().contains(leader + ">" + node))
+                        .toList();
+    }
+
+    synchronized void answered(NodeStatus status) {
+        String node = status.node();
+        long position = status.applied() > 0 ? status.applied() : status.commit();
+        long nanos = log.nanos();
+        if (position > top()) {
+            highest.put(nanos, position);
+        }
+        highest.headMap(highest.floorKey(nanos - LAG_NANOS)).clear();
+        Long goal = goals.get(node);
+        if (goal != null && position >= goal) {
+            endCatchUp(node);
+        }
+        if (status.ready() && starting.remove(node)) {
+            log.ended(Event.RESTART, node);
+            isBack(node);
+        }
+        Long lagBefore = lags.put(node, top() - position);
+        if (lagBefore != null
+                && top() - position < lagBefore
+                && position < highest.firstEntry().getValue()) {
+            away.remove(node);
+            catchUp(node, "lag " + (top() - position));
+        }
+    }
+
+    synchronized void failed(String node) {
+        lags.remove(node);
+        endCatchUp(node);
+    }
+
+    private long top() {
+        return highest.lastEntry().getValue();
+    }
+
+    private void isBack(String node) {
+        LongSupplier missed = away.remove(node);
+        if (missed != null && missed.getAsLong() > 0) {
+            catchUp(node, "writes missed: " + missed.getAsLong());
+        }
+    }
+
+    private void catchUp(String node, String detail) {
+        if (top() == 0) {
+            log.happened(Event.CATCH_UP, node, detail);
+        } else if (goals.putIfAbsent(node, top()) == null) {
+            log.began(Event.CATCH_UP, node, detail);
+        }
+    }
+
+    private void endCatchUp(String node) {
+        if (goals.remove(node) != null) {
+            log.ended(Event.CATCH_UP, node);
+        }
+    }
+}

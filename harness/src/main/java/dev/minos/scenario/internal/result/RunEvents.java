@@ -1,0 +1,83 @@
+package dev.minos.scenario.internal.result;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * What happened in a run's cluster, and during which events each fault struck.
+ *
+ * @param templates the rare log lines, with numbers and addresses masked
+ */
+public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> templates) {
+    public static final String FILE = "events.jsonl";
+    public static final String TEMPLATES = "log-templates.json";
+
+    /** How long an event without an observed end counts as in progress. */
+    private static final long ASSUMED_NANOS = Duration.ofSeconds(1).toNanos();
+    /** One status can show both the start and the end of an event, and a fault that it triggers comes after both. */
+    private static final long SHORTEST_NANOS = Duration.ofMillis(250).toNanos();
+
+    /** An event; {@code toNanos} is {@link Long#MAX_VALUE} if the run ended first. */
+    public record Event(String kind, String node, long fromNanos, long toNanos) {}
+
+    /** A fault that took effect, and the kinds of event that were in progress at any node when its injection began. */
+    public record Strike(int id, String fault, Set<String> during) {
+        public String verb() {
+            return fault.split(" ", 2)[0];
+        }
+    }
+
+    /** Absent files read as empty. */
+    public static RunEvents read(Path run) throws IOException {
+        List<Event> events = events(run.resolve(FILE));
+        List<Strike> strikes = new ArrayList<>();
+        for (JsonNode fault : RunFiles.lines(run.resolve("faults.jsonl"))) {
+            if (fault.path("phase").asText().equals("installed")) {
+                long nanos = fault.path("begun").asLong();
+                Set<String> during = new TreeSet<>();
+                events.stream()
+                        .filter(event -> event.fromNanos() <= nanos
+                                && nanos < Math.max(event.toNanos(), event.fromNanos() + SHORTEST_NANOS))
+                        .forEach(event -> during.add(event.kind()));
+                strikes.add(
+                        new Strike(fault.path("id").asInt(), fault.path("fault").asText(), during));
+            }
+        }
+        Set<String> templates = new TreeSet<>();
+        RunFiles.object(run.resolve(TEMPLATES)).fieldNames().forEachRemaining(templates::add);
+        return new RunEvents(events, strikes, templates);
+    }
+
+    private static List<Event> events(Path file) throws IOException {
+        List<Event> events = new ArrayList<>();
+        Map<List<String>, Integer> open = new HashMap<>();
+        RunFiles.lines(file, line -> {
+            String kind = line.path("event").asText();
+            String node = line.path("node").asText();
+            long nanos = line.path("time").asLong();
+            switch (line.path("phase").asText()) {
+                case "began" -> {
+                    open.put(List.of(kind, node), events.size());
+                    events.add(new Event(kind, node, nanos, Long.MAX_VALUE));
+                }
+                case "ended" -> {
+                    Integer index = open.remove(List.of(kind, node));
+                    if (index != null) {
+                        events.set(
+                                index, new Event(kind, node, events.get(index).fromNanos(), nanos));
+                    }
+                }
+                default -> events.add(new Event(kind, node, nanos, nanos + ASSUMED_NANOS));
+            }
+        });
+        return events;
+    }
+}

@@ -1,0 +1,116 @@
+package dev.minos.scenario.internal.event;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.fault.Events;
+import dev.minos.fault.Evidence;
+import dev.minos.fault.FaultLog;
+import dev.minos.fault.Trigger;
+import dev.minos.system.NodeStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class EventDetectionTest {
+    private final List<String> events = new ArrayList<>();
+    private final EventLog log = new EventLog(
+            line -> {
+                if (!line.path("phase").asText().equals("ended")) {
+                    events.add(line.path("event").asText() + " "
+                            + line.path("node").asText());
+                }
+            },
+            () -> 0);
+
+    private static NodeStatus status(String node, String role, long term) {
+        return new NodeStatus(node, role, null, term, 0, 0, true);
+    }
+
+    @Test
+    void aLostLeaderStartsAnElectionAtALiveNode() {
+        Elections elections = new Elections(log);
+        elections.answered(status("n1", "leader", 1));
+        elections.answered(status("n2", "follower", 1));
+        elections.failed("n1");
+        assertEquals(List.of(), events);
+        elections.failed("n1");
+        assertEquals(List.of("election n2"), events);
+        assertEquals("n1", elections.previousLeader());
+    }
+
+    @Test
+    void aDeposedLeaderThatKeepsItsClaimIsNoNewLeader() {
+        Elections elections = new Elections(log);
+        elections.answered(status("n1", "leader", 0));
+        elections.answered(status("n2", "follower", 0));
+        elections.answered(status("n2", "leader", 0));
+        elections.answered(status("n1", "leader", 0));
+        assertEquals(List.of("new-leader n2"), events);
+        assertEquals("n2", elections.leader());
+    }
+
+    @Test
+    void aHealedNodeCatchesUpOnlyIfItMissedWrites() {
+        for (long writes : List.of(0L, 5L)) {
+            Recoveries recoveries = new Recoveries(log, () -> () -> writes);
+            for (FaultLog.Phase phase : List.of(FaultLog.Phase.INSTALLED, FaultLog.Phase.HEALED)) {
+                recoveries.fault(
+                        new FaultLog.Entry(
+                                0,
+                                0,
+                                1,
+                                phase,
+                                "isolate n3",
+                                "",
+                                List.of("n1>n3", "n2>n3", "n3>n1", "n3>n2"),
+                                List.of(),
+                                new Evidence(true, new TreeMap<>()),
+                                null),
+                        null);
+            }
+            assertEquals(writes == 0 ? List.of() : List.of("catch-up n3"), events);
+        }
+    }
+
+    @Test
+    void aTriggerFiresOnceAndHoldsTheOperationUntilItIsClosed() {
+        BooleanSupplier isHeld;
+        try (Events.Watch watch = log.watch(Trigger.parse("file fsync wal/*"))) {
+            assertFalse(log.happened(Trigger.Event.FILE, "n1", "fsync db").getAsBoolean());
+            assertNull(watch.await(Duration.ZERO));
+            isHeld = log.happened(Trigger.Event.FILE, "n2", "fsync wal/0");
+            assertFalse(log.happened(Trigger.Event.FILE, "n3", "fsync wal/0").getAsBoolean());
+            assertEquals("n2", watch.await(Duration.ZERO));
+            assertTrue(isHeld.getAsBoolean());
+        }
+        assertFalse(isHeld.getAsBoolean());
+    }
+
+    @Test
+    void theTailReadsOnlyNewAndCompleteLines(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("node.log"), "old\n");
+        LogTail tail = new LogTail(file);
+        List<String> lines = new ArrayList<>();
+        for (String part : List.of("one\ntw", "o\nthree")) {
+            Files.writeString(file, part, StandardOpenOption.APPEND);
+            tail.read(lines::add);
+        }
+        assertEquals(List.of("one", "two"), lines);
+    }
+
+    @Test
+    void templatesMaskNumbersAndAddresses() {
+        assertEquals("# lost # at term=#", LogTemplates.of("2026-01-02 10:11:12.5 lost 10.0.0.1:2380 at term=7"));
+    }
+}
