@@ -54,7 +54,7 @@ public final class Shrinker {
             if (NODE.matcher(line).results().count() == 1
                     && !FIXED.matcher(line).find()) {
                 Fault aimed = Fault.parse(NODE.matcher(line).replaceFirst("leader"));
-                Plan candidate = with(plan, i, new Plan.Step(step.at(), step.hold(), aimed));
+                Plan candidate = with(plan, i, step.withFault(aimed));
                 plan = fails(candidate) ? candidate : plan;
             }
         }

@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.reuse;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
+import dev.minos.fault.Trigger;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
@@ -143,6 +144,11 @@ public final class WarmCluster implements AutoCloseable {
             Plan all = new Plan(Stream.concat(faults.stream(), ReusePolicy.faults(scenario))
                     .map(fault -> new Plan.Step(Duration.ZERO, Duration.ZERO, fault))
                     .toList());
+            for (Trigger trigger : scenario.triggers()) {
+                // A trigger may need a disk, too.
+                all = all.and(Plan.of(
+                        new Plan.Step(Duration.ZERO, Duration.ZERO, faults.get(0), Plan.Start.AT, trigger, null)));
+            }
             return systems.make(scenario.following(scenario.name(), all).withSeed(scenario.seed()), directory);
         }
 

@@ -4,8 +4,10 @@ import dev.minos.fault.Plan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Faults to try.
@@ -27,14 +29,9 @@ record Candidate(Plan plan, Duration tail) {
 
     /** Only the steps at these positions, in a run as long as this one: time alone must not be put down to a fault. */
     Candidate keeping(IntPredicate position) {
-        List<Plan.Step> kept = new ArrayList<>();
-        for (int i = 0; i < size(); i++) {
-            if (position.test(i)) {
-                kept.add(plan.steps().get(i));
-            }
-        }
-        Plan fewer = new Plan(kept);
-        return new Candidate(fewer, time().minus(fewer.length()));
+        Iterator<Integer> positions = IntStream.range(0, size()).iterator();
+        Plan fewer = plan.retain(step -> position.test(positions.next()));
+        return new Candidate(fewer, Collections.max(List.of(Duration.ZERO, time().minus(fewer.length()))));
     }
 
     Candidate with(int position, Plan.Step step) {
@@ -45,12 +42,16 @@ record Candidate(Plan plan, Duration tail) {
 
     /** Without long times in which no fault is active. Faults that overlap still do. */
     Candidate compact() {
+        if (plan.isAdaptive()) {
+            // Its idle time is not known in advance.
+            return this;
+        }
         List<Plan.Step> steps = new ArrayList<>();
         Duration latestStart = LEAD_IN;
         Duration saved = Duration.ZERO;
         for (Plan.Step step : plan.steps()) {
             saved = Collections.max(List.of(saved, step.at().minus(latestStart)));
-            Plan.Step moved = new Plan.Step(step.at().minus(saved), step.hold(), step.fault());
+            Plan.Step moved = step.withTimes(step.at().minus(saved), step.hold());
             steps.add(moved);
             latestStart = Collections.max(List.of(latestStart, moved.end().plus(LONGEST_PAUSE)));
         }
@@ -61,7 +62,7 @@ record Candidate(Plan plan, Duration tail) {
     Candidate readable() {
         return new Candidate(
                 new Plan(plan.steps().stream()
-                        .map(step -> new Plan.Step(rounded(step.at()), rounded(step.hold()), step.fault()))
+                        .map(step -> step.withTimes(rounded(step.at()), rounded(step.hold())))
                         .toList()),
                 rounded(tail));
     }

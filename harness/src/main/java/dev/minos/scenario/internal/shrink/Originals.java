@@ -9,6 +9,7 @@ import dev.minos.scenario.internal.file.ScenarioBuilder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -32,8 +33,13 @@ record Originals(Scenario scenario, long seed, List<Candidate> forms) {
     }
 
     private static Candidate faults(Scenario scenario) {
-        Duration tail = scenario.timing().time().minus(scenario.plan().length());
+        Duration tail = phase(scenario).minus(scenario.plan().length());
         return new Candidate(scenario.plan(), tail).readable();
+    }
+
+    /** The least length of its fault phase. */
+    private static Duration phase(Scenario scenario) {
+        return Collections.max(List.of(scenario.timing().time(), scenario.plan().length()));
     }
 
     private static Candidate after(List<Scenario> earlier, Candidate last) {
@@ -41,7 +47,7 @@ record Originals(Scenario scenario, long seed, List<Candidate> forms) {
         Duration offset = Duration.ZERO;
         for (Scenario episode : earlier) {
             all = all.and(episode.plan().after(offset));
-            offset = offset.plus(episode.timing().time()).plus(episode.timing().quiet());
+            offset = offset.plus(phase(episode)).plus(episode.timing().quiet());
         }
         return new Candidate(all.and(last.plan().after(offset)), last.tail()).readable();
     }
@@ -49,11 +55,13 @@ record Originals(Scenario scenario, long seed, List<Candidate> forms) {
     /** The run's scenario with other faults. */
     Scenario with(String name, Candidate candidate) {
         Timing timing = scenario.timing();
+        boolean endsWithPlan = candidate.time().isZero()
+                || (timing.time().equals(Timing.AS_PLANNED) && candidate.plan().isAdaptive());
+        Duration time = endsWithPlan ? Timing.AS_PLANNED : candidate.time();
         return ScenarioBuilder.of(scenario, draft -> {
             draft.name = name;
             draft.plan = candidate.plan();
-            draft.timing = new Timing(
-                    timing.warmUp(), candidate.time(), timing.quiet(), timing.recoverWithin(), timing.endless());
+            draft.timing = new Timing(timing.warmUp(), time, timing.quiet(), timing.recoverWithin(), timing.endless());
             draft.seed = seed;
         });
     }

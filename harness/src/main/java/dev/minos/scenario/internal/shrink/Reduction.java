@@ -138,7 +138,7 @@ public final class Reduction {
             Plan.Step step = current().plan().steps().get(position);
             Duration half = Candidate.rounded(step.hold().dividedBy(2));
             if (step.hold().compareTo(SHORT) <= 0
-                    || !accept(current().with(position, new Plan.Step(step.at(), half, step.fault())))) {
+                    || !accept(current().with(position, step.withTimes(step.at(), half)))) {
                 return;
             }
         }
