@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,43 @@ class PlanRunnerIT {
         Plan plan = Plan.parse(List.of("0s +10ms isolate leader"));
         new PlanRunner(injector, 1, over::get, fault -> cluster.leader("n3")).follow(plan);
         assertEquals("isolate n3", entries.get(0).fault());
+    }
+
+    @Test
+    void aTriggerIsArmedBeforeItsCauseAndLaterStepsKeepItsNode() {
+        injector.observe(new Events() {
+            @Override
+            public Watch watch(Trigger trigger) {
+                boolean isInTime = entries.isEmpty();
+                return new Watch() {
+                    @Override
+                    public @Nullable String await(Duration patience) {
+                        return isInTime && Waiting.until(() -> !entries.isEmpty(), patience) ? "n3" : null;
+                    }
+
+                    @Override
+                    public void close() {}
+                };
+            }
+        });
+        new PlanRunner(injector, 1, over::get)
+                .follow(Plan.parse(List.of(
+                        "0s +10ms pause n1",
+                        "with 0s +10ms on election: pause it",
+                        "then 0s +10ms kill it",
+                        "then 0s +10ms on restart within 20ms: kill it",
+                        "with 0s +10ms kill n2")));
+        assertEquals(
+                List.of(
+                        "INSTALLED pause n1",
+                        "INSTALLED pause n3",
+                        "INSTALLED kill n3",
+                        "SKIPPED kill it",
+                        "SKIPPED kill n2"),
+                entries.stream()
+                        .filter(entry -> entry.phase() != FaultLog.Phase.HEALED)
+                        .map(entry -> entry.phase() + " " + entry.fault())
+                        .toList());
     }
 
     @Test

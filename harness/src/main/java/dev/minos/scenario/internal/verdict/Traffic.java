@@ -67,7 +67,7 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
         if (scenario.breaks() && windows.isEmpty()) {
             gaps.add("no fault took effect");
         }
-        if (scenario.plan().steps().isEmpty()) {
+        if (scenario.plan().steps().isEmpty() && scenario.triggers().isEmpty()) {
             for (Window window : windows) {
                 untried(List.of(window))
                         .forEach(kind -> gaps.add("while '" + window.fault() + "' was active, no client attempted a "
