@@ -174,17 +174,6 @@ public record Scenario(
         return !workload.kind().isOfRegisters() ? this : ScenarioBuilder.of(this, draft -> draft.stopAt = reads);
     }
 
-    /** The same, except that a missing violation fails the run only for these modes, and missing log lines never do. */
-    Scenario withoutMissedViolations(Set<String> but) {
-        Map<String, Expectation> relaxed = new LinkedHashMap<>(expectations);
-        relaxed.replaceAll((mode, expected) ->
-                expected == Expectation.VIOLATION && !but.contains(mode) ? Expectation.ANY : expected);
-        return ScenarioBuilder.of(this, draft -> {
-            draft.expectations = relaxed;
-            draft.evidence = List.of();
-        });
-    }
-
     /**
      * The same under another name, with these faults, each once and at its time, in place of its own, and any seed. It
      * continues after the last of them as long as it does now after the last step of its plan, since some failures show

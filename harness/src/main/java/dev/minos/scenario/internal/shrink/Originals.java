@@ -8,60 +8,79 @@ import dev.minos.scenario.Timing;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A failed run, ready to be run again.
  *
- * @param forms its faults in several forms, the most promising first
+ * @param forms its faults by role, as recorded, and after those of earlier episodes; without repetitions
  */
 record Originals(Scenario scenario, long seed, List<Candidate> forms) {
+    /** Older episodes are left out, or one replay would use up any budget. */
+    private static final Duration LONGEST_PRELUDE = Duration.ofSeconds(40);
+
+    private static final Duration SHORTEST = Duration.ofSeconds(1);
+    /** Stands for the final checks between two episodes. */
+    private static final Duration RECOVERY = Duration.ofSeconds(2);
+
     static Originals of(Scenario replay, long seed) {
-        return new Originals(replay, seed, List.of(faults(replay)));
+        return new Originals(replay, seed, List.of(faults(replay).readable()));
     }
 
     static Originals of(RunDirectory run, boolean hasLeader, List<Scenario> earlier) throws IOException {
         Replay recorded = Replay.of(run);
         Candidate alone = faults(recorded.scenario());
-        List<Candidate> forms = new ArrayList<>(List.of(alone));
-        if (!earlier.isEmpty()) {
-            forms.add(after(earlier, alone));
+        Set<Candidate> forms = new LinkedHashSet<>();
+        if (hasLeader) {
+            Plan byRole = Roles.read(run, recorded.scenario().timing().warmUp()).in(alone.plan());
+            forms.add(new Candidate(byRole, alone.tail()).readable());
         }
-        return new Originals(recorded.scenario(), recorded.seed(), forms);
+        forms.add(alone.readable());
+        forms.add(after(earlier, alone).readable());
+        return new Originals(recorded.scenario(), recorded.seed(), List.copyOf(forms));
     }
 
     private static Candidate faults(Scenario scenario) {
-        Duration tail = phase(scenario).minus(scenario.plan().length());
-        return new Candidate(scenario.plan(), tail).readable();
+        Duration tail = scenario.timing().time().minus(scenario.plan().length());
+        return new Candidate(scenario.plan(), tail.isNegative() ? Duration.ZERO : tail);
     }
 
-    /** The least length of its fault phase. */
-    private static Duration phase(Scenario scenario) {
-        return Collections.max(List.of(scenario.timing().time(), scenario.plan().length()));
-    }
-
-    private static Candidate after(List<Scenario> earlier, Candidate last) {
-        Plan all = Plan.of();
-        Duration offset = Duration.ZERO;
-        for (Scenario episode : earlier) {
-            all = all.and(episode.plan().after(offset));
-            offset = offset.plus(phase(episode)).plus(episode.timing().quiet());
+    /** One plan with the faults of the latest episodes, and then these. */
+    static Candidate after(List<Scenario> earlier, Candidate last) {
+        Plan all = last.plan();
+        Duration before = Duration.ZERO;
+        for (int i = earlier.size() - 1; i >= 0 && before.compareTo(LONGEST_PRELUDE) < 0; i--) {
+            Scenario episode = earlier.get(i);
+            Duration length = faults(episode).time().plus(waits(episode.plan())).plus(episode.timing().quiet()).plus(RECOVERY);
+            all = episode.plan().and(all.after(length));
+            before = before.plus(length);
         }
-        return new Candidate(all.and(last.plan().after(offset)), last.tail()).readable();
+        return new Candidate(all, all.isAdaptive() && !last.plan().isAdaptive() ? Duration.ZERO : last.tail());
+    }
+
+    /** How much longer than its least length a plan may take. */
+    private static Duration waits(Plan plan) {
+        return plan.steps().stream()
+                .flatMap(step -> Stream.of(
+                        step.trigger() == null ? null : step.trigger().limit(),
+                        step.until() == null ? null : step.until().within()))
+                .filter(Objects::nonNull)
+                .reduce(Duration.ZERO, Duration::plus);
     }
 
     /** The run's scenario with other faults. */
     Scenario with(String name, Candidate candidate) {
         Timing timing = scenario.timing();
-        boolean endsWithPlan = candidate.time().isZero()
-                || (timing.time().equals(Timing.AS_PLANNED) && candidate.plan().isAdaptive());
-        Duration time = endsWithPlan ? Timing.AS_PLANNED : candidate.time();
+        Duration time = candidate.endsWithPlan() ? Timing.AS_PLANNED : candidate.time().isZero() ? SHORTEST : candidate.time();
         return ScenarioBuilder.of(scenario, draft -> {
             draft.name = name;
             draft.plan = candidate.plan();
-            draft.timing = new Timing(timing.warmUp(), time, timing.quiet(), timing.recoverWithin(), timing.endless());
+            draft.timing = new Timing(
+                    timing.warmUp(), time, timing.quiet(), timing.recoverWithin(), timing.endless());
             draft.seed = seed;
         });
     }

@@ -34,7 +34,7 @@ final class Shrinking {
         this.mostCandidates = mostCandidates;
     }
 
-    /** @param originals forms of the failed run, the preferred one first; the next is tried if one never fails */
+    /** @param originals forms of the failed run, the preferred one first */
     Result confirm(List<Candidate> originals) throws IOException, InterruptedException {
         Candidate best = originals.get(0);
         try {
@@ -98,14 +98,18 @@ final class Shrinking {
         return fails(smallest, Math.max(1, rate(original).failed()), 2 * replays) ? smallest : original;
     }
 
+    /** The form that fails most often. One with more faults is tried only if the others never fail. */
     private Candidate reproducing(List<Candidate> originals) throws IOException, InterruptedException, Trials.Stopped {
+        Candidate best = originals.get(0);
         for (Candidate original : originals) {
-            replay(original, replays);
-            if (rate(original).failed() > 0) {
-                return original;
+            Rate known = rate(best);
+            if (known.failed() > 0 && (known.missed() == 0 || original.size() > best.size())) {
+                break;
             }
+            replay(original, replays);
+            best = rate(original).failed() > rate(best).failed() ? original : best;
         }
-        return originals.get(0);
+        return best;
     }
 
     private Candidate carefully(Candidate start) throws IOException, InterruptedException, Trials.Stopped {

@@ -1,0 +1,96 @@
+package dev.minos.scenario.internal.shrink;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.minos.fault.Alias;
+import dev.minos.fault.Fault;
+import dev.minos.fault.Plan;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.result.RunFiles;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Replaces the names of nodes by the roles that they had in a run, since the next cluster may elect another leader.
+ *
+ * @param samples the lines of {@code status.jsonl}
+ * @param phaseNanos when the fault phase began
+ */
+record Roles(List<String> nodes, List<JsonNode> samples, long phaseNanos) {
+    private static final Pattern WORD = Pattern.compile("[^\\s,<>|]+");
+    /** Where the leader stands already, or would mean something else. */
+    private static final Pattern FIXED = Pattern.compile("\\b(leader|transfer)\\b|,");
+
+    static Roles read(RunDirectory run, Duration warmUp) throws IOException {
+        JsonNode facts = RunFiles.object(run.run());
+        return new Roles(
+                RunFiles.texts(facts.path("nodes")),
+                RunFiles.lines(run.status()),
+                facts.path("begun").asLong() + warmUp.toNanos());
+    }
+
+    /**
+     * A fault of the one node that led at its time targets {@code leader}. Other names become {@code first-leader} and
+     * {@code follower-N}, which keeps different nodes different. Without a leader the plan stays as it is.
+     */
+    Plan in(Plan plan) {
+        Optional<String> first = leaderAt(phaseNanos)
+                .or(() -> samples.stream().filter(Roles::leads).map(Roles::node).findFirst());
+        if (first.isEmpty()) {
+            return plan;
+        }
+        Map<String, String> aliases = new HashMap<>(Map.of(first.get(), Alias.FIRST_LEADER));
+        for (String node : nodes) {
+            aliases.putIfAbsent(node, Alias.follower(aliases.size()));
+        }
+        List<Plan.Step> steps = new ArrayList<>();
+        for (Plan.Step step : plan.steps()) {
+            // The steps of an adaptive plan do not say when they struck.
+            Optional<String> leader = plan.isAdaptive()
+                    ? Optional.empty()
+                    : leaderAt(phaseNanos + step.at().toNanos());
+            steps.add(step.withFault(renamed(step.fault(), aliases, leader)));
+        }
+        return new Plan(steps);
+    }
+
+    private static Fault renamed(Fault fault, Map<String, String> aliases, Optional<String> leader) {
+        String line = fault.line();
+        List<String> named = WORD.matcher(line)
+                .results()
+                .map(MatchResult::group)
+                .filter(aliases::containsKey)
+                .toList();
+        boolean isOfLeader = named.equals(leader.stream().toList()) && !FIXED.matcher(line).find();
+        Map<String, String> names = isOfLeader && leader.isPresent() ? Map.of(leader.get(), "leader") : aliases;
+        return Fault.parse(WORD.matcher(line)
+                .replaceAll(word -> Matcher.quoteReplacement(names.getOrDefault(word.group(), word.group()))));
+    }
+
+    private Optional<String> leaderAt(long nanos) {
+        Map<String, JsonNode> latest = new HashMap<>();
+        samples.stream()
+                .filter(sample -> sample.path("time").asLong() <= nanos)
+                .forEach(sample -> latest.put(node(sample), sample));
+        return latest.values().stream()
+                .filter(Roles::leads)
+                .max(Comparator.comparingLong(sample -> sample.path("term").asLong()))
+                .map(Roles::node);
+    }
+
+    private static boolean leads(JsonNode sample) {
+        return sample.path("role").asText().equals("leader");
+    }
+
+    private static String node(JsonNode sample) {
+        return sample.path("node").asText();
+    }
+}
