@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 public final class Availability {
     /** Of no run: it has no modes. */
     public static final Availability NONE = new Availability(List.of(), List.of(), 0, 0);
+
+    /** Of the run that ended last, whose verdict, table and pages all ask for it. */
+    private static volatile @Nullable Kept latest;
 
     private final List<String> nodes;
     private final List<FaultPhase> faults;
@@ -90,6 +94,8 @@ public final class Availability {
 
     private record Invocation(String mode, Outages outages, long nanos) {}
 
+    private record Kept(List<String> stamp, Availability availability) {}
+
     private Availability(List<String> nodes, List<FaultPhase> faults, long begunNanos, long endNanos) {
         this.nodes = nodes;
         this.faults = faults;
@@ -100,6 +106,10 @@ public final class Availability {
     /** Of a run directory of any release. A file that is absent counts as empty. */
     public static Availability read(Path directory) throws IOException {
         RunDirectory files = new RunDirectory(directory);
+        Kept kept = latest;
+        if (kept != null && kept.stamp.equals(stamp(files))) {
+            return kept.availability;
+        }
         JsonNode run = RunFiles.object(files.run());
         List<String> nodes = RunFiles.texts(run.path("nodes"));
         List<FaultPhase> phases = FaultPhase.of(FaultWindow.read(files.faults(), Long.MAX_VALUE), nodes);
@@ -117,11 +127,24 @@ public final class Availability {
      * history of any length, or if its files cannot be read.
      */
     public static Availability of(RunResult result) {
+        if (result.scenario().timing().endless()) {
+            return NONE;
+        }
         try {
-            return result.scenario().timing().endless() ? NONE : read(result.directory());
+            Kept kept = new Kept(stamp(new RunDirectory(result.directory())), read(result.directory()));
+            latest = kept;
+            return kept.availability;
         } catch (IOException e) {
             return NONE;
         }
+    }
+
+    /** Changes when one of the files that are read does. */
+    private static List<String> stamp(RunDirectory files) {
+        return Stream.of(files.run(), files.faults(), files.history())
+                .map(Path::toFile)
+                .map(file -> file.getAbsolutePath() + " " + file.length() + " " + file.lastModified())
+                .toList();
     }
 
     /** Of a history without the files of a run, whose operations count for the node that it names, if any. */
