@@ -90,6 +90,12 @@ public final class ReusePolicy {
                 .toList();
     }
 
+    /** File operations are visible only on disks that the cluster was started with. */
+    static boolean seesEvents(SystemUnderTest system, Scenario episode) {
+        return episode.triggers().stream().noneMatch(trigger -> trigger.needs().contains(Need.DISK))
+                || system.nodes().stream().allMatch(node -> system.cluster().disk(node) != null);
+    }
+
     static boolean hasNumericKeys(Scenario scenario) {
         return workload(scenario).equals(MAELSTROM);
     }

@@ -120,7 +120,7 @@ public final class WarmCluster implements AutoCloseable {
 
     private static boolean isUsable(SharedCluster shared, SystemUnderTest system, Scenario episode) {
         List<Scenario> before = shared.scenarios();
-        if (!ReusePolicy.canFollow(before, episode)) {
+        if (!ReusePolicy.canFollow(before, episode) || !ReusePolicy.seesEvents(system, episode)) {
             return false;
         }
         // A node that crashed after the last episode is a finding, which this episode reports.

@@ -290,7 +290,8 @@ public final class RunExecution {
         boolean isWhole = isAsked && allStopped && late.isEmpty() && last.wereComplete();
         long rereadFromNanos = run.clock().getAsLong();
         Rereads rereads = isWhole && lease != null ? lease.finish(shift) : Rereads.NONE;
-        for (String replica : rereads.lagging()) {
+        // A crash meanwhile has cut the replicas' time short.
+        for (String replica : last.wereComplete() ? rereads.lagging() : List.<String>of()) {
             late.add(new LivenessViolation(replica, rereadFromNanos, run.clock().getAsLong()));
         }
         return new End(troubles, rereads.violations(), late, new LostWrites(lost.keys(), modes), endNanos, allStopped);
