@@ -55,7 +55,11 @@ record Originals(Scenario scenario, long seed, List<Candidate> forms) {
         Duration before = Duration.ZERO;
         for (int i = earlier.size() - 1; i >= 0 && before.compareTo(LONGEST_PRELUDE) < 0; i--) {
             Scenario episode = earlier.get(i);
-            Duration length = faults(episode).time().plus(waits(episode.plan())).plus(episode.timing().quiet()).plus(RECOVERY);
+            Duration length = faults(episode)
+                    .time()
+                    .plus(waits(episode.plan()))
+                    .plus(episode.timing().quiet())
+                    .plus(RECOVERY);
             all = episode.plan().and(all.after(length));
             before = before.plus(length);
         }
@@ -75,12 +79,12 @@ record Originals(Scenario scenario, long seed, List<Candidate> forms) {
     /** The run's scenario with other faults. */
     Scenario with(String name, Candidate candidate) {
         Timing timing = scenario.timing();
-        Duration time = candidate.endsWithPlan() ? Timing.AS_PLANNED : candidate.time().isZero() ? SHORTEST : candidate.time();
+        Duration time =
+                candidate.endsWithPlan() ? Timing.AS_PLANNED : candidate.time().isZero() ? SHORTEST : candidate.time();
         return ScenarioBuilder.of(scenario, draft -> {
             draft.name = name;
             draft.plan = candidate.plan();
-            draft.timing = new Timing(
-                    timing.warmUp(), time, timing.quiet(), timing.recoverWithin(), timing.endless());
+            draft.timing = new Timing(timing.warmUp(), time, timing.quiet(), timing.recoverWithin(), timing.endless());
             draft.seed = seed;
         });
     }

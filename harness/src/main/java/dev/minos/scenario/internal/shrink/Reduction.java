@@ -145,7 +145,9 @@ public final class Reduction {
     }
 
     private boolean accept(Candidate candidate) throws IOException, InterruptedException, Trials.Stopped {
-        if (candidate.equals(current()) || passed.contains(candidate) || (candidate.waitsInVain() && !current().waitsInVain())) {
+        if (candidate.equals(current())
+                || passed.contains(candidate)
+                || (candidate.waitsInVain() && !current().waitsInVain())) {
             return false;
         }
         boolean fails = oracle.fails(candidate);

@@ -69,7 +69,8 @@ record Roles(List<String> nodes, List<JsonNode> samples, long phaseNanos) {
                 .map(MatchResult::group)
                 .filter(aliases::containsKey)
                 .toList();
-        boolean isOfLeader = named.equals(leader.stream().toList()) && !FIXED.matcher(line).find();
+        boolean isOfLeader =
+                named.equals(leader.stream().toList()) && !FIXED.matcher(line).find();
         Map<String, String> names = isOfLeader && leader.isPresent() ? Map.of(leader.get(), "leader") : aliases;
         return Fault.parse(WORD.matcher(line)
                 .replaceAll(word -> Matcher.quoteReplacement(names.getOrDefault(word.group(), word.group()))));

@@ -52,7 +52,8 @@ final class CandidateTest {
     @Test
     void namesBecomeTheRolesThatTheNodesHad() {
         Roles roles = new Roles(List.of("n1", "n2", "n3"), List.of(leads("n2", 0), leads("n3", 3)), 0);
-        Plan plan = Plan.parse(List.of("1s +1s isolate n2", "2s +1s cut n3>n2", "4s +1s kill n3", "5s +1s pause n1,n2"));
+        Plan plan =
+                Plan.parse(List.of("1s +1s isolate n2", "2s +1s cut n3>n2", "4s +1s kill n3", "5s +1s pause n1,n2"));
         assertEquals(
                 List.of(
                         "1s +1s isolate leader",
@@ -73,7 +74,8 @@ final class CandidateTest {
     }
 
     private static Scenario episode(String... steps) {
-        return ScenarioFile.parse("s.yaml", """
+        return ScenarioFile.parse(
+                "s.yaml", """
                 name: episode
                 description: Ends with its plan.
                 nodes: 3
