@@ -18,6 +18,11 @@ public interface Cluster {
 
     Network network();
 
+    /** Binds a resolved fault to this cluster. A cluster that has its own means of injecting faults overrides this. */
+    default Effect effect(Fault fault) throws CannotInjectException {
+        return fault.on(this);
+    }
+
     /** Where the node keeps its data. */
     Path directory(String node);
 

@@ -80,7 +80,7 @@ public final class Injector implements AutoCloseable {
         Fault fault = intent;
         try {
             fault = intent.resolve(scope(chance, it));
-            return install(new Attempt(id, intent.line(), fault.line(), fault.on(cluster), armed));
+            return install(new Attempt(id, intent.line(), fault.line(), cluster.effect(fault), armed));
         } catch (CannotInjectException e) {
             return skipped(id, intent, fault, String.valueOf(e.getMessage()), armed);
         }

@@ -20,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -135,11 +136,24 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
 
     /** @throws UnfitException when nothing worth running is left */
     public Fitted of(Scenario written) {
+        return of(written, fault -> null);
+    }
+
+    /**
+     * The same for a system that lacks further faults.
+     *
+     * @param lacks why it cannot have a fault, as the rest of a sentence about the fault; null if it can
+     */
+    public Fitted of(Scenario written, Function<Fault, @Nullable String> lacks) {
+        Function<Fault, @Nullable String> obstacles = fault -> {
+            String obstacle = lacks.apply(fault);
+            return obstacle == null ? FaultSupport.obstacle(fault, capabilities) : obstacle;
+        };
         requireWorkload(written);
         Scenario builtIn = Catalogue.scenario(written.name()).orElse(null);
         Set<String> leftOut = new LinkedHashSet<>();
-        Scenario scenario = withPossibleFaults(written, builtIn, leftOut);
-        requireSchedule(scenario);
+        Scenario scenario = withPossibleFaults(written, builtIn, obstacles, leftOut);
+        requireSchedule(scenario, obstacles);
         if (!hasMinosNodes()
                 && builtIn != null
                 && !builtIn.evidence().isEmpty()
@@ -156,7 +170,7 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
         Workload workload = workload(mapping, leftOut);
         Map<String, String> nodeOptions = nodeOptions(scenario, builtIn != null, leftOut);
         Map<String, Expectation> expectations = expectations(mapping, workload, leftOut);
-        Plan plan = plan(scenario, leftOut);
+        Plan plan = plan(scenario, obstacles, leftOut);
         if (ReadMode.withRole(readModes, Role.NODE_LOCAL).isEmpty()) {
             leftOut.add("the final comparison of replicas");
         }
@@ -207,7 +221,11 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
     }
 
     /** The point of a built-in scenario whose workload is not of registers is that workload, and not any one fault. */
-    private Scenario withPossibleFaults(Scenario written, @Nullable Scenario builtIn, Set<String> leftOut) {
+    private Scenario withPossibleFaults(
+            Scenario written,
+            @Nullable Scenario builtIn,
+            Function<Fault, @Nullable String> obstacles,
+            Set<String> leftOut) {
         Scenario scenario = nodes == 0 ? written : ClusterSize.of(written, nodes, leftOut::add);
         if (written.breaks() && !scenario.breaks()) {
             throw new UnfitException("no fault of " + written.name() + " applies to a system of "
@@ -218,16 +236,16 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
                 || !builtIn.schedule().containsAll(written.schedule())) {
             return scenario;
         }
-        Scenario supported = FaultOmission.of(
-                scenario, line -> line, fault -> FaultSupport.obstacle(fault, capabilities) == null, leftOut::add);
+        Scenario supported =
+                FaultOmission.of(scenario, line -> line, fault -> obstacles.apply(fault) == null, leftOut::add);
         // Without any fault left, the reason is that of the first one.
         return supported.breaks() ? supported : scenario;
     }
 
-    private void requireSchedule(Scenario scenario) {
+    private void requireSchedule(Scenario scenario, Function<Fault, @Nullable String> obstacles) {
         for (Step step : scenario.schedule()) {
             for (String fault : step.faults()) {
-                String obstacle = FaultSupport.obstacle(Fault.parse(fault), capabilities);
+                String obstacle = obstacles.apply(Fault.parse(fault));
                 obstacle = obstacle == null ? FaultSupport.obstacle(step.on(), capabilities) : obstacle;
                 if (obstacle != null) {
                     throw new UnfitException("'" + fault + "' of " + scenario.name() + " " + obstacle);
@@ -306,12 +324,12 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
     }
 
     /** What was drawn is still worth running with one fault less. */
-    private Plan plan(Scenario scenario, Set<String> leftOut) {
+    private Plan plan(Scenario scenario, Function<Fault, @Nullable String> obstacles, Set<String> leftOut) {
         List<String> reasons = new ArrayList<>();
         Plan plan = scenario.plan().retain(step -> {
             String fault = "'" + step.fault().line() + "'";
             String unseen = FaultSupport.obstacle(step.trigger(), capabilities);
-            boolean stays = unseen == null && FaultSupport.obstacle(step.fault(), capabilities) == null;
+            boolean stays = unseen == null && obstacles.apply(step.fault()) == null;
             if (unseen != null) {
                 reasons.add(fault + " " + unseen);
             }

@@ -1,15 +1,24 @@
 package dev.minos.system.described;
 
+import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Cluster;
+import dev.minos.fault.Effect;
+import dev.minos.fault.Fault;
 import dev.minos.fault.NodeProcess;
+import dev.minos.fault.Trouble;
 import dev.minos.system.Capability;
 import dev.minos.system.NodeStatus;
+import dev.minos.system.ReadMode;
+import dev.minos.system.SystemClient;
 import dev.minos.system.described.internal.driver.Connector;
 import dev.minos.system.described.internal.driver.DescribedCluster;
 import dev.minos.system.described.internal.driver.DescribedTarget;
 import dev.minos.system.described.internal.driver.Endpoints;
 import dev.minos.system.described.internal.driver.StoreAccess;
+import dev.minos.system.described.internal.driver.UnexplainedTally;
 import dev.minos.system.described.internal.driver.WrittenKeys;
+import dev.minos.system.described.internal.external.ExternalFaults;
+import dev.minos.system.described.internal.external.Observer;
 import dev.minos.system.described.internal.launch.Statuses;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.preflight.Preflight;
@@ -25,7 +34,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An external cluster that is already running: it gets requests, but is never started, stopped or subjected to faults.
+ * An external cluster that is already running: it gets requests, and only the faults for which its file has commands.
  * It may hold any data, including that of an earlier run, so each run has its own keys and deletes them at the end.
  */
 public final class DrivenSystem extends UnbreakableCluster implements DescribedCluster {
@@ -35,17 +44,19 @@ public final class DrivenSystem extends UnbreakableCluster implements DescribedC
     private final Connector connector;
     private final Statuses statuses;
     private final StoreAccess access;
+    private final ExternalFaults faults;
     private final String prefix = "minos-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + "-";
     private final WrittenKeys written = new WrittenKeys();
 
     public DrivenSystem(SystemDescription description) {
-        super(List.copyOf(description.endpoints().keySet()), "faults cannot be injected into an external cluster");
+        super(List.copyOf(description.endpoints().keySet()), "an external cluster has only the faults of its file");
         this.description = description;
         Endpoints endpoints = new Endpoints(
                 description.endpoints(), description.ports().get(0).name(), prefix);
         this.connector = description.driver().connect(endpoints);
         this.access = description.access(connector, endpoints, written::remembering);
         this.statuses = description.statuses(connector, endpoints);
+        this.faults = new ExternalFaults(description.faults(), new Store());
     }
 
     @Override
@@ -60,7 +71,7 @@ public final class DrivenSystem extends UnbreakableCluster implements DescribedC
 
     @Override
     public String networkKind() {
-        return "untouched";
+        return description.hasFaultCommands() ? "commands" : "untouched";
     }
 
     @Override
@@ -128,18 +139,31 @@ public final class DrivenSystem extends UnbreakableCluster implements DescribedC
         return this;
     }
 
+    /** A leader that was cut off may still claim to lead, in an older term. */
     @Override
     public @Nullable String leader() {
+        NodeStatus latest = null;
         for (String node : nodes()) {
             try {
-                if (status(node).leads()) {
-                    return node;
+                NodeStatus status = faults.isDown(node) ? null : status(node);
+                if (status != null && status.leads() && (latest == null || status.term() > latest.term())) {
+                    latest = status;
                 }
             } catch (IOException unreachable) {
                 // Another one may answer.
             }
         }
-        return null;
+        return latest == null ? null : latest.node();
+    }
+
+    @Override
+    public Effect effect(Fault fault) throws CannotInjectException {
+        return faults.effect(fault);
+    }
+
+    @Override
+    public boolean bears(Trouble trouble) {
+        return trouble instanceof Trouble.Cut && description.hasFaultCommands();
     }
 
     @Override
@@ -147,14 +171,43 @@ public final class DrivenSystem extends UnbreakableCluster implements DescribedC
         return Objects.requireNonNull(description.endpoints().get(to), to);
     }
 
-    /** Deletes the run's keys if possible; the cluster keeps running. */
+    /** Undoes the faults that are left, and deletes the run's keys if possible; the cluster keeps running. */
     @Override
     public void close() {
         try (connector;
                 statuses) {
+            faults.close();
             if (description.driver().capabilities().contains(Capability.DELETE)) {
                 written.delete(connector, nodes());
             }
+        }
+    }
+
+    private final class Store implements Observer.Store {
+        @Override
+        public boolean responds(String node) {
+            try {
+                // A command 'ready' cannot tell a node that is down from one that does not serve.
+                return status(node).ready() || description.checks().ready() == null;
+            } catch (IOException e) {
+                return false;
+            }
+        }
+
+        @Override
+        public boolean isUp(String node) {
+            return DrivenSystem.this.isUp(node);
+        }
+
+        @Override
+        public List<ReadMode> readModes() {
+            return description.readModes();
+        }
+
+        @Override
+        public SystemClient probe(String node, Duration timeout) {
+            // Not routed to the primary: the question is what this node has.
+            return written.remembering(connector.client(node, timeout, new UnexplainedTally()));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.minos.system.described;
 
+import dev.minos.fault.Fault;
 import dev.minos.system.Capability;
 import dev.minos.system.LogRules;
 import dev.minos.system.Port;
@@ -13,6 +14,7 @@ import dev.minos.system.described.internal.driver.Primaries;
 import dev.minos.system.described.internal.driver.StoreAccess;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
 import dev.minos.system.described.internal.driver.WriteMode;
+import dev.minos.system.described.internal.external.FaultCommands;
 import dev.minos.system.described.internal.http.HttpDriver;
 import dev.minos.system.described.internal.launch.Checks;
 import dev.minos.system.described.internal.launch.Launch;
@@ -36,6 +38,7 @@ public final class SystemDescription {
     private final String description;
     private final @Nullable Launch launch;
     private final Map<String, InetSocketAddress> endpoints;
+    private final FaultCommands faults;
     private final Driver driver;
     private final List<WriteMode> writeModes;
     private final Checks checks;
@@ -49,6 +52,7 @@ public final class SystemDescription {
             String description,
             @Nullable Launch launch,
             Map<String, InetSocketAddress> endpoints,
+            FaultCommands faults,
             Driver driver,
             List<WriteMode> writeModes,
             Checks checks,
@@ -60,6 +64,7 @@ public final class SystemDescription {
         this.description = description;
         this.launch = launch;
         this.endpoints = Collections.unmodifiableMap(new LinkedHashMap<>(endpoints));
+        this.faults = faults;
         this.driver = driver;
         this.writeModes = List.copyOf(writeModes);
         this.checks = checks;
@@ -97,9 +102,19 @@ public final class SystemDescription {
         return text;
     }
 
-    /** Whether the cluster is already running, so that no fault may be injected. */
+    /** Whether the cluster is already running, so that only the file's own commands can inject faults. */
     public boolean isOnlyDriven() {
         return launch == null;
+    }
+
+    /** Whether the file gives commands that inject faults into its external cluster. */
+    public boolean hasFaultCommands() {
+        return !faults.isEmpty();
+    }
+
+    /** Why its external cluster cannot have a fault, as the rest of a sentence about the fault; otherwise null. */
+    public @Nullable String faultObstacle(Fault fault) {
+        return isOnlyDriven() ? faults.obstacle(fault) : null;
     }
 
     /** The program that must be on this machine; null where none is needed. */
@@ -107,9 +122,9 @@ public final class SystemDescription {
         return launch == null ? null : launch.surroundings().program();
     }
 
-    /** The size of each cluster that Minos starts; 0 if the scenario decides. */
+    /** The size of each cluster that can get faults; 0 if the scenario decides. */
     public int nodes() {
-        return launch == null ? 0 : launch.nodes();
+        return launch == null ? faults.values().size() : launch.nodes();
     }
 
     /** Whether this machine has what the nodes need. Runs the file's {@code requires} command, if it has one. */
@@ -122,6 +137,7 @@ public final class SystemDescription {
         Surroundings surroundings = launch == null ? new Surroundings("", List.of(), null) : launch.surroundings();
         List<String> programs = new ArrayList<>(launch == null ? List.of() : launch.programs());
         programs.addAll(checks.programs());
+        programs.addAll(faults.programs());
         for (String program : programs) {
             if (!surroundings.has(program)) {
                 return "The program '" + program + "', which " + name + " needs, is not installed on this machine."
@@ -192,6 +208,10 @@ public final class SystemDescription {
     @Nullable
     Launch launch() {
         return launch;
+    }
+
+    FaultCommands faults() {
+        return faults;
     }
 
     Checks checks() {

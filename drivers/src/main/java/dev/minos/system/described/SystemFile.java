@@ -7,6 +7,8 @@ import dev.minos.system.described.internal.driver.DriverKind;
 import dev.minos.system.described.internal.driver.Endpoints;
 import dev.minos.system.described.internal.driver.Fields;
 import dev.minos.system.described.internal.driver.NodeShape;
+import dev.minos.system.described.internal.external.FaultCommandReader;
+import dev.minos.system.described.internal.external.FaultCommands;
 import dev.minos.system.described.internal.file.CapabilityReader;
 import dev.minos.system.described.internal.file.Drivers;
 import dev.minos.system.described.internal.file.LaunchReader;
@@ -34,6 +36,7 @@ public final class SystemFile {
                     "driver",
                     "command",
                     "endpoints",
+                    "faults",
                     "ready",
                     "leads",
                     "capabilities",
@@ -70,6 +73,9 @@ public final class SystemFile {
                 description,
                 launch,
                 endpoints,
+                yaml.has("faults")
+                        ? FaultCommandReader.read(yaml, new Endpoints(endpoints, first.name(), ""))
+                        : FaultCommands.NONE,
                 driver,
                 WriteModeReader.modes(yaml, kind, node),
                 LaunchReader.checks(yaml, node.placeholders()),
@@ -87,6 +93,11 @@ public final class SystemFile {
                     "Give either 'command', to start nodes, or 'endpoints', to test an external cluster.");
         }
         if (yaml.has("command")) {
+            if (yaml.has("faults")) {
+                throw yaml.mistake(
+                        "faults",
+                        "'faults' applies to an external cluster ('endpoints'), not to nodes that Minos starts.");
+            }
             return Map.of();
         }
         Map<String, InetSocketAddress> endpoints =

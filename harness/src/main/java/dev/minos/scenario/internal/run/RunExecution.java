@@ -189,6 +189,10 @@ public final class RunExecution {
         faults.onEntry(entry -> {
             timeline.add(entry);
             sampler.expectChange();
+            if (system.isExternal() && entry.phase() == FaultLog.Phase.FAILED) {
+                // Somebody's cluster gets no further fault while its state is in doubt.
+                state.enough();
+            }
             if (running != null) {
                 running.fault(entry);
             }
@@ -267,7 +271,9 @@ public final class RunExecution {
             injector.healAll();
             isBroken = !injector.open().isEmpty();
         }
-        if (isBroken && timeline.unhealed().isEmpty()) {
+        if (isBroken && system.isExternal()) {
+            timeline.unshown().stream().distinct().forEach(troubles::add);
+        } else if (isBroken && timeline.unhealed().isEmpty()) {
             troubles.add("a fault could be healed only after the clients had stopped, so the final checks"
                     + " were skipped");
         }

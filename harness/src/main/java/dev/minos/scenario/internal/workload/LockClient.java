@@ -77,8 +77,9 @@ final class LockClient implements WorkloadClients.Client {
     private Reply acquire(String lock, String owner) {
         // Where clocks are set wrong on purpose, or are those of other machines, nobody here can say how long a lock
         // lasts.
-        boolean timed =
-                !run.needs().contains(Need.CLOCK) && !run.system().networkKind().equals("hosts");
+        boolean timed = !run.needs().contains(Need.CLOCK)
+                && !run.system().networkKind().equals("hosts")
+                && !run.system().isExternal();
         List<Object> argument = timed ? List.of(owner, ttl.toMillis()) : List.of(owner);
         return session.record(
                 new ClientSession.Invocation(FencingPromise.ACQUIRE, lock, argument, null),

@@ -4,9 +4,13 @@ import dev.minos.cli.internal.list.CatalogueListing;
 import dev.minos.cli.internal.list.FaultListing;
 import dev.minos.cli.internal.list.SystemListing;
 import dev.minos.cli.internal.list.WorkloadListing;
+import dev.minos.cli.internal.run.SystemChoice;
+import java.io.IOException;
 import java.io.PrintWriter;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code minos list}. */
@@ -51,8 +55,20 @@ final class ListCommand implements Runnable {
     @Command(
             mixinStandardHelpOptions = true,
             description = "List the faults, which of them work on this machine, and what the others need.")
-    void faults() {
-        FaultListing.details(out());
+    void faults(
+            @Option(
+                            names = "--system",
+                            paramLabel = "NAME|FILE.yaml",
+                            description = "List the faults that this system supports instead.")
+                    @Nullable
+                    String system)
+            throws IOException {
+        if (system == null) {
+            FaultListing.details(out());
+        } else {
+            SystemChoice choice = SystemChoice.of(system);
+            FaultListing.ofSystem(out(), system, choice.fitting().capabilities(), choice::faultObstacle);
+        }
     }
 
     private PrintWriter out() {

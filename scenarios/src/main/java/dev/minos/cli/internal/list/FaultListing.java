@@ -3,6 +3,8 @@ package dev.minos.cli.internal.list;
 import dev.minos.fault.Fault;
 import dev.minos.fault.machine.FaultRow;
 import dev.minos.fault.machine.Machine;
+import dev.minos.scenario.internal.fit.FaultSupport;
+import dev.minos.system.Capability;
 import dev.minos.system.internal.compose.ContainerFaults;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -13,6 +15,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The faults, and which of them work on this machine. */
 public final class FaultListing {
@@ -71,6 +75,17 @@ public final class FaultListing {
         reasons.remove("");
         reasons.forEach(
                 (missing, verbs) -> out.printf("  %-10s %s: %s%n", "compose", String.join(", ", verbs), missing));
+    }
+
+    /** @param lacks why the system cannot have a fault although its capabilities allow it; null if it can */
+    public static void ofSystem(
+            PrintWriter out, String system, Set<Capability> capabilities, Function<Fault, @Nullable String> lacks) {
+        out.println("Faults of " + system);
+        for (FaultRow row : Machine.faults()) {
+            String lacking = lacks.apply(row.fault());
+            String obstacle = lacking == null ? FaultSupport.obstacle(row.fault(), capabilities) : lacking;
+            out.printf("  %-34s %s%n", row.example(), obstacle == null ? "yes" : "no: " + obstacle);
+        }
     }
 
     private static String word(FaultRow row, FaultRow.Place place) {

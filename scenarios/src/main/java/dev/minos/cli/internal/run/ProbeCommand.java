@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
         description = "Check a system file against a healthy cluster and print each request and response.",
         footer = {
             "",
-            "Exit codes: 0 the file matches the store; 3 the cluster did not start or stay up;",
+            "Exit codes: 0 the file matches the store; 3 the cluster did not start or stay up, or a fault failed;",
             "64 wrong usage; 65 the file is unreadable or does not match the responses."
         })
 public final class ProbeCommand implements Callable<Integer> {
@@ -71,10 +71,18 @@ public final class ProbeCommand implements Callable<Integer> {
     @Mixin
     private ComposeOptions compose = new ComposeOptions();
 
+    @Option(
+            names = "--faults",
+            description = "Also run the file's fault commands: inject, verify and heal each fault at each node.")
+    private boolean triesFaults;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (!(SystemChoice.of(file) instanceof SystemChoice.Described described)) {
             throw new UsageException("Only a system file can be probed, such as etcd or mine.yaml.");
+        }
+        if (triesFaults && !described.description().hasFaultCommands()) {
+            throw new UsageException("--faults runs the commands under 'faults', and " + file + " has none.");
         }
         SystemChoice choice = compose.around(hosts == null ? described : SystemChoice.on(hosts, described));
         Scenario healthy = Catalogue.scenario("healthy").orElseThrow().withNodes(nodes(choice));
@@ -86,6 +94,13 @@ public final class ProbeCommand implements Callable<Integer> {
         RunDirectory directory = new RunDirectory(Files.createTempDirectory(Files.createDirectories(out), "probe-"));
         try (SystemUnderTest system = choice.systems(1, Links.AS_NEEDED).make(healthy, directory)) {
             probe(system, directory);
+            if (described.description().hasFaultCommands()) {
+                FaultProbe faults = new FaultProbe(described, spec.commandLine().getOut());
+                faults.list();
+                if (triesFaults) {
+                    faults.tryEach(system.cluster(), directory);
+                }
+            }
         } catch (IOException e) {
             if (Files.isDirectory(directory.nodes())) {
                 spec.commandLine().getOut().println("logs     " + directory.nodes());

@@ -2,6 +2,7 @@ package dev.minos.cli.internal.run;
 
 import dev.minos.cli.UnreadableInputException;
 import dev.minos.cli.UsageException;
+import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.RunDirectory;
@@ -161,6 +162,11 @@ public sealed interface SystemChoice
     /** What it declares, and so what a scenario has to do without. */
     Fitting fitting();
 
+    /** Why it cannot have a fault although its capabilities allow it, as the rest of a sentence; otherwise null. */
+    default @Nullable String faultObstacle(Fault fault) {
+        return null;
+    }
+
     SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Rig rig) throws IOException;
 
     default ScenarioRun.Systems systems(long seed, Links links) {
@@ -179,7 +185,7 @@ public sealed interface SystemChoice
      * @throws Fitting.UnfitException when nothing worth running is left of it
      */
     default Scenario fitted(Scenario scenario, Consumer<String> told) {
-        Fitting.Fitted fitted = fitting().of(scenario);
+        Fitting.Fitted fitted = fitting().of(scenario, this::faultObstacle);
         if (!fitted.leftOut().isEmpty()) {
             told.accept(scenario.name() + " without " + String.join(", ", fitted.leftOut()));
         }
@@ -292,6 +298,11 @@ public sealed interface SystemChoice
         }
 
         @Override
+        public @Nullable String faultObstacle(Fault fault) {
+            return description.faultObstacle(fault);
+        }
+
+        @Override
         public Fitting fitting() {
             return new Fitting(
                     description.readModes(), description.capabilities(), description.options(), description.nodes());
@@ -299,12 +310,13 @@ public sealed interface SystemChoice
 
         @Override
         public Scenario fitted(Scenario scenario, Consumer<String> told) {
-            if (!description.isOnlyDriven()) {
+            if (!description.isOnlyDriven() || (scenario.breaks() && description.hasFaultCommands())) {
                 return SystemChoice.super.fitted(scenario, told);
             }
             if (scenario.breaks()) {
                 throw new Fitting.UnfitException(description.name() + " is an external cluster, and '" + scenario.name()
-                        + "' injects faults; run a scenario without faults, such as 'healthy'");
+                        + "' injects faults; run a scenario without faults, such as 'healthy', or give commands"
+                        + " under 'faults'");
             }
             Scenario fitted = SystemChoice.super.fitted(scenario, told);
             return fitted.withNodes(description.endpoints().size())

@@ -21,7 +21,7 @@ peers: {each: '{id}={raft}'}
 # files: {app.conf: "id={number}\nport={http-port}\n"}
 # init: [your-init-program, '--config={home}/app.conf']
 
-# To send traffic to a running cluster, without faults, replace `command` and `peers` by:
+# To test a running cluster (docs/guides/running-cluster.md), replace `command` and `peers` by:
 # endpoints: {n1: '127.0.0.1:8001', n2: '127.0.0.1:8002', n3: '127.0.0.1:8003'}
 
 # TODO: a request that returns 200 when the node is ready.

@@ -105,7 +105,7 @@ public final class LaunchReader {
     }
 
     /** A program and its arguments. */
-    static List<Template> command(YamlMap yaml, String key, List<String> names) {
+    public static List<Template> command(YamlMap yaml, String key, List<String> names) {
         List<Template> command = templates(yaml, key, names);
         String program = command.get(0).text();
         if (program.isEmpty() || program.startsWith(".") || program.startsWith("-")) {
