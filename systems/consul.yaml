@@ -3,6 +3,7 @@
 # Tested with Consul 1.7.3; docs/findings/README.md lists the findings.
 name: consul
 description: Consul's key-value store in its three consistency modes.
+compose: {port: 8500, other-ports: {raft: 8300}}
 network: namespace
 peers: {each: '-retry-join={host}', separator: ' '}
 # By default its elections take 5 to 10 s, longer than the faults of most scenarios.

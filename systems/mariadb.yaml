@@ -3,6 +3,7 @@
 name: mariadb
 description: One MariaDB server with InnoDB, with its isolation levels side by side.
 driver: jdbc
+compose: {port: 3306}
 nodes: 1
 path: [/usr/sbin, /usr/libexec]
 user: mysql

@@ -5,6 +5,7 @@
 name: mongodb
 description: A MongoDB replica set; three read concerns, and writes with w=majority and w=1 side by side.
 driver: process
+compose: {port: 27017}
 network: namespace
 ports: {client: [mongo]}
 command:
@@ -113,7 +114,7 @@ client:
       def status():
           hello = call('admin', hello=1)
           return dict(type='status_ok', ready=bool(hello.get('isWritablePrimary') or hello.get('secondary')),
-                      id=sys.argv[1] + ':' + sys.argv[2], leader=hello.get('primary'),
+                      id=hello.get('me', sys.argv[1]), leader=hello.get('primary'),
                       term=hello['lastWrite']['opTime']['t'] if 'lastWrite' in hello else 0)
 
       def handle(request):

@@ -4,6 +4,7 @@
 name: redis-sentinel
 description: Redis with asynchronous replication and Sentinel; reads go to the primary or to the client's own node.
 driver: redis
+compose: {port: 6379, other-ports: {sentinel: 26379}}
 network: namespace
 ports: {client: [redis, sentinel]}
 requires: [redis-sentinel, --version]
@@ -32,7 +33,6 @@ files:
 join: ['REPLICAOF {first-host} {first-redis-port}', CONFIG REWRITE]
 
 sentinel:
-  name: minos
   port: sentinel
   # Sentinel takes up to 10 s to find a replica and 8 s to demote an old primary. This shortens both.
   connect: SENTINEL DEBUG info-period 500 publish-period 500

@@ -4,6 +4,7 @@
 # With 'redirect' a follower responds 301 instead of forwarding, and the client repeats the POST at the leader.
 name: rqlite
 description: rqlite; default reads are its weak ones, consistent reads its linearizable ones, stale reads its level none.
+compose: {port: 4001, other-ports: {raft: 4002}}
 network: namespace
 peers: {each: '{raft}'}
 command:

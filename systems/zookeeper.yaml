@@ -4,6 +4,7 @@
 name: zookeeper
 description: ZooKeeper; reads are plain, after a sync, or after a write that a quorum acknowledges.
 driver: zookeeper
+compose: {port: 2181, other-ports: {quorum: 2888, election: 3888}}
 network: namespace
 requires: [test, -f, /usr/share/java/zookeeper.jar]
 command:

@@ -56,6 +56,7 @@ final class ArchitectureTest {
             "fault.internal.support.Directories",
             // Nodes in containers, whose links are filtered as those of hosts are.
             "system.internal.compose",
+            "fault.internal.support.Services",
             "fault.ssh.internal.Shell",
             "fault.ssh.internal.Shaper",
             // Readers of formats.

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.BiFunction;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -202,14 +203,19 @@ public final class HttpExchange implements AutoCloseable {
 
     /** Host and port of a redirect's target. {@link URI} does not know a host with an underscore, which many have. */
     public static InetSocketAddress addressOf(URI location) {
+        return addressOf(location, InetSocketAddress::new);
+    }
+
+    /** The same, with another resolver of hosts and ports. */
+    public static InetSocketAddress addressOf(URI location, BiFunction<String, Integer, InetSocketAddress> resolver) {
         String authority = location.getRawAuthority();
         int colon = authority.indexOf(':');
         if (location.getHost() != null || colon < 0) {
             String host = location.getHost() == null ? authority : location.getHost();
             int usual = "https".equalsIgnoreCase(location.getScheme()) ? 443 : 80;
-            return new InetSocketAddress(host, location.getPort() < 0 ? usual : location.getPort());
+            return resolver.apply(host, location.getPort() < 0 ? usual : location.getPort());
         }
-        return new InetSocketAddress(authority.substring(0, colon), Integer.parseInt(authority.substring(colon + 1)));
+        return resolver.apply(authority.substring(0, colon), Integer.parseInt(authority.substring(colon + 1)));
     }
 
     @Override

@@ -10,6 +10,11 @@ public interface Cluster {
     /** The names of all nodes, always in the same order. */
     List<String> nodes();
 
+    /** Other processes that faults can name, such as {@code service.proxy}. They count towards no majority. */
+    default List<String> services() {
+        return List.of();
+    }
+
     /** The current leader as far as is known, or null. */
     @Nullable
     String leader();

@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.support.Services;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -78,7 +79,11 @@ public final class Injector implements AutoCloseable {
     Injection inject(Fault intent, Random chance, @Nullable String it, FaultLog.@Nullable Armed armed) {
         int id = ids.incrementAndGet();
         Fault fault = intent;
+        String problem = Services.problem(intent.line(), cluster.services());
         try {
+            if (problem != null) {
+                throw new CannotInjectException("it " + problem);
+            }
             fault = intent.resolve(scope(chance, it));
             return install(new Attempt(id, intent.line(), fault.line(), cluster.effect(fault), armed));
         } catch (CannotInjectException e) {

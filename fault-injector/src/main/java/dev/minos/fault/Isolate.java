@@ -1,6 +1,8 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.effect.LinkEffect;
+import dev.minos.fault.internal.support.Services;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -14,7 +16,7 @@ public record Isolate(Target target) implements Fault {
 
     @Override
     public Fault resolve(Scope scope) throws CannotInjectException {
-        if (scope.nodes().size() < 2) {
+        if (scope.nodes().size() < 2 && Services.in(line()).isEmpty()) {
             throw new CannotInjectException("there is no other node to isolate it from");
         }
         return new Isolate(Target.of(target.resolve(scope).toArray(String[]::new)));
@@ -23,7 +25,8 @@ public record Isolate(Target target) implements Fault {
     SortedSet<Link> links(Scope scope) throws CannotInjectException {
         SortedSet<Link> cut = new TreeSet<>();
         for (String node : target.resolve(scope)) {
-            cut.addAll(Grudges.isolate(scope.nodes(), node));
+            cut.addAll(Grudges.links(List.of(node), scope.nodes()));
+            cut.addAll(Grudges.links(scope.nodes(), List.of(node)));
         }
         return cut;
     }

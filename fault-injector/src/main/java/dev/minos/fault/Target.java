@@ -1,12 +1,14 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.support.Names;
+import dev.minos.fault.internal.support.Services;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The nodes that a fault is aimed at: names, or a role that is resolved at the moment of injection. */
 public sealed interface Target {
@@ -58,11 +60,12 @@ public sealed interface Target {
                     named.add(node);
                 } else if (Alias.is(node)) {
                     named.addAll(Alias.resolve(node, scope));
-                } else {
+                } else if (!node.startsWith(Services.PREFIX)) {
                     throw new NoSuchNodeException(node, scope.nodes());
                 }
             }
-            return scope.nodes().stream().filter(named::contains).toList();
+            return Stream.concat(scope.nodes().stream().filter(named::contains), Services.in(text()).stream())
+                    .toList();
         }
     }
 

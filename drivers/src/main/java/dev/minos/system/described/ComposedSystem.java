@@ -10,7 +10,7 @@ import dev.minos.system.described.internal.driver.DescribedTarget;
 import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.described.internal.driver.StoreAccess;
 import dev.minos.system.described.internal.driver.Template;
-import dev.minos.system.described.internal.launch.Launch;
+import dev.minos.system.described.internal.launch.ComposeSettings;
 import dev.minos.system.described.internal.launch.Placeholders;
 import dev.minos.system.described.internal.launch.Statuses;
 import dev.minos.system.internal.compose.ComposeSystem;
@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,18 +30,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Not API. A described store whose nodes are the containers of a Compose project. */
 public final class ComposedSystem extends ComposeSystem implements DescribedCluster {
-    /** By a system's name, or else by its driver's first port. In the order of the system's ports. */
-    private static final Map<String, List<Integer>> USUAL_PORTS = Map.of(
-            "etcd", List.of(2379, 2380),
-            "consul", List.of(8500, 8300),
-            "rqlite", List.of(4001, 4002),
-            "zookeeper", List.of(2181, 2888, 3888),
-            "postgres", List.of(5432),
-            "mariadb", List.of(3306),
-            "mongodb", List.of(27017),
-            "nats", List.of(4222, 6222),
-            "redis", List.of(6379, 26379));
-
     private final SystemDescription description;
     private final Connector connector;
     private final StoreAccess access;
@@ -59,20 +46,8 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
 
     /** @param nodes as {@code --compose-nodes} gives them */
     public static Layout.Store store(SystemDescription description, List<String> nodes) {
-        List<Port> ports = description.ports();
-        List<Integer> numbers = USUAL_PORTS.getOrDefault(
-                description.name().split("-", 2)[0],
-                USUAL_PORTS.getOrDefault(
-                        ports.get(0).name(),
-                        description.endpoints().values().stream()
-                                .limit(1)
-                                .map(InetSocketAddress::getPort)
-                                .toList()));
-        Map<String, Integer> usual = new LinkedHashMap<>();
-        for (int i = 0; i < Math.min(ports.size(), numbers.size()); i++) {
-            usual.put(ports.get(i).name(), numbers.get(i));
-        }
-        return new Layout.Store(description.name(), usual, nodes);
+        ComposeSettings settings = description.compose();
+        return new Layout.Store(description.name(), settings.ports(), nodes.isEmpty() ? settings.nodes() : nodes);
     }
 
     @Override
@@ -170,14 +145,14 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
         private Map<String, String> member(String node) {
             Map<String, String> own = new HashMap<>(Map.of(
                     "id",
-                    node,
+                    ownId(node),
                     "host",
                     address(node).getHostString(),
                     "number",
                     Integer.toString(nodes().indexOf(node) + 1)));
             for (Port port : description.ports()) {
                 InetSocketAddress address = address(node, port.name());
-                String advertised = hostNames(node).get(0) + ":" + address.getPort();
+                String advertised = hostName(node, address.getPort()) + ":" + address.getPort();
                 own.put(
                         port.name(),
                         port.kind() == Port.Kind.PEER ? advertised : address.getHostString() + ":" + address.getPort());
@@ -186,6 +161,16 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
                 own.put("peer-" + port.name() + "-port", Integer.toString(address.getPort()));
             }
             return own;
+        }
+
+        @Override
+        public InetSocketAddress resolve(String host, int port) {
+            return ComposedSystem.this.resolve(host, port);
+        }
+
+        @Override
+        public boolean isAt(String node, InetSocketAddress announced) {
+            return resolve(announced.getHostString(), announced.getPort()).equals(address(node));
         }
 
         @Override
@@ -205,18 +190,14 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
 
         @Override
         public void rejoin(String node, List<String> members) {
-            Launch launch = description.launch();
-            List<Template> arguments =
-                    launch == null ? null : launch.arguments().rejoin();
+            ComposeSettings settings = description.compose();
             Map<String, String> all = new HashMap<>(values(node));
-            if (launch != null) {
-                all.put(
-                        "peers",
-                        members.stream()
-                                .map(peer -> launch.peers().each().fill(member(peer)))
-                                .collect(Collectors.joining(launch.peers().separator())));
-            }
-            rejoinWith(node, arguments == null ? List.of() : Template.fill(arguments, all));
+            all.put(
+                    "peers",
+                    members.stream()
+                            .map(peer -> settings.peers().each().fill(member(peer)))
+                            .collect(Collectors.joining(settings.peers().separator())));
+            rejoinWith(node, Template.fill(settings.rejoin(), all));
         }
     }
 }

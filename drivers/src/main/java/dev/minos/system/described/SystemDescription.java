@@ -17,6 +17,7 @@ import dev.minos.system.described.internal.driver.WriteMode;
 import dev.minos.system.described.internal.external.FaultCommands;
 import dev.minos.system.described.internal.http.HttpDriver;
 import dev.minos.system.described.internal.launch.Checks;
+import dev.minos.system.described.internal.launch.ComposeSettings;
 import dev.minos.system.described.internal.launch.Launch;
 import dev.minos.system.described.internal.launch.Statuses;
 import dev.minos.system.described.internal.launch.Surroundings;
@@ -37,6 +38,7 @@ public final class SystemDescription {
     private final String name;
     private final String description;
     private final @Nullable Launch launch;
+    private final ComposeSettings compose;
     private final Map<String, InetSocketAddress> endpoints;
     private final FaultCommands faults;
     private final Driver driver;
@@ -51,6 +53,7 @@ public final class SystemDescription {
             String name,
             String description,
             @Nullable Launch launch,
+            ComposeSettings compose,
             Map<String, InetSocketAddress> endpoints,
             FaultCommands faults,
             Driver driver,
@@ -63,6 +66,7 @@ public final class SystemDescription {
         this.name = name;
         this.description = description;
         this.launch = launch;
+        this.compose = compose;
         this.endpoints = Collections.unmodifiableMap(new LinkedHashMap<>(endpoints));
         this.faults = faults;
         this.driver = driver;
@@ -104,7 +108,12 @@ public final class SystemDescription {
 
     /** Whether the cluster is already running, so that only the file's own commands can inject faults. */
     public boolean isOnlyDriven() {
-        return launch == null;
+        return !endpoints.isEmpty();
+    }
+
+    /** Whether the file has neither a command nor endpoints, so that only a Compose file can provide its nodes. */
+    public boolean needsCompose() {
+        return launch == null && endpoints.isEmpty();
     }
 
     /** Whether the file gives commands that inject faults into its external cluster. */
@@ -134,6 +143,9 @@ public final class SystemDescription {
 
     /** A sentence that says what this machine lacks to start the nodes; null if nothing. */
     public @Nullable String obstacle() {
+        if (needsCompose()) {
+            return name + " has neither 'command' nor 'endpoints': give its Compose file with --compose.";
+        }
         Surroundings surroundings = launch == null ? new Surroundings("", List.of(), null) : launch.surroundings();
         List<String> programs = new ArrayList<>(launch == null ? List.of() : launch.programs());
         programs.addAll(checks.programs());
@@ -212,6 +224,10 @@ public final class SystemDescription {
 
     FaultCommands faults() {
         return faults;
+    }
+
+    ComposeSettings compose() {
+        return compose;
     }
 
     Checks checks() {

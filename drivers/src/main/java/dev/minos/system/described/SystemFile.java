@@ -10,9 +10,11 @@ import dev.minos.system.described.internal.driver.NodeShape;
 import dev.minos.system.described.internal.external.FaultCommandReader;
 import dev.minos.system.described.internal.external.FaultCommands;
 import dev.minos.system.described.internal.file.CapabilityReader;
+import dev.minos.system.described.internal.file.ComposeReader;
 import dev.minos.system.described.internal.file.Drivers;
 import dev.minos.system.described.internal.file.LaunchReader;
 import dev.minos.system.described.internal.file.LogReader;
+import dev.minos.system.described.internal.file.PortReader;
 import dev.minos.system.described.internal.file.WriteModeReader;
 import dev.minos.system.described.internal.launch.Launch;
 import dev.minos.system.described.internal.launch.Placeholders;
@@ -37,6 +39,7 @@ public final class SystemFile {
                     "command",
                     "endpoints",
                     "faults",
+                    ComposeReader.KEY,
                     "ready",
                     "leads",
                     "capabilities",
@@ -64,14 +67,20 @@ public final class SystemFile {
         String description = yaml.text("description");
         Launch launch = yaml.has("command") ? LaunchReader.launch(yaml, kind.ports()) : null;
         Port first = kind.ports().get(0);
-        NodeShape node = launch == null
-                ? new NodeShape(List.of(first), Endpoints.placeholders(first.name()))
-                : new NodeShape(launch.ports(), Placeholders.ofNode(launch.ports()));
+        List<Port> ports = yaml.has("ports") ? PortReader.ports(yaml) : kind.ports();
+        NodeShape node = endpoints.isEmpty()
+                ? new NodeShape(ports, Placeholders.ofNode(ports))
+                : new NodeShape(List.of(first), Endpoints.placeholders(first.name()));
+        int clientPort = endpoints.values().stream()
+                .mapToInt(InetSocketAddress::getPort)
+                .findFirst()
+                .orElse(0);
         Driver driver = kind.read(yaml, node);
         return new SystemDescription(
                 name,
                 description,
                 launch,
+                ComposeReader.read(yaml, node.ports(), clientPort),
                 endpoints,
                 yaml.has("faults")
                         ? FaultCommandReader.read(yaml, new Endpoints(endpoints, first.name(), ""))
@@ -87,10 +96,19 @@ public final class SystemFile {
 
     /** Empty for a file that starts its nodes. */
     private static Map<String, InetSocketAddress> endpoints(YamlMap yaml) {
+        if (yaml.has(ComposeReader.KEY) && !yaml.has("command") && !yaml.has("endpoints")) {
+            for (String key : Fields.concat(LaunchReader.KEYS, List.of("join", "faults"))) {
+                if (yaml.has(key) && !ComposeReader.SHARED_KEYS.contains(key)) {
+                    throw yaml.mistake(key, "'" + key + "' does not apply to nodes that a Compose file runs.");
+                }
+            }
+            return Map.of();
+        }
         if (yaml.has("command") == yaml.has("endpoints")) {
             throw yaml.mistake(
                     yaml.has("command") ? "endpoints" : "name",
-                    "Give either 'command', to start nodes, or 'endpoints', to test an external cluster.");
+                    "Give either 'command', to start nodes, or 'endpoints', to test an external cluster."
+                            + (yaml.has("command") ? "" : " With --compose, 'compose' is enough."));
         }
         if (yaml.has("command")) {
             if (yaml.has("faults")) {

@@ -1,7 +1,7 @@
 package dev.minos.system.local;
 
-import dev.minos.system.MinosSystem;
 import dev.minos.system.NodeStatus;
+import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class LeaderWatch implements AutoCloseable {
     private static final long PERIOD_MILLIS = 300;
 
-    private final MinosSystem system;
+    private final SystemUnderTest system;
     private final Consumer<String> tell;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "minos-leader-watch");
@@ -22,7 +22,7 @@ final class LeaderWatch implements AutoCloseable {
     });
     private @Nullable String said;
 
-    LeaderWatch(MinosSystem system, Consumer<String> tell) {
+    LeaderWatch(SystemUnderTest system, Consumer<String> tell) {
         this.system = system;
         this.tell = tell;
     }
@@ -32,7 +32,7 @@ final class LeaderWatch implements AutoCloseable {
     }
 
     private void look() {
-        String leader = system.leader();
+        String leader = system.cluster().leader();
         String now;
         try {
             NodeStatus status = leader == null ? null : system.status(leader);

@@ -9,7 +9,11 @@ import dev.minos.fault.Trees;
 import dev.minos.system.MinosSystem;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.Rig;
+import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.compose.ComposeSystem;
+import dev.minos.system.internal.minos.ComposedMinos;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -50,7 +54,7 @@ public final class LocalCluster implements AutoCloseable {
     private final List<AutoCloseable> parts = new ArrayList<>();
     private final Map<Integer, Injection> inForce = Collections.synchronizedMap(new LinkedHashMap<>());
     private final CountDownLatch down = new CountDownLatch(1);
-    private final MinosSystem system;
+    private final SystemUnderTest system;
     private final Injector injector;
     private boolean closed;
 
@@ -63,18 +67,24 @@ public final class LocalCluster implements AutoCloseable {
      */
     public record Plan(int nodes, @Nullable Path data, Map<String, String> nodeOptions, Set<Need> needs) {}
 
-    private LocalCluster(Plan plan, StateFile file, FileChannel claim, Consumer<String> tell) throws IOException {
+    /** Makes a cluster that has not started yet. */
+    public interface Maker {
+        SystemUnderTest make(Path directory) throws IOException;
+    }
+
+    private LocalCluster(Maker maker, @Nullable Path data, StateFile file, FileChannel claim, Consumer<String> tell)
+            throws IOException {
         this.file = file;
         this.claim = claim;
         this.tell = tell;
-        this.lifetime = plan.data() == null ? StateFile.Lifetime.TEMPORARY : StateFile.Lifetime.KEPT;
-        this.directory = plan.data() == null
+        this.lifetime = data == null ? StateFile.Lifetime.TEMPORARY : StateFile.Lifetime.KEPT;
+        this.directory = data == null
                 ? Files.createTempDirectory(TEMPORARY)
-                : Files.createDirectories(plan.data()).toRealPath();
+                : Files.createDirectories(data).toRealPath();
         long seed = new SecureRandom().nextLong();
         long origin = System.nanoTime();
         try {
-            this.system = new MinosSystem(plan.nodes(), directory, plan.nodeOptions(), seed, Rig.of(plan.needs()));
+            this.system = maker.make(directory);
         } catch (IOException | RuntimeException e) {
             if (lifetime == StateFile.Lifetime.TEMPORARY) {
                 remove(directory);
@@ -84,7 +94,7 @@ public final class LocalCluster implements AutoCloseable {
         parts.add(system);
         FaultLog log = FaultLog.create(directory.resolve("faults.jsonl"), () -> System.nanoTime() - origin);
         parts.add(log);
-        this.injector = new Injector(system, log, seed);
+        this.injector = new Injector(system.cluster(), log, seed);
         parts.add(injector);
     }
 
@@ -95,11 +105,23 @@ public final class LocalCluster implements AutoCloseable {
      */
     public static LocalCluster start(Plan plan, StateFile file, Consumer<String> tell)
             throws IOException, InterruptedException {
+        Maker maker = directory -> new MinosSystem(
+                plan.nodes(), directory, plan.nodeOptions(), new SecureRandom().nextLong(), Rig.of(plan.needs()));
+        return start(maker, plan.data(), file, tell);
+    }
+
+    /**
+     * The same for the containers of a Compose project.
+     *
+     * @param data where logs are kept; null for a directory that is deleted with the cluster
+     */
+    public static LocalCluster start(Maker maker, @Nullable Path data, StateFile file, Consumer<String> tell)
+            throws IOException, InterruptedException {
         FileChannel claim = file.claim();
         LocalCluster cluster;
         try {
             file.left().ifPresent(LocalCluster::tidy);
-            cluster = new LocalCluster(plan, file, claim, tell);
+            cluster = new LocalCluster(maker, data, file, claim, tell);
         } catch (IOException | RuntimeException e) {
             claim.close();
             throw e;
@@ -128,11 +150,13 @@ public final class LocalCluster implements AutoCloseable {
         new SecureRandom().nextBytes(random);
         String secret = HexFormat.of().formatHex(random);
         system.start(START_PATIENCE);
-        letFirstLead();
+        if (system instanceof MinosSystem) {
+            letFirstLead();
+        }
         ControlServer control = ControlServer.start(this, secret);
         parts.add(control);
         Map<String, String> http = new LinkedHashMap<>();
-        system.nodes().forEach(node -> http.put(node, system.address(node)));
+        system.nodes().forEach(node -> http.put(node, address(node)));
         file.write(new StateFile.State(
                 ProcessHandle.current().pid(),
                 StateFile.State.startOf(ProcessHandle.current().pid()),
@@ -149,11 +173,11 @@ public final class LocalCluster implements AutoCloseable {
     /** Instructions that say who leads are easier to follow. Where it cannot be had it is no harm. */
     private void letFirstLead() throws InterruptedException {
         String first = system.nodes().get(0);
-        String leader = system.leader();
+        String leader = system.cluster().leader();
         if (leader == null || leader.equals(first)) {
             return;
         }
-        HttpRequest request = HttpRequest.newBuilder(URI.create(system.address(leader) + "/transfer"))
+        HttpRequest request = HttpRequest.newBuilder(URI.create(address(leader) + "/transfer"))
                 .POST(HttpRequest.BodyPublishers.ofString("{\"to\":\"" + first + "\"}"))
                 .timeout(TRANSFER_PATIENCE)
                 .build();
@@ -163,7 +187,7 @@ public final class LocalCluster implements AutoCloseable {
             return;
         }
         long deadline = System.nanoTime() + TRANSFER_PATIENCE.toNanos();
-        while (!(first.equals(system.leader()) && system.isReady()) && System.nanoTime() < deadline) {
+        while (!(first.equals(system.cluster().leader()) && system.isReady()) && System.nanoTime() < deadline) {
             TimeUnit.MILLISECONDS.sleep(50);
         }
     }
@@ -183,7 +207,12 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Where clients reach a node. */
     public String address(String node) {
-        return system.address(node);
+        if (system instanceof ComposeSystem containers) {
+            InetSocketAddress address = containers.address(node);
+            return (system instanceof ComposedMinos ? "http://" : "") + address.getHostString() + ":"
+                    + address.getPort();
+        }
+        return ((MinosSystem) system).address(node);
     }
 
     public Path directory() {
@@ -195,7 +224,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     String process(String node) {
-        return system.process(node).describe();
+        return system.cluster().process(node).describe();
     }
 
     /** Injects a fault; the injection has the outcome. The fault stays active until it is healed. */

@@ -161,6 +161,14 @@ public final class ComposeFile {
                     "has 'network_mode: host', so it would collide with your own project and has no address to partition by."
                             + remedy);
         }
+        Matcher host = Pattern.compile("(host|gateway)\\.(docker|containers)\\.internal")
+                .matcher(service.settings() + json.path("healthcheck"));
+        if (host.find()) {
+            throw mistake(
+                    service.name(),
+                    "refers to " + host.group() + ", where it would reach your own project. Use service names."
+                            + remedy);
+        }
         for (String key : List.of("network_mode", "pid", "ipc", "volumes_from")) {
             if (Service.texts(json.path(key)).stream().anyMatch(text -> text.matches("(container|ns):.*"))) {
                 throw mistake(service.name(), "shares '" + key + "' with a container outside the project." + remedy);
@@ -241,6 +249,11 @@ public final class ComposeFile {
     /** A top-level mapping, such as {@code volumes}. */
     JsonNode section(String key) {
         return root.path(key);
+    }
+
+    /** Whether some service is named after this system's product. */
+    public boolean runs(String system) {
+        return services.stream().anyMatch(service -> service.runs(system));
     }
 
     /** Sorted by name. */

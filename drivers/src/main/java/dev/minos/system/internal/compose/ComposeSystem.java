@@ -29,6 +29,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +51,8 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
     private final Map<String, Integer> restarts = new ConcurrentHashMap<>();
     /** Nodes that were started as new members and have not served yet; some stores exit then. */
     private final Set<String> joining = ConcurrentHashMap.newKeySet();
+
+    private final Map<InetSocketAddress, InetSocketAddress> announced = new ConcurrentHashMap<>();
 
     private volatile boolean served;
     private volatile @Nullable String loss;
@@ -224,19 +227,37 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
         return layout.port(port) == 0 ? address(node) : new InetSocketAddress(host, layout.port(port));
     }
 
-    /** The names by which other containers reach a node; first the one that its own service mentions. */
-    protected final List<String> hostNames(String node) {
-        Layout.Instance instance = layout.instance(node);
+    /**
+     * Where clients reach an address that a container announces. Anything outside the copy stays unresolved: on this
+     * machine the same name or published port may lead to the user's running project.
+     */
+    protected final InetSocketAddress resolve(String host, int port) {
+        return announced.computeIfAbsent(
+                InetSocketAddress.createUnresolved(host, port),
+                unseen -> project.subnet().resolve(layout, unseen));
+    }
+
+    /** What a node calls itself. */
+    protected final String ownId(String node) {
+        return layout.instance(node).service().id();
+    }
+
+    /** The name by which peers reach a port of a node: the one that the project writes before that port, if any. */
+    protected final String hostName(String node, int port) {
         List<String> names = Commands.concat(
-                layout.aliases(layout.owner(instance)), List.of(address(node).getHostString()));
+                layout.aliases(layout.owner(layout.instance(node))),
+                List.of(address(node).getHostString()));
         String text = project.subnet()
-                .rewrite(instance.service().commandLine() + " "
-                        + instance.service().environment());
-        return names.stream()
-                .sorted(Comparator.comparing(name -> !Pattern.compile("(?<![\\w.-])" + Pattern.quote(name) + ":\\d")
-                        .matcher(text)
-                        .find()))
-                .toList();
+                .rewrite(nodes().stream()
+                        .map(each -> layout.instance(each).service().settings())
+                        .collect(Collectors.joining(" ")));
+        return Stream.of(port + "\\b", "\\d")
+                .flatMap(number -> names.stream()
+                        .filter(name -> Pattern.compile("(?<![\\w.-])" + Pattern.quote(name) + ":" + number)
+                                .matcher(text)
+                                .find()))
+                .findFirst()
+                .orElse(names.get(0));
     }
 
     /** A wiped node is created again with these arguments. */
@@ -332,6 +353,11 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
     @Override
     public final List<String> nodes() {
         return layout.nodes();
+    }
+
+    @Override
+    public final List<String> services() {
+        return layout.others();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.minos.system.internal.compose;
 
+import dev.minos.fault.internal.support.Services;
 import dev.minos.system.internal.spi.SystemFileException;
 import dev.minos.yaml.internal.Suggestion;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ public final class Layout {
     private static final Pattern AUXILIARY = Pattern.compile(
             "(?i)(.*[^a-z])?(init|initdb|setup|bootstrap|seed|migrate|client|cli|ctl|tools?|proxy|gateway|exporter|backup|bench|tests?)([^a-z].*)?");
 
-    private static final String OTHER = "service.";
+    private static final String OTHER = Services.PREFIX;
 
     private final ComposeFile file;
     private final Store store;
@@ -43,6 +44,11 @@ public final class Layout {
     record Instance(String id, String name, Service service, int number) {
         boolean isNode() {
             return !id.startsWith(OTHER);
+        }
+
+        /** In place of the engine's random one, which Minos could not recognise when a node announces it. */
+        String defaultHostName() {
+            return "minos-" + id.replaceAll("[._]", "-");
         }
     }
 
@@ -122,11 +128,7 @@ public final class Layout {
     }
 
     private int score(List<Service> group) {
-        String product = store.name().split("-", 2)[0];
-        boolean byName = group.stream()
-                .anyMatch(service ->
-                        service.image().matches("(.*/)?" + Pattern.quote(product) + "(db|ql|-server)?([:@].*)?")
-                                || program(service).equals(product));
+        boolean byName = group.stream().anyMatch(service -> service.runs(store.name()));
         return (byName ? 2000 : 0)
                 + (group.stream().anyMatch(this::listens) ? 1000 : 0)
                 + group.stream().mapToInt(Service::replicas).sum();
@@ -162,12 +164,12 @@ public final class Layout {
         return group.stream()
                 .filter(service -> {
                     long same = group.stream()
-                            .filter(other -> program(other).equals(program(service)))
+                            .filter(other -> other.program().equals(service.program()))
                             .mapToInt(Service::replicas)
                             .sum();
                     long all = group.stream().mapToInt(Service::replicas).sum();
                     boolean isOdd = 2 * same < all
-                            && group.stream().map(Layout::program).distinct().count() < all;
+                            && group.stream().map(Service::program).distinct().count() < all;
                     return !isOdd
                             || listens(service)
                             || group.stream()
@@ -175,10 +177,6 @@ public final class Layout {
                                             && names(service).stream().anyMatch(other::mentions));
                 })
                 .toList();
-    }
-
-    private static String program(Service service) {
-        return service.commandLine().strip().split("\\s", 2)[0].replaceFirst("^(-.*|.*/)", "");
     }
 
     private int usualPort() {
@@ -192,7 +190,7 @@ public final class Layout {
         int usual = usualPort();
         Matcher option = Pattern.compile(
                         "(?i)(?:listen.client.urls|--http|-http-addr|--port)[= ](?:\\S*:)?(\\d{2,5})\\b")
-                .matcher(service.commandLine() + " " + service.environment());
+                .matcher(service.settings());
         int plain = option.find() ? Integer.parseInt(option.group(1)) : 0;
         if (givenPorts.containsKey(service.name())) {
             return givenPorts.get(service.name());
@@ -218,6 +216,15 @@ public final class Layout {
                 .filter(instance ->
                         !instance.isNode() && !companionPort(instance.service()).isEmpty())
                 .toList();
+    }
+
+    public boolean hasCompanions() {
+        return !companions().isEmpty();
+    }
+
+    /** Whether the image or program of a node has the store's name. */
+    public boolean runsTheStore() {
+        return nodes().stream().anyMatch(node -> instance(node).service().runs(store.name()));
     }
 
     /** The container that provides a node's port. */
@@ -262,7 +269,8 @@ public final class Layout {
         Stream<String> generated = Stream.of("-", "_")
                 .map(glue ->
                         String.join(glue, file.projectName(), instance.service().name(), "" + instance.number()));
-        return Stream.concat(generated, names(instance.service()).stream())
+        return Stream.of(generated, names(instance.service()).stream(), Stream.of(instance.defaultHostName()))
+                .flatMap(names -> names)
                 .distinct()
                 .toList();
     }
@@ -287,7 +295,8 @@ public final class Layout {
         return instances.stream().filter(Instance::isNode).map(Instance::id).toList();
     }
 
-    private List<String> others() {
+    /** The containers that are no nodes. */
+    public List<String> others() {
         return instances.stream()
                 .filter(instance -> !instance.isNode())
                 .map(Instance::id)

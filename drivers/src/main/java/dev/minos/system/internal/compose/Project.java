@@ -169,6 +169,8 @@ final class Project implements AutoCloseable {
                 String why = result.err()
                         .lines()
                         .filter(line -> line.matches("(?i).*\\berror\\b.*"))
+                        // podman-compose looks for an image in this way before it builds it.
+                        .filter(line -> !line.contains("inspecting object"))
                         .findFirst()
                         .orElse(result.complaint());
                 throw new IOException("Compose could not create " + instance.name() + ": " + why.strip());

@@ -1,6 +1,7 @@
 package dev.minos.system.internal.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.minos.system.internal.spi.SystemFileException;
@@ -85,9 +86,27 @@ final class SafeCopy {
                     .add(owner.name());
         } else if (!instance.service().hasAddress()) {
             json.put("network_mode", "none");
+        } else if (!json.has("uts")) {
+            json.putIfAbsent("hostname", TextNode.valueOf(instance.defaultHostName()));
+        }
+        // Pulling or building again would move the user's tag.
+        if (json.has("build") && !instance.service().json().has("image")) {
+            json.put("pull_policy", "never");
+        } else if (!json.path("pull_policy").asText().equals("never")) {
+            json.remove("pull_policy");
         }
         for (ObjectNode mount : new Service(instance.name(), json).mounts()) {
             replace(mount);
+        }
+        if (subnet.hasMoved() && json.get("env_file") instanceof ArrayNode files) {
+            for (int i = 0; i < files.size(); i++) {
+                String text =
+                        subnet.rewrite(Files.readString(Path.of(files.get(i).asText())));
+                files.set(
+                        i,
+                        Files.writeString(directory.resolve(instance.id() + "-" + i + ".env"), text)
+                                .toString());
+            }
         }
         mountFiles(json, "configs", "/");
         mountFiles(json, "secrets", "/run/secrets/");
@@ -201,8 +220,10 @@ final class SafeCopy {
         int at = words.indexOf(option);
         String suffix = option.replaceFirst("^-+", "_").replace('-', '_').toUpperCase(Locale.ROOT);
         Map<String, String> variables = new Service(instance.name(), json).environment();
-        String variable = variables.keySet().stream()
-                .filter(name -> name.endsWith(suffix))
+        String variable = Pattern.compile("(?m)^(\\w*" + Pattern.quote(suffix) + ")=")
+                .matcher(new Service(instance.name(), json).settings())
+                .results()
+                .map(found -> found.group(1))
                 .findFirst()
                 .orElse(null);
         boolean hasValue = argument.contains("=");

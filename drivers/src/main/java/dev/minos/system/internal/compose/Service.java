@@ -4,12 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -99,6 +103,20 @@ record Service(String name, ObjectNode json) {
         return String.join(" ", Commands.concat(texts(json.path("entrypoint")), texts(json.path("command"))));
     }
 
+    /** Without its directory; empty if the image decides. */
+    String program() {
+        return commandLine().strip().split("\\s", 2)[0].replaceFirst("^(-.*|.*/)", "");
+    }
+
+    /** Whether its image or program is named after a system's product, as {@code mongo} after {@code mongodb}. */
+    boolean runs(String system) {
+        String product = system.split("-", 2)[0].replaceFirst("^mongodb$", "mongo");
+        String names = "(.*/)?(cp-)?" + (product.equals("redis") ? "(redis|valkey)" : Pattern.quote(product))
+                + "(d|db|ql|-server)?([:@].*)?";
+        return !product.isEmpty() && (image().matches(names) || program().matches(names));
+    }
+
+    /** The variables under {@code environment}. */
     Map<String, String> environment() {
         Map<String, String> variables = new LinkedHashMap<>();
         JsonNode given = json.path("environment");
@@ -110,10 +128,33 @@ record Service(String name, ObjectNode json) {
         return variables;
     }
 
+    /** Its command line and variables, to search in. podman-compose leaves those of {@code env_file} in their files. */
+    String settings() {
+        StringBuilder text = new StringBuilder(commandLine());
+        environment()
+                .forEach((name, value) ->
+                        text.append('\n').append(name).append('=').append(value));
+        for (String file : texts(json.path("env_file"))) {
+            try {
+                text.append('\n').append(Files.readString(Path.of(file)).replaceAll("(?m)^\\s*#.*", ""));
+            } catch (IOException e) {
+                // Compose reports it.
+            }
+        }
+        return text.toString();
+    }
+
+    /** The node id in its command line or environment; otherwise the service's name. */
+    String id() {
+        Matcher given = Pattern.compile("(?:(?<!\\S)--?(?:node-id|node|id|name)[= ]|NODE_ID=)([\\w.-]+)")
+                .matcher(settings());
+        return given.find() ? given.group(1) : name;
+    }
+
     /** Whether its command line or environment has this as a whole word. */
     boolean mentions(String word) {
         return Pattern.compile("(?<![\\w.-])" + Pattern.quote(word) + "(?![\\w-]|\\.\\w)")
-                .matcher(commandLine() + " " + String.join(" ", environment().values()))
+                .matcher(settings())
                 .find();
     }
 

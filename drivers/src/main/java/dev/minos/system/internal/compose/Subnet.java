@@ -3,6 +3,7 @@ package dev.minos.system.internal.compose;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -113,6 +114,24 @@ final class Subnet {
 
     InetAddress address(String id) {
         return Objects.requireNonNull(addresses.get(id), id);
+    }
+
+    /** The container that has this name or address, or else publishes this port on the host; unchanged if none. */
+    InetSocketAddress resolve(Layout layout, InetSocketAddress announced) {
+        String host = announced.getHostString();
+        for (Layout.Instance instance : layout.instances()) {
+            InetAddress address = address(layout.owner(instance).id());
+            if (address.getHostAddress().equals(host)
+                    || layout.aliases(instance).stream().anyMatch(host::equalsIgnoreCase)) {
+                return new InetSocketAddress(address, announced.getPort());
+            }
+            for (Map.Entry<Integer, Integer> port : instance.service().ports().entrySet()) {
+                if (port.getValue() == announced.getPort() && host.matches("localhost|127\\.[\\d.]+")) {
+                    return new InetSocketAddress(address, port.getKey());
+                }
+            }
+        }
+        return announced;
     }
 
     /** False if the engine keeps its networks in a virtual machine, on another host or in a rootless namespace. */

@@ -251,7 +251,11 @@ public final class ProcessEffect extends NodeEffect {
                 || cluster.nodes().stream()
                         .filter(other -> !other.equals(node))
                         .map(cluster::process)
-                        .anyMatch(other -> !other.isAlive() || other.isPaused() || other.isStrobed());
+                        .anyMatch(other -> !other.isAlive() || other.isPaused() || other.isStrobed())
+                || cluster.services().stream()
+                        .filter(other -> !other.equals(node))
+                        .map(cluster::process)
+                        .anyMatch(other -> other.isPaused() || (!other.isAlive() && other.wasEnded()));
     }
 
     private Evidence look(Look asExpected) throws IOException {

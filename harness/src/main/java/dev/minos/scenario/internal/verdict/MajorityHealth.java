@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.verdict;
 
 import dev.minos.fault.Fault;
 import dev.minos.fault.Link;
+import dev.minos.fault.internal.support.Services;
 import dev.minos.scenario.Window;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,7 +65,9 @@ final class MajorityHealth {
         if (!left) {
             return Health.LOST;
         }
-        Predicate<FaultTimeline.Span> known = span -> DOWN.contains(verb(span)) || Fault.cutsLinks(span.fault());
+        // The nodes may depend on a service, such as a coordinator.
+        Predicate<FaultTimeline.Span> known = span -> (DOWN.contains(verb(span)) || Fault.cutsLinks(span.fault()))
+                && Services.in(span.fault()).isEmpty();
         return inForce.stream().allMatch(known) ? Health.HEALTHY : Health.HAMPERED;
     }
 

@@ -2,6 +2,8 @@ package dev.minos.cli.cluster.internal;
 
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.run.ComposeOptions;
+import dev.minos.cli.internal.run.SystemChoice;
 import dev.minos.fault.Need;
 import dev.minos.system.Means;
 import dev.minos.system.local.LocalCluster;
@@ -19,8 +21,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -35,6 +39,9 @@ public final class UpCommand implements Callable<Integer> {
     private static final int MOST_NODES = 9;
     /** Long enough to type a command between a leader's fall and its noticing. */
     private static final String SLOW_ELECTIONS = "2s..12s";
+    /** What a Compose file decides. */
+    private static final List<String> OWN_OPTIONS =
+            List.of("--nodes", "--data", "--slow-motion", "--clocks", "--node-option");
 
     @Option(
             names = "--nodes",
@@ -72,6 +79,15 @@ public final class UpCommand implements Callable<Integer> {
                     "Run in the background and return when the cluster is ready; 'minos cluster" + " down' stops it.")
     private boolean background;
 
+    @Option(
+            names = "--system",
+            paramLabel = "NAME|FILE.yaml",
+            description = "With --compose: the store that the project runs. Default: Minos' own nodes.")
+    private String system = SystemChoice.MINOS;
+
+    @Mixin
+    private ComposeOptions compose = new ComposeOptions();
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -79,6 +95,12 @@ public final class UpCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         if (nodes < 1 || nodes > MOST_NODES) {
             throw new UsageException("--nodes is " + nodes + ", expected 1 to " + MOST_NODES + ".");
+        }
+        for (String option : compose.isGiven() ? OWN_OPTIONS : List.of("--system")) {
+            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                throw new UsageException(option
+                        + (compose.isGiven() ? " does not apply to a Compose project." : " requires --compose."));
+            }
         }
         return background ? inBackground() : inForeground();
     }
@@ -97,11 +119,13 @@ public final class UpCommand implements Callable<Integer> {
         if (obstacle != null) {
             throw new IOException("Clock faults are not available here: " + obstacle + ".");
         }
-        try (LocalCluster cluster =
-                LocalCluster.start(new LocalCluster.Plan(nodes, data, options, needs), StateFile.ofUser(), line -> {
-                    out.println(line);
-                    out.flush();
-                })) {
+        Consumer<String> tell = line -> {
+            out.println(line);
+            out.flush();
+        };
+        try (LocalCluster cluster = compose.isGiven()
+                ? LocalCluster.start(compose.maker(SystemChoice.of(system)), null, StateFile.ofUser(), tell)
+                : LocalCluster.start(new LocalCluster.Plan(nodes, data, options, needs), StateFile.ofUser(), tell)) {
             Thread hook = new Thread(() -> closeQuietly(cluster), "cluster-down");
             Runtime.getRuntime().addShutdownHook(hook);
             describe(cluster);
@@ -127,7 +151,8 @@ public final class UpCommand implements Callable<Integer> {
         out.println((data == null ? "data and logs (deleted when the cluster stops) in " : "data and logs in ")
                 + cluster.directory());
         out.println(
-                "ready; in another terminal: minos kv put KEY VALUE, minos fault isolate leader, minos cluster down");
+                "ready; in another terminal: " + (system.equals(SystemChoice.MINOS) ? "minos kv put KEY VALUE, " : "")
+                        + "minos fault isolate leader, minos cluster down");
         out.flush();
     }
 

@@ -1,9 +1,12 @@
 package dev.minos.cli.internal.command;
 
+import dev.minos.cli.internal.init.ComposeDraft;
 import dev.minos.cli.internal.init.Template;
+import dev.minos.cli.internal.run.ComposeOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
@@ -29,9 +32,15 @@ final class InitCommand implements Runnable {
     @Command(mixinStandardHelpOptions = true, description = "Write a system file for your store, to fill in.")
     void system(
             @Parameters(paramLabel = "FILE", arity = "0..1", defaultValue = "my-system.yaml", description = FILE)
-                    Path file)
+                    Path file,
+            @Mixin ComposeOptions compose)
             throws IOException {
-        Template.SYSTEM.write(file, spec.commandLine().getOut());
+        if (compose.isGiven()) {
+            ComposeDraft.write(
+                    file, compose.files(), compose.nodes(), spec.commandLine().getOut());
+        } else {
+            Template.SYSTEM.write(file, spec.commandLine().getOut());
+        }
     }
 
     @Command(mixinStandardHelpOptions = true, description = "Write a scenario that is ready to run.")

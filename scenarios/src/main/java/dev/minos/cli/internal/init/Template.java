@@ -34,8 +34,17 @@ public enum Template {
 
     /** Creates the file and, unless it exists, the schema. Says what it did and what to do next. */
     public void write(Path wanted, PrintWriter out) throws IOException {
+        write(wanted, text(), "", out);
+    }
+
+    String text() throws IOException {
+        return new String(resource(kind() + ".yaml"), UTF_8);
+    }
+
+    /** @param options for the command of the next step */
+    void write(Path wanted, String template, String options, PrintWriter out) throws IOException {
         Path file = target(wanted);
-        String text = new String(resource(kind() + ".yaml"), UTF_8).replace("@NAME@", name(file));
+        String text = template.replace("@NAME@", name(file));
         if (!create(file, text.getBytes(UTF_8))) {
             throw new UsageException(file + " already exists; name another file: minos init " + kind() + " FILE.");
         }
@@ -48,7 +57,7 @@ public enum Template {
         } else if (!Files.isRegularFile(schema) || !Arrays.equals(current, Files.readAllBytes(schema))) {
             out.println("kept " + schema + ", which differs from the schema of this version");
         }
-        out.println(nextStep + shellWord(file));
+        out.println(nextStep + shellWord(file) + options);
     }
 
     private String kind() {
@@ -90,7 +99,7 @@ public enum Template {
         }
     }
 
-    private static String shellWord(Path file) {
+    static String shellWord(Path file) {
         String text = file.toString().startsWith("-") ? "./" + file : file.toString();
         return text.matches("[\\w./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,20 +73,29 @@ record ComposeChoice(SystemChoice store, Engine engine, Layout layout, List<Stri
     @Override
     public Scenario fitted(Scenario scenario, Consumer<String> leftOut) {
         Scenario fitted = SystemChoice.super.fitted(scenario, leftOut);
-        ContainerFaults faults = new ContainerFaults();
+        require(fitted, new ContainerFaults()::obstacle);
+        return fitted;
+    }
+
+    /** @param obstacles the rest of a sentence about a fault that cannot be injected, or null */
+    static void require(Scenario scenario, Function<Fault, @Nullable String> obstacles) {
         List<Fault> all = Stream.concat(
-                        fitted.schedule().stream()
+                        scenario.schedule().stream()
                                 .flatMap(step -> step.faults().stream())
                                 .map(Fault::parse),
-                        fitted.plan().steps().stream().map(Plan.Step::fault))
+                        scenario.plan().steps().stream().map(Plan.Step::fault))
                 .toList();
         for (Fault fault : all) {
-            String obstacle = faults.obstacle(fault);
+            String obstacle = obstacles.apply(fault);
             if (obstacle != null) {
                 throw new Fitting.UnfitException("'" + fault.line() + "' of " + scenario.name() + " " + obstacle);
             }
         }
-        return fitted;
+    }
+
+    @Override
+    public List<String> services() {
+        return layout.others();
     }
 
     @Override
@@ -111,11 +121,17 @@ record ComposeChoice(SystemChoice store, Engine engine, Layout layout, List<Stri
                     + " nodes, but the Compose project has " + layout.nodes().size() + ".");
         }
         Files.write(directory.compose(), arguments);
-        ComposeSystem.Site site = new ComposeSystem.Site(engine, layout, directory.nodes(), told);
         if (store instanceof SystemChoice.Described described) {
             Files.writeString(directory.system(), described.description().text());
-            return new ComposedSystem(described.description(), site);
         }
-        return new ComposedMinos(site);
+        return make(directory.nodes());
+    }
+
+    /** @param logs gets a directory for each container */
+    ComposeSystem make(Path logs) throws IOException {
+        ComposeSystem.Site site = new ComposeSystem.Site(engine, layout, logs, told);
+        return store instanceof SystemChoice.Described described
+                ? new ComposedSystem(described.description(), site)
+                : new ComposedMinos(site);
     }
 }

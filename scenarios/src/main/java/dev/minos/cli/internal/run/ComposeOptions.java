@@ -2,6 +2,7 @@ package dev.minos.cli.internal.run;
 
 import dev.minos.cli.UsageException;
 import dev.minos.scenario.RunDirectory;
+import dev.minos.system.local.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ public final class ComposeOptions {
             names = "--compose",
             paramLabel = "FILE",
             description =
-                    "Run the nodes as a private copy of this Compose project; repeatable (docs/guides/compose.md).")
+                    "Compose project that defines the nodes; repeatable. Minos runs a private copy (docs/guides/compose.md).")
     private List<Path> files = new ArrayList<>();
 
     @Option(
@@ -30,18 +31,40 @@ public final class ComposeOptions {
             description = "Services that are the nodes, and their client ports. Default: found in the project.")
     private List<String> nodes = new ArrayList<>();
 
-    /** The store in containers if the options ask for that; otherwise the store itself. */
-    public SystemChoice around(SystemChoice store) throws IOException {
-        if (files.isEmpty()) {
-            if (!nodes.isEmpty()) {
-                throw new UsageException("--compose-nodes requires --compose.");
-            }
-            return store;
+    /** Whether the options name a project. Throws if they are unusable. */
+    public boolean isGiven() {
+        if (files.isEmpty() && !nodes.isEmpty()) {
+            throw new UsageException("--compose-nodes requires --compose.");
         }
         for (Path file : files) {
             if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
                 throw new UsageException("There is no file " + file + ".");
             }
+        }
+        return !files.isEmpty();
+    }
+
+    public List<Path> files() {
+        return List.copyOf(files);
+    }
+
+    public List<String> nodes() {
+        return List.copyOf(nodes);
+    }
+
+    /** Makes the project's cluster, outside a run. */
+    public LocalCluster.Maker maker(SystemChoice store) throws IOException {
+        return ComposeChoice.of(store, files, nodes, List.of())::make;
+    }
+
+    /** The store in containers if the options ask for that; otherwise the store itself. */
+    public SystemChoice around(SystemChoice store) throws IOException {
+        if (!isGiven()) {
+            if (store instanceof SystemChoice.Described described
+                    && described.description().needsCompose()) {
+                throw new UsageException(String.valueOf(described.description().obstacle()));
+            }
+            return store;
         }
         List<String> arguments = Stream.concat(
                         files.stream().map(file -> FILE + file.toAbsolutePath()),

@@ -4,6 +4,7 @@ import dev.minos.cli.UnreadableInputException;
 import dev.minos.cli.UsageException;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
+import dev.minos.fault.internal.support.Services;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
@@ -154,6 +155,11 @@ public sealed interface SystemChoice
         return false;
     }
 
+    /** The targets of faults beside its nodes. */
+    default List<String> services() {
+        return List.of();
+    }
+
     /** Reads a scenario file; a read mode that the system lacks is a mistake in the file. */
     default Scenario scenario(Path file) throws IOException {
         return ScenarioFile.read(file, fitting().readModes());
@@ -185,6 +191,7 @@ public sealed interface SystemChoice
      * @throws Fitting.UnfitException when nothing worth running is left of it
      */
     default Scenario fitted(Scenario scenario, Consumer<String> told) {
+        ComposeChoice.require(scenario, fault -> Services.problem(fault.line(), services()));
         Fitting.Fitted fitted = fitting().of(scenario, this::faultObstacle);
         if (!fitted.leftOut().isEmpty()) {
             told.accept(scenario.name() + " without " + String.join(", ", fitted.leftOut()));

@@ -70,7 +70,7 @@ public final class ComposedMinos extends ComposeSystem {
 
     @Override
     public SystemClient client(String node, Duration timeout) {
-        return new MinosClient(node, address(node), timeout);
+        return new MinosClient(node, address(node), timeout, this::resolve);
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ContentType;
@@ -42,10 +43,21 @@ public final class MinosClient implements SystemClient {
     private final String home;
     private final InetSocketAddress homeAddress;
     private final Duration timeout;
+    private final BiFunction<String, Integer, InetSocketAddress> resolver;
     private final Map<InetSocketAddress, HttpExchange> exchanges = new HashMap<>();
     private Form form = Form.OPTIMISTIC;
 
     public MinosClient(String home, InetSocketAddress homeAddress, Duration timeout) {
+        this(home, homeAddress, timeout, InetSocketAddress::new);
+    }
+
+    /** @param resolver of the host and port in a redirect */
+    MinosClient(
+            String home,
+            InetSocketAddress homeAddress,
+            Duration timeout,
+            BiFunction<String, Integer, InetSocketAddress> resolver) {
+        this.resolver = resolver;
         this.home = home;
         this.homeAddress = homeAddress;
         this.timeout = timeout;
@@ -77,7 +89,7 @@ public final class MinosClient implements SystemClient {
                 return reply(request, answer);
             }
             URI target = URI.create(location);
-            address = HttpExchange.addressOf(target);
+            address = HttpExchange.addressOf(target, resolver);
             http.setPath(target.getRawPath() + (target.getRawQuery() == null ? "" : "?" + target.getRawQuery()));
         }
         return Reply.fail("too many redirects", home);

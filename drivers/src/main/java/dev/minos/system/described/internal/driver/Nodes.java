@@ -14,6 +14,21 @@ public interface Nodes {
     /** The same for the first client port. */
     InetSocketAddress address(String node);
 
+    /** Where the testbed reaches an address that a node announces; unresolved if nowhere. */
+    default InetSocketAddress resolve(String host, int port) {
+        return new InetSocketAddress(host, port);
+    }
+
+    /** Whether an announced address is the node's client port. Looks no name up. */
+    default boolean isAt(String node, InetSocketAddress announced) {
+        InetSocketAddress address = address(node);
+        String host = announced.getHostString();
+        return address.getPort() == announced.getPort()
+                && (host.equals(address.getHostString())
+                        || (!address.isUnresolved()
+                                && host.equals(address.getAddress().getHostAddress())));
+    }
+
     /** What the {@linkplain NodeShape#placeholders placeholders} stand for at a node. */
     Map<String, String> values(String node);
 

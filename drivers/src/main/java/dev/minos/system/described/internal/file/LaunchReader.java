@@ -141,7 +141,7 @@ public final class LaunchReader {
         return user;
     }
 
-    private static Launch.Peers peers(YamlMap yaml, List<Port> ports) {
+    static Launch.Peers peers(YamlMap yaml, List<Port> ports) {
         if (!yaml.has("peers")) {
             return new Launch.Peers(new Template("{id}"), ",");
         }

@@ -3,6 +3,7 @@ package dev.minos.system.described.internal.http;
 import dev.minos.system.Request;
 import dev.minos.system.Transaction;
 import dev.minos.system.described.internal.driver.DriverClient;
+import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -34,6 +35,12 @@ public final class DescribedClient implements DriverClient {
     /** Responses that no rule explains are counted in this tally from now on. */
     public DescribedClient countingIn(UnexplainedTally tally) {
         transport.countIn(tally);
+        return this;
+    }
+
+    /** Redirects lead to where this cluster says from now on. */
+    DescribedClient resolvingWith(Nodes cluster) {
+        transport.resolveWith(cluster);
         return this;
     }
 

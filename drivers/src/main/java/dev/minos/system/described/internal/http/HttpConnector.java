@@ -45,7 +45,9 @@ final class HttpConnector implements Connector {
     public DriverClient client(String node, Duration timeout, UnexplainedTally unexplained) {
         Map<String, InetSocketAddress> addresses = new HashMap<>();
         nodes.names().forEach(each -> addresses.put(each, nodes.address(each)));
-        return new DescribedClient(api, nodes.keyPrefix(), addresses, node, timeout).countingIn(unexplained);
+        return new DescribedClient(api, nodes.keyPrefix(), addresses, node, timeout)
+                .countingIn(unexplained)
+                .resolvingWith(nodes);
     }
 
     @Override
@@ -116,7 +118,7 @@ final class HttpConnector implements Connector {
                 HttpExchange.Answer answer = exchange.send(ask.request(next.path(), values));
                 ResponseRule rule = ask.ruleFor(answer, Body.of(answer, values));
                 boolean isRuled = rule != null && rule.means() == ResponseRule.Meaning.REDIRECT;
-                Redirect redirect = Redirect.of(answer, next.target(), isRuled ? rule : null);
+                Redirect redirect = Redirect.of(answer, next.target(), isRuled ? rule : null, nodes::resolve);
                 if (redirect == null && ask.isDone(answer, values)) {
                     return;
                 }

@@ -171,6 +171,7 @@ final class HttpMembers implements RaftControl, Traced {
         Map<String, String> all = new HashMap<>(values);
         all.put("key", "");
         try (Transport transport = new Transport(api, Map.of(node, nodes.address(node, step.port())), node, TIMEOUT)) {
+            transport.resolveWith(nodes);
             Transport.Call call = transport.call(request, step.request(), all, success);
             latest = transport.shown(request, call);
             if (!call.isOk()) {

@@ -3,6 +3,7 @@ package dev.minos.system.described.internal.http;
 import dev.minos.system.HttpExchange;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,28 +13,26 @@ import org.jspecify.annotations.Nullable;
  */
 public record Redirect(InetSocketAddress target, String path) {
 
-    /** Null when the answer is none, or does not say where to. */
-    public static @Nullable Redirect of(HttpExchange.Answer answer, InetSocketAddress asked) {
-        return answer.status() == 307 || answer.status() == 308 ? toLocation(answer, asked) : null;
-    }
-
-    /** The same, given the rule that fits the answer: it may make another status a redirect, or this one none. */
-    static @Nullable Redirect of(HttpExchange.Answer answer, InetSocketAddress asked, @Nullable ResponseRule rule) {
-        if (rule != null && rule.means() == ResponseRule.Meaning.REDIRECT) {
-            return toLocation(answer, asked);
-        }
-        return rule != null && rule.namesStatus() ? null : of(answer, asked);
-    }
-
-    private static @Nullable Redirect toLocation(HttpExchange.Answer answer, InetSocketAddress asked) {
+    /**
+     * Null if the response is no redirect, or does not say where to.
+     *
+     * @param rule the one that matches the response: it may make another status a redirect, or this one none
+     */
+    static @Nullable Redirect of(
+            HttpExchange.Answer answer,
+            InetSocketAddress asked,
+            @Nullable ResponseRule rule,
+            BiFunction<String, Integer, InetSocketAddress> resolver) {
+        boolean isRuled = rule != null && rule.means() == ResponseRule.Meaning.REDIRECT;
+        boolean byStatus = (answer.status() == 307 || answer.status() == 308) && (rule == null || !rule.namesStatus());
         String location = answer.location();
-        if (location == null) {
+        if (location == null || !(isRuled || byStatus)) {
             return null;
         }
         try {
             URI uri = URI.create(location);
             return new Redirect(
-                    uri.getRawAuthority() == null ? asked : HttpExchange.addressOf(uri),
+                    uri.getRawAuthority() == null ? asked : HttpExchange.addressOf(uri, resolver),
                     uri.getRawPath() + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery()));
         } catch (IllegalArgumentException e) {
             return null;

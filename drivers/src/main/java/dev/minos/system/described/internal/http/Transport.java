@@ -4,6 +4,7 @@ import dev.minos.history.Outcome;
 import dev.minos.system.HttpExchange;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
+import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
 import dev.minos.system.internal.preflight.Exchange;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,12 +29,17 @@ final class Transport implements AutoCloseable {
     private final Duration timeout;
     private final Map<InetSocketAddress, HttpExchange> exchanges = new HashMap<>();
     private @Nullable UnexplainedTally unexplained;
+    private BiFunction<String, Integer, InetSocketAddress> resolver = InetSocketAddress::new;
 
     Transport(HttpApi api, Map<String, InetSocketAddress> nodes, String home, Duration timeout) {
         this.api = api;
         this.nodes = Map.copyOf(nodes);
         this.home = home;
         this.timeout = timeout;
+    }
+
+    void resolveWith(Nodes cluster) {
+        resolver = cluster::resolve;
     }
 
     void countIn(UnexplainedTally tally) {
@@ -130,7 +137,7 @@ final class Transport implements AutoCloseable {
             }
             Body body = Body.of(answer, hop.values());
             ResponseRule rule = hop.ask().ruleFor(answer, body);
-            Redirect redirect = Redirect.of(answer, hop.target(), rule);
+            Redirect redirect = Redirect.of(answer, hop.target(), rule, resolver);
             if (redirect == null) {
                 Exchange.Response response = new Exchange.Response(answer.status(), answer.body());
                 if (rule == null || rule.means() == ResponseRule.Meaning.REDIRECT) {

@@ -18,6 +18,8 @@ final class Links implements AutoCloseable {
     private final RedisDriver driver;
     private final Nodes nodes;
     private final Map<InetSocketAddress, RedisConnection> connections = new HashMap<>();
+    /** The Sentinels' name for the primary, once it is known. */
+    private @Nullable String monitored;
 
     /**
      * A server's response to ROLE.
@@ -104,8 +106,7 @@ final class Links implements AutoCloseable {
     String sentinelsPrimary(String node, long deadlineNanos) throws IOException {
         Object response = askSentinel(node, "GET-MASTER-ADDR-BY-NAME", deadlineNanos);
         if (!(response instanceof List<?> hostAndPort) || hostAndPort.size() != 2) {
-            throw new IOException(
-                    "Sentinel monitors no primary named '" + sentinel().name() + "'");
+            throw new IOException("Sentinel monitors no primary named '" + monitored + "'");
         }
         InetSocketAddress address = address(hostAndPort);
         String named = nodeAt(address);
@@ -129,11 +130,24 @@ final class Links implements AutoCloseable {
     private @Nullable Object askSentinel(String node, String question, long deadlineNanos) throws IOException {
         RedisDriver.Sentinel sentinel = sentinel();
         try {
-            return connection(sentinel.address(nodes, node), sentinel.greeting(), deadlineNanos)
-                    .require(Command.of("SENTINEL", question, sentinel.name()), deadlineNanos);
+            RedisConnection connection = connection(sentinel.address(nodes, node), sentinel.greeting(), deadlineNanos);
+            if (monitored == null) {
+                monitored = sentinel.name() != null ? sentinel.name() : onlyName(connection, deadlineNanos);
+            }
+            return connection.require(Command.of("SENTINEL", question, monitored), deadlineNanos);
         } catch (IOException e) {
             throw new IOException("Sentinel: " + e.getMessage(), e);
         }
+    }
+
+    private static String onlyName(RedisConnection sentinel, long deadlineNanos) throws IOException {
+        if (sentinel.require(Command.of("SENTINEL", "MASTERS"), deadlineNanos) instanceof List<?> all
+                && all.size() == 1
+                && all.get(0) instanceof List<?> fields
+                && fields.size() > 1) {
+            return String.valueOf(fields.get(1));
+        }
+        throw new IOException("it does not monitor exactly one primary; give 'name' under 'sentinel'");
     }
 
     private RedisDriver.Sentinel sentinel() {
@@ -151,17 +165,10 @@ final class Links implements AutoCloseable {
     }
 
     private @Nullable String nodeAt(InetSocketAddress announced) {
-        for (String node : nodes.names()) {
-            InetSocketAddress address = nodes.address(node);
-            String host = announced.getHostString();
-            if (address.getPort() == announced.getPort()
-                    && (host.equals(address.getHostString())
-                            || (!address.isUnresolved()
-                                    && host.equals(address.getAddress().getHostAddress())))) {
-                return node;
-            }
-        }
-        return null;
+        return nodes.names().stream()
+                .filter(node -> nodes.isAt(node, announced))
+                .findFirst()
+                .orElse(null);
     }
 
     private static String noNode(InetSocketAddress address) {

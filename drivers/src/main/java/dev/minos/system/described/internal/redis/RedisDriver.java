@@ -44,7 +44,8 @@ record RedisDriver(
      * @param name under which it monitors the primary
      * @param addresses by node, for an external cluster; otherwise empty, and it listens on the named port
      */
-    record Sentinel(String name, String port, Map<String, InetSocketAddress> addresses, List<Command> greeting) {
+    record Sentinel(
+            @Nullable String name, String port, Map<String, InetSocketAddress> addresses, List<Command> greeting) {
         Sentinel {
             addresses = Map.copyOf(addresses);
             greeting = List.copyOf(greeting);

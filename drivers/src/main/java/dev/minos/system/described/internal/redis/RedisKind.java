@@ -57,14 +57,14 @@ public final class RedisKind {
             if (!yaml.has("port")) {
                 throw file.mistake(SENTINEL, "'sentinel' needs 'port': the name of Sentinel's port under 'ports'.");
             }
-            return new RedisDriver.Sentinel(yaml.text("name"), node.port(yaml), Map.of(), greeting(yaml));
+            return new RedisDriver.Sentinel(yaml.textOrNull("name"), node.port(yaml), Map.of(), greeting(yaml));
         }
         yaml.allowing(List.of("name", "endpoints", "connect"));
         List<String> nodes = List.copyOf(file.map("endpoints").keys());
         YamlMap endpoints = yaml.map("endpoints").allowing(nodes);
         Map<String, InetSocketAddress> addresses =
                 Fields.named(file, "endpoints", name -> Fields.address(endpoints, name));
-        return new RedisDriver.Sentinel(yaml.text("name"), SENTINEL, addresses, greeting(yaml));
+        return new RedisDriver.Sentinel(yaml.textOrNull("name"), SENTINEL, addresses, greeting(yaml));
     }
 
     private static RedisErrors errors(YamlMap file) {

@@ -1,0 +1,55 @@
+package dev.minos.system.described.internal.file;
+
+import dev.minos.system.Port;
+import dev.minos.system.described.internal.driver.Fields;
+import dev.minos.system.described.internal.launch.ComposeSettings;
+import dev.minos.system.described.internal.launch.Placeholders;
+import dev.minos.yaml.YamlMap;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads {@code compose}. */
+public final class ComposeReader {
+    public static final String KEY = "compose";
+    /** The keys of a launch that also apply to containers. */
+    public static final List<String> SHARED_KEYS = List.of("ports", "peers", "rejoin");
+
+    private static final int MAX_PORT = 65_535;
+
+    private ComposeReader() {}
+
+    /** @param clientPort applies if the file names none; 0 if unknown */
+    public static ComposeSettings read(YamlMap file, List<Port> ports, int clientPort) {
+        List<String> names = ports.stream().map(Port::name).toList();
+        Map<String, Integer> numbers = new LinkedHashMap<>(Map.of(names.get(0), clientPort));
+        List<String> nodes = List.of();
+        if (file.has(KEY)) {
+            YamlMap yaml = file.map(KEY).allowing(List.of("nodes", "port", "other-ports"));
+            nodes = yaml.has("nodes") ? yaml.texts("nodes") : nodes;
+            if (yaml.has("port")) {
+                numbers.put(names.get(0), port(yaml, "port"));
+            }
+            if (yaml.has("other-ports")) {
+                YamlMap others = yaml.map("other-ports").allowing(names.subList(1, names.size()));
+                others.keys().forEach(name -> numbers.put(name, port(others, name)));
+            }
+        }
+        return new ComposeSettings(
+                nodes,
+                Collections.unmodifiableMap(numbers),
+                file.has("rejoin")
+                        ? Fields.words(file, "rejoin", Fields.concat(Placeholders.ofNode(ports), List.of("peers")))
+                        : List.of(),
+                LaunchReader.peers(file, ports));
+    }
+
+    private static int port(YamlMap yaml, String key) {
+        int port = yaml.number(key, 1);
+        if (port > MAX_PORT) {
+            throw yaml.mistake(key, "'" + key + "' is " + port + ", expected at most " + MAX_PORT + ".");
+        }
+        return port;
+    }
+}

@@ -1,0 +1,15 @@
+package dev.minos.system.described.internal.launch;
+
+import dev.minos.system.described.internal.driver.Template;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a system file says about running the store from a Compose file.
+ *
+ * @param nodes {@code SERVICE} or {@code SERVICE:PORT}; empty to find them
+ * @param ports numbers inside the containers by port name, the client port first; 0 if unknown
+ * @param rejoin arguments of a wiped node
+ */
+public record ComposeSettings(
+        List<String> nodes, Map<String, Integer> ports, List<Template> rejoin, Launch.Peers peers) {}

@@ -1,0 +1,69 @@
+package dev.minos.system.internal.compose;
+
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import dev.minos.system.internal.spi.SystemFileException;
+import java.util.stream.Stream;
+import java.util.List;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LayoutTest {
+    @TempDir
+    Path directory;
+
+    @Test
+    void findsTheNodesAmongOtherServices() throws IOException {
+        Layout layout = Projects.layout(directory, """
+                services:
+                  kv10: {image: 'example/etcd:3.5', command: 'etcd --listen-client-urls http://0.0.0.0:4001'}
+                  kv2: {image: 'example/etcd:3.4', command: etcd --name=two}
+                  kv-init: {image: example/etcd}
+                  web: {image: nginx, deploy: {replicas: 3}}
+                  debug: {image: example/etcd, profiles: [never-active], network_mode: host}
+                """);
+
+        assertEquals("n1 is kv2:2379, n2 is kv10:4001; beside them service.kv-init, service.web-1, service.web-2, service.web-3", layout.toString());
+        assertEquals("two", layout.instance("n1").service().id());
+        assertEquals("kv10", layout.instance("n2").service().id());
+    }
+
+    @Test
+    void asksWhereTheNodesAreNotPlain() throws IOException {
+        String yaml = "services: {left: {image: one}, right: {image: other}}";
+
+        assertTrue(assertThrows(SystemFileException.class, () -> Projects.layout(directory, yaml)).getMessage().contains("--compose-nodes"));
+        assertTrue(assertThrows(SystemFileException.class, () -> Projects.layout(directory, yaml, "rigt")).getMessage().contains("'right'"));
+        assertEquals("n1 is right:7000; beside them service.left", Projects.layout(directory, yaml, "right:7000").toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "b, 2379, 10.9.0.3:2379",
+        "Fixed, 80, 10.9.0.2:80",
+        "minos-n2, 2379, 10.9.0.3:2379",
+        "10.9.0.3, 2379, 10.9.0.3:2379",
+        "localhost, 12379, 10.9.0.3:2379",
+        "localhost, 2379, unresolved",
+        "10.5.0.7, 2379, unresolved"
+    })
+    void anAnnouncedAddressLeadsIntoTheCopyOrNowhere(String host, int port, String expected) throws IOException {
+        Layout layout = Projects.layout(
+                directory,
+                "services: {a: {image: etcd, container_name: fixed}, b: {image: etcd, ports: ['12379:2379']}}");
+
+        InetSocketAddress address =
+                new Subnet(layout, "10.9.0.0/24", "").resolve(layout, InetSocketAddress.createUnresolved(host, port));
+
+        assertEquals(expected, address.isUnresolved() ? "unresolved" : address.getHostString() + ":" + address.getPort());
+    }
+}

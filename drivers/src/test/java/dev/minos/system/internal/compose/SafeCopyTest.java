@@ -1,0 +1,178 @@
+package dev.minos.system.internal.compose;
+
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import java.util.stream.Stream;
+import java.util.List;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.minos.system.internal.spi.SystemFileException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SafeCopyTest {
+    @TempDir
+    Path users;
+
+    @TempDir
+    Path own;
+
+    private SafeCopy copy(String yaml) throws IOException {
+        Layout layout = Projects.layout(users, yaml);
+        return new SafeCopy(layout, "minos-1", own, new Subnet(layout, "10.9.0.0/24", ""));
+    }
+
+    private static JsonNode json(SafeCopy copy) throws IOException {
+        return Engine.JSON.readTree(copy.write().toFile());
+    }
+
+    private static Path source(JsonNode project, int mount) {
+        return Path.of(project.at("/services/a/volumes/" + mount + "/source").asText());
+    }
+
+    private void write(String name, String text) throws IOException {
+        Files.createDirectories(users.resolve(name).getParent());
+        Files.writeString(users.resolve(name), text);
+    }
+
+    @Test
+    void sharesNoNamePortNetworkOrTagWithTheUsersProject() throws IOException {
+        JsonNode project = json(copy("""
+                services:
+                  a: {image: etcd, container_name: mine, ports: ['2379:2379'], restart: always, pull_policy: build,
+                      labels: {traefik.enable: 'true'}, networks: [outer], build: {context: ., tags: [mine]}}
+                networks: {outer: {external: true}}
+                """));
+
+        assertEquals(List.of(), Service.names(project.at("/services/a")).stream().filter(List.of("ports", "restart", "labels", "networks", "pull_policy")::contains).toList());
+        assertFalse(project.at("/services/a/build").has("tags"));
+        assertEquals("minos-1-a", project.at("/services/a/container_name").asText());
+        assertEquals("{\"default\":{\"name\":\"minos-1\",\"external\":true}}", project.path("networks").toString());
+    }
+
+    @Test
+    void replacesEveryVolumeThatCouldBeWritten() throws IOException {
+        JsonNode volumes = json(copy("""
+                services:
+                  a: {image: etcd, volumes: ['named:/a', 'outer:/b', 'bound:/c', 'read:/d:ro', 'mixed:/e:ro']}
+                  init: {image: etcd, volumes: ['mixed:/e']}
+                volumes:
+                  named: {name: production}
+                  outer: {external: true}
+                  bound: {driver_opts: {type: none, o: bind, device: /srv/data}}
+                  read: {external: true, name: certificates}
+                  mixed: {external: true}
+                """)).path("volumes");
+
+        for (String key : new String[] {"named", "outer", "bound", "mixed"}) {
+            assertEquals("{\"name\":\"minos-1_" + key + "\"}", volumes.path(key).toString());
+        }
+        assertEquals("{\"external\":true,\"name\":\"certificates\"}", volumes.path("read").toString());
+    }
+
+    @Test
+    void mountsNoHostPathWritable() throws IOException {
+        write("data/precious", "mine");
+        write("conf/store.conf", "setting");
+        write("certs/ca.pem", "pem");
+        SafeCopy copy = copy("""
+                services:
+                  a: {image: etcd, volumes: ['./data:/data', './conf:/etc/store', './certs:/certs:ro', './absent:/x:ro']}
+                """);
+        JsonNode project = json(copy);
+
+        assertTrue(source(project, 0).startsWith(own));
+assertArrayEquals(new String[0], source(project, 0).toFile().list());
+        assertTrue(source(project, 1).resolve("store.conf").startsWith(own));
+assertEquals("setting", Files.readString(source(project, 1).resolve("store.conf")));
+        assertEquals(users.resolve("certs"), source(project, 2));
+        assertTrue(source(project, 3).startsWith(own));
+        assertFalse(Files.exists(users.resolve("absent")));
+        assertTrue(copy.notes().containsAll(List.of(
+                        users.resolve("data") + " is replaced by an empty directory",
+                        users.resolve("conf") + " is replaced by a copy")));
+    }
+
+    @Test
+    void aWipeEmptiesOnlyTheStandInAndFollowsNoLink() throws IOException {
+        write("data/precious", "mine");
+        SafeCopy copy = copy("services: {a: {image: etcd, volumes: ['./data:/data']}}");
+        Path standIn = source(json(copy), 0);
+        Files.writeString(standIn.resolve("written"), "by the node");
+        Files.createSymbolicLink(standIn.resolve("link"), users.resolve("data"));
+
+        copy.hostFiles().reset(users.resolve("data"));
+
+        assertArrayEquals(new String[0], standIn.toFile().list());
+        assertEquals("mine", Files.readString(users.resolve("data/precious")));
+    }
+
+    @Test
+    void refusesAMountThroughALinkInACopy() throws IOException {
+        write("elsewhere/precious", "mine");
+        write("conf/store.conf", "setting");
+        Files.createSymbolicLink(users.resolve("conf/link"), users.resolve("elsewhere"));
+
+        assertTrue(assertThrows(SystemFileException.class, () -> copy("services: {a: {image: etcd, volumes: ['./conf:/etc/a', './conf/link:/b']}}")).getMessage().contains("link 'link'"));
+    }
+
+    @Test
+    void movesFixedAddressesInCopiesOnly() throws IOException {
+        write("store.conf", "peer 10.5.0.7, not 10.5.0.70");
+        write("a.env", "PEER=10.5.0.7");
+        JsonNode project = json(copy("""
+                services:
+                  a: {image: etcd, command: ['--peer=10.5.0.7:1', '$HOME'], env_file: a.env,
+                      volumes: ['./store.conf:/store.conf:ro'], networks: {n: {ipv4_address: 10.5.0.7}}}
+                networks: {n: {ipam: {config: [{subnet: 10.5.0.0/24}]}}}
+                """));
+
+        assertEquals(List.of("--peer=10.9.0.2:1", "$$HOME"), Service.texts(project.at("/services/a/command")));
+        assertEquals("peer 10.9.0.2, not 10.5.0.70", Files.readString(source(project, 0)));
+        assertEquals("PEER=10.9.0.2", Files.readString(Path.of(project.at("/services/a/env_file/0").asText())));
+        assertEquals("peer 10.5.0.7, not 10.5.0.70", Files.readString(users.resolve("store.conf")));
+        assertEquals("PEER=10.5.0.7", Files.readString(users.resolve("a.env")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "network_mode: host | network_mode: host",
+                "network_mode: container:mine | outside the project",
+                "volumes_from: [container:mine] | outside the project",
+                "devices: [/dev/example] | devices",
+                "volumes: [./engine.sock:/engine.sock:ro] | engine.sock",
+                "command: --peer=host.docker.internal:2380 | your own project"
+            })
+    void refusesWhatReachesBeyondTheCopy(String setting, String reason) {
+        String message = assertThrows(SystemFileException.class, () -> copy("services:\n  a:\n    image: etcd\n    " + setting)).getMessage();
+assertTrue(Stream.of("compose.yaml:2: The service 'a'", reason).allMatch(message::contains), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "command: [etcd, --state, new] | /command | [\"etcd\",\"--state\",\"existing\"]",
+                "command: etcd --state=new --x | /command | \"etcd --state=existing --x\"",
+                "command: [sh, -c, etcd --x] | /command | [\"sh\",\"-c\",\"etcd --x --state=existing\"]",
+                "environment: [ETCD_STATE=new] | /environment | {\"ETCD_STATE\":\"existing\"}"
+            })
+    void setsAnArgumentWhereTheServiceHasIt(String setting, String pointer, String expected) throws IOException {
+        Layout layout = Projects.layout(users, "services:\n  a:\n    image: etcd\n    " + setting);
+        SafeCopy copy = new SafeCopy(layout, "minos-1", own, new Subnet(layout, "10.9.0.0/24", ""));
+
+        copy.setArgument(layout.instance("n1"), "--state=existing");
+
+        assertEquals(expected, json(copy).at("/services/a" + pointer).toString());
+    }
+}
