@@ -1,14 +1,10 @@
 package dev.minos.system.internal.compose;
 
-
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.minos.system.internal.spi.SystemFileException;
-import java.util.stream.Stream;
-import java.util.List;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -32,7 +28,9 @@ class LayoutTest {
                   debug: {image: example/etcd, profiles: [never-active], network_mode: host}
                 """);
 
-        assertEquals("n1 is kv2:2379, n2 is kv10:4001; beside them service.kv-init, service.web-1, service.web-2, service.web-3", layout.toString());
+        assertEquals(
+                "n1 is kv2:2379, n2 is kv10:4001; beside them service.kv-init, service.web-1, service.web-2, service.web-3",
+                layout.toString());
         assertEquals("two", layout.instance("n1").service().id());
         assertEquals("kv10", layout.instance("n2").service().id());
     }
@@ -41,9 +39,15 @@ class LayoutTest {
     void asksWhereTheNodesAreNotPlain() throws IOException {
         String yaml = "services: {left: {image: one}, right: {image: other}}";
 
-        assertTrue(assertThrows(SystemFileException.class, () -> Projects.layout(directory, yaml)).getMessage().contains("--compose-nodes"));
-        assertTrue(assertThrows(SystemFileException.class, () -> Projects.layout(directory, yaml, "rigt")).getMessage().contains("'right'"));
-        assertEquals("n1 is right:7000; beside them service.left", Projects.layout(directory, yaml, "right:7000").toString());
+        assertTrue(assertThrows(SystemFileException.class, () -> Projects.layout(directory, yaml))
+                .getMessage()
+                .contains("--compose-nodes"));
+        assertTrue(assertThrows(SystemFileException.class, () -> Projects.layout(directory, yaml, "rigt"))
+                .getMessage()
+                .contains("'right'"));
+        assertEquals(
+                "n1 is right:7000; beside them service.left",
+                Projects.layout(directory, yaml, "right:7000").toString());
     }
 
     @ParameterizedTest
@@ -64,6 +68,7 @@ class LayoutTest {
         InetSocketAddress address =
                 new Subnet(layout, "10.9.0.0/24", "").resolve(layout, InetSocketAddress.createUnresolved(host, port));
 
-        assertEquals(expected, address.isUnresolved() ? "unresolved" : address.getHostString() + ":" + address.getPort());
+        assertEquals(
+                expected, address.isUnresolved() ? "unresolved" : address.getHostString() + ":" + address.getPort());
     }
 }

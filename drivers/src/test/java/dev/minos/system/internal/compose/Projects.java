@@ -16,7 +16,8 @@ final class Projects {
     /** Of a store named etcd, with the file in this directory. */
     static Layout layout(Path directory, String yaml, String... nodes) throws IOException {
         Path file = Files.writeString(directory.resolve("compose.yaml"), yaml);
-        ObjectNode root = Engine.JSON.valueToTree(new Load(LoadSettings.builder().build()).loadFromString(yaml));
+        ObjectNode root =
+                Engine.JSON.valueToTree(new Load(LoadSettings.builder().build()).loadFromString(yaml));
         return new Layout(new ComposeFile(file, root), new Layout.Store("etcd", Map.of("http", 2379), List.of(nodes)));
     }
 }

@@ -1,18 +1,18 @@
 package dev.minos.system.internal.compose;
 
-
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.util.stream.Stream;
-import java.util.List;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,10 +52,16 @@ class SafeCopyTest {
                 networks: {outer: {external: true}}
                 """));
 
-        assertEquals(List.of(), Service.names(project.at("/services/a")).stream().filter(List.of("ports", "restart", "labels", "networks", "pull_policy")::contains).toList());
+        assertEquals(
+                List.of(),
+                Service.names(project.at("/services/a")).stream()
+                        .filter(List.of("ports", "restart", "labels", "networks", "pull_policy")::contains)
+                        .toList());
         assertFalse(project.at("/services/a/build").has("tags"));
         assertEquals("minos-1-a", project.at("/services/a/container_name").asText());
-        assertEquals("{\"default\":{\"name\":\"minos-1\",\"external\":true}}", project.path("networks").toString());
+        assertEquals(
+                "{\"default\":{\"name\":\"minos-1\",\"external\":true}}",
+                project.path("networks").toString());
     }
 
     @Test
@@ -75,7 +81,9 @@ class SafeCopyTest {
         for (String key : new String[] {"named", "outer", "bound", "mixed"}) {
             assertEquals("{\"name\":\"minos-1_" + key + "\"}", volumes.path(key).toString());
         }
-        assertEquals("{\"external\":true,\"name\":\"certificates\"}", volumes.path("read").toString());
+        assertEquals(
+                "{\"external\":true,\"name\":\"certificates\"}",
+                volumes.path("read").toString());
     }
 
     @Test
@@ -90,13 +98,14 @@ class SafeCopyTest {
         JsonNode project = json(copy);
 
         assertTrue(source(project, 0).startsWith(own));
-assertArrayEquals(new String[0], source(project, 0).toFile().list());
+        assertArrayEquals(new String[0], source(project, 0).toFile().list());
         assertTrue(source(project, 1).resolve("store.conf").startsWith(own));
-assertEquals("setting", Files.readString(source(project, 1).resolve("store.conf")));
+        assertEquals("setting", Files.readString(source(project, 1).resolve("store.conf")));
         assertEquals(users.resolve("certs"), source(project, 2));
         assertTrue(source(project, 3).startsWith(own));
         assertFalse(Files.exists(users.resolve("absent")));
-        assertTrue(copy.notes().containsAll(List.of(
+        assertTrue(copy.notes()
+                .containsAll(List.of(
                         users.resolve("data") + " is replaced by an empty directory",
                         users.resolve("conf") + " is replaced by a copy")));
     }
@@ -121,7 +130,11 @@ assertEquals("setting", Files.readString(source(project, 1).resolve("store.conf"
         write("conf/store.conf", "setting");
         Files.createSymbolicLink(users.resolve("conf/link"), users.resolve("elsewhere"));
 
-        assertTrue(assertThrows(SystemFileException.class, () -> copy("services: {a: {image: etcd, volumes: ['./conf:/etc/a', './conf/link:/b']}}")).getMessage().contains("link 'link'"));
+        assertTrue(assertThrows(
+                        SystemFileException.class,
+                        () -> copy("services: {a: {image: etcd, volumes: ['./conf:/etc/a', './conf/link:/b']}}"))
+                .getMessage()
+                .contains("link 'link'"));
     }
 
     @Test
@@ -137,7 +150,9 @@ assertEquals("setting", Files.readString(source(project, 1).resolve("store.conf"
 
         assertEquals(List.of("--peer=10.9.0.2:1", "$$HOME"), Service.texts(project.at("/services/a/command")));
         assertEquals("peer 10.9.0.2, not 10.5.0.70", Files.readString(source(project, 0)));
-        assertEquals("PEER=10.9.0.2", Files.readString(Path.of(project.at("/services/a/env_file/0").asText())));
+        assertEquals(
+                "PEER=10.9.0.2",
+                Files.readString(Path.of(project.at("/services/a/env_file/0").asText())));
         assertEquals("peer 10.5.0.7, not 10.5.0.70", Files.readString(users.resolve("store.conf")));
         assertEquals("PEER=10.5.0.7", Files.readString(users.resolve("a.env")));
     }
@@ -154,8 +169,10 @@ assertEquals("setting", Files.readString(source(project, 1).resolve("store.conf"
                 "command: --peer=host.docker.internal:2380 | your own project"
             })
     void refusesWhatReachesBeyondTheCopy(String setting, String reason) {
-        String message = assertThrows(SystemFileException.class, () -> copy("services:\n  a:\n    image: etcd\n    " + setting)).getMessage();
-assertTrue(Stream.of("compose.yaml:2: The service 'a'", reason).allMatch(message::contains), message);
+        String message = assertThrows(
+                        SystemFileException.class, () -> copy("services:\n  a:\n    image: etcd\n    " + setting))
+                .getMessage();
+        assertTrue(Stream.of("compose.yaml:2: The service 'a'", reason).allMatch(message::contains), message);
     }
 
     @ParameterizedTest

@@ -1,12 +1,8 @@
 package dev.minos.cli.internal.init;
 
-
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import dev.minos.system.internal.spi.SystemFileException;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.minos.system.described.ComposedSystem;
 import dev.minos.system.described.ShippedSystems;
 import dev.minos.system.described.SystemDescription;
@@ -39,6 +35,8 @@ class ComposeDraftTest {
         assertEquals(shipped.readModes(), draft.readModes());
         assertEquals(shipped.capabilities(), draft.capabilities());
         assertEquals(List.of("db:1"), ComposedSystem.store(draft, List.of()).nodes());
-        assertEquals(ComposedSystem.store(shipped, List.of()).ports(), ComposedSystem.store(draft, List.of()).ports());
+        assertEquals(
+                ComposedSystem.store(shipped, List.of()).ports(),
+                ComposedSystem.store(draft, List.of()).ports());
     }
 }
