@@ -67,6 +67,9 @@ final class ArchitectureTest {
             "scenario.internal.result",
             // Reproducing and shrinking, for the commands.
             "scenario.internal.shrink",
+            // The files and the page of 'minos search'.
+            "scenario.internal.search",
+            "report.internal.search.SearchPage",
             // "Did you mean"
             "yaml.internal.Suggestion",
             // Fitting a scenario to a system.

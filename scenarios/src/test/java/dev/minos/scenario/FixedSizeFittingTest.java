@@ -86,8 +86,8 @@ final class FixedSizeFittingTest {
                 // Nothing is left of it.
             }
         }
-        assertTrue(verbs.containsAll(Set.of("kill", "pause", "restart")), verbs::toString);
-        verbs.removeAll(Set.of("kill", "pause", "restart", "strobe", "clock"));
+        assertTrue(verbs.containsAll(Set.of("kill", "pause", "stop")), verbs::toString);
+        verbs.removeAll(Set.of("kill", "pause", "stop", "strobe", "clock"));
         verbs.removeAll(Set.of("unsync-drop", "torn-write", "slow-fsync", "disk-full", "disk-error"));
         assertEquals(Set.of(), verbs);
     }

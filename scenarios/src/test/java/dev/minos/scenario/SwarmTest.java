@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.fault.Plan;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -27,20 +28,17 @@ final class SwarmTest {
         for (Scenario scenario : Swarm.suite(3, Duration.ofHours(3)).scenarios()) {
             assertEquals(scenario, ScenarioFile.parse("swarm.yaml", ScenarioYaml.text(scenario)));
             assertFalse(scenario.plan().steps().isEmpty(), scenario::toString);
-            boolean inside = scenario.plan().lines().stream().anyMatch(line -> line.contains("append"));
+            boolean inside = scenario.plan().lines().stream().anyMatch(line -> line.contains(" appends "));
             assertTrue(!inside || "true".equals(scenario.nodeOptions().get("failpoints")), scenario::toString);
-            scenario.plan().steps().forEach(step -> faults.add(step.fault().line()));
+            for (Plan.Step step : scenario.plan().steps()) {
+                faults.add(step.fault().line());
+                faults.add(step.fault().line().split(" ", 2)[0]);
+            }
             work.add(scenario.workload().kind().word());
         }
         assertTrue(
-                faults.containsAll(Set.of(
-                        "kill leader",
-                        "kill all",
-                        "partition ring",
-                        "lose all 5%",
-                        "delay votes all 100ms",
-                        "remove leader",
-                        "clock all drift +30%")),
+                faults.containsAll(
+                        Set.of("kill leader", "kill all", "partition ring", "lose", "delay", "remove", "clock")),
                 faults::toString);
         assertTrue(work.containsAll(Set.of("registers", "counter", "set", "lock", "watch", "pages")), work::toString);
     }

@@ -36,6 +36,7 @@ public final class WarmCluster implements AutoCloseable {
     /** The faults whose needs, such as FUSE disks, the cluster was given at its start. */
     private List<Fault> equipment = List.of();
 
+    private List<Fault> expected = List.of();
     private List<Scenario> earlier = List.of();
     private int started;
     private volatile boolean interrupted;
@@ -85,6 +86,11 @@ public final class WarmCluster implements AutoCloseable {
         }
     }
 
+    /** The next cluster that starts can take these faults too, so that it need not be replaced for them. */
+    public void prepareFor(List<Fault> faults) {
+        expected = List.copyOf(faults);
+    }
+
     private interface Closing extends AutoCloseable {
         @Override
         void close() throws IOException;
@@ -99,7 +105,7 @@ public final class WarmCluster implements AutoCloseable {
     private SharedCluster clusterFor(Scenario episode) throws IOException {
         SharedCluster shared = cluster;
         SystemUnderTest system = shared == null ? null : shared.system();
-        List<Fault> kept = List.of();
+        List<Fault> kept = expected;
         if (shared != null && system != null && isUsable(shared, system, episode)) {
             List<Fault> unsupported = ReusePolicy.unsupported(system, equipment, episode);
             if (unsupported.isEmpty()) {

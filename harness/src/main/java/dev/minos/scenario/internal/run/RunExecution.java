@@ -303,10 +303,11 @@ public final class RunExecution {
         return new End(troubles, rereads.violations(), late, new LostWrites(lost.keys(), modes), endNanos, allStopped);
     }
 
-    /** Minos' own nodes keep the exact workloads with which the planted bugs are found. */
+    /** On Minos' own nodes, written scenarios keep the exact workloads with which the planted bugs are found. */
     private int writeOnceInterval() {
-        boolean canShowLoss =
-                scenario.breaks() && tally == null && !system.name().equals("minos");
+        boolean canShowLoss = scenario.breaks()
+                && tally == null
+                && (run.setup().drawn() || !system.name().equals("minos"));
         return canShowLoss ? WriteOnceKeys.USUAL_INTERVAL : WriteOnceKeys.NEVER;
     }
 

@@ -2,13 +2,17 @@ package dev.minos.cli.internal.command;
 
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.search.SearchDirectory;
 import dev.minos.report.ComparisonPage;
 import dev.minos.report.ReportPage;
+import dev.minos.report.internal.search.SearchPage;
+import dev.minos.scenario.internal.search.SearchRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -18,7 +22,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "report",
         mixinStandardHelpOptions = true,
-        description = "Regenerate the report of a run from its files, or compare two runs.")
+        description = "Regenerate the report of a run from its files, compare two runs, or merge searches.")
 final class ReportCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -31,20 +35,43 @@ final class ReportCommand implements Callable<Integer> {
     private Path run = Path.of("runs", "latest");
 
     @Parameters(
-            index = "1",
-            arity = "0..1",
+            index = "1..*",
+            arity = "0..*",
             paramLabel = "AFTER",
-            description = "A second run, to compare with the first.")
-    private @Nullable Path after;
+            description = "A second run, to compare with the first; or more directories of searches.")
+    private List<Path> more = new ArrayList<>();
 
     @Override
     public Integer call() throws IOException {
+        if (!SearchDirectory.searchesIn(run).isEmpty()) {
+            return merge();
+        }
+        if (more.size() > 1) {
+            throw new UsageException("Only two runs can be compared, and " + run + " is not a search.");
+        }
+        Path after = more.isEmpty() ? null : more.get(0);
         check(run);
         if (after != null) {
             check(after);
         }
         Path page = after == null ? ReportPage.recheckAndWrite(run) : ComparisonPage.write(run, after);
         spec.commandLine().getOut().println(page);
+        return ExitCode.AS_EXPECTED;
+    }
+
+    private int merge() throws IOException {
+        List<Path> searches = new ArrayList<>(SearchDirectory.searchesIn(run));
+        for (Path directory : more) {
+            List<Path> found = SearchDirectory.searchesIn(directory);
+            if (found.isEmpty()) {
+                throw new UsageException("There is no search in " + directory + ".");
+            }
+            searches.addAll(found);
+        }
+        SearchRecord all = SearchDirectory.read(searches);
+        Path page = searches.size() == 1 ? searches.get(0).resolve("report.html") : run.resolve("merged.html");
+        spec.commandLine().getErr().println(all.sentence());
+        spec.commandLine().getOut().println(SearchPage.write(all, page));
         return ExitCode.AS_EXPECTED;
     }
 

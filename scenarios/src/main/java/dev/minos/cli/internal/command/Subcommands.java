@@ -9,6 +9,7 @@ import dev.minos.cli.internal.run.ProbeCommand;
 import dev.minos.cli.internal.run.ReplayCommand;
 import dev.minos.cli.internal.run.RunCommand;
 import dev.minos.cli.internal.run.ShrinkCommand;
+import dev.minos.cli.internal.search.SearchCommand;
 import dev.minos.cli.kv.KvCommand;
 import dev.minos.kv.NodeMain;
 import java.util.List;
@@ -30,6 +31,7 @@ public final class Subcommands {
     /** In the order of the help. */
     private static final List<String> NAMES = List.of(
             "run",
+            "search",
             "probe",
             "maelstrom",
             "check",
@@ -74,6 +76,7 @@ public final class Subcommands {
     private static Class<?> type(String name) {
         return switch (name) {
             case "run" -> RunCommand.class;
+            case "search" -> SearchCommand.class;
             case "probe" -> ProbeCommand.class;
             case "maelstrom" -> MaelstromCommand.class;
             case "check" -> CheckCommand.class;

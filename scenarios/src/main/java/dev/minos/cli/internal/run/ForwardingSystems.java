@@ -11,10 +11,10 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A source of clusters that passes every call on to another one; a subclass overrides what it changes. */
-abstract class ForwardingSystems implements ScenarioRun.Systems {
+public abstract class ForwardingSystems implements ScenarioRun.Systems {
     private final ScenarioRun.Systems systems;
 
-    ForwardingSystems(ScenarioRun.Systems systems) {
+    protected ForwardingSystems(ScenarioRun.Systems systems) {
         this.systems = systems;
     }
 

@@ -91,7 +91,7 @@ public final class MaelstromCommand implements Callable<Integer> {
         if (testCount < 1) {
             throw new UsageException("--test-count is " + testCount + ", expected at least 1.");
         }
-        SystemChoice system = new MaelstromChoice(program(arguments), new Trace(topics(), err::println));
+        SystemChoice system = new MaelstromChoice(program(bin, arguments, flags), new Trace(topics(), err::println));
         long first = seed == null ? ThreadLocalRandom.current().nextLong(1, 1_000_000_000) : seed;
         Running.Style style = new Running.Style(json, -1, Links.AS_NEEDED, false);
         int code = ExitCode.AS_EXPECTED;
@@ -113,11 +113,21 @@ public final class MaelstromCommand implements Callable<Integer> {
             throw new UsageException("Of Maelstrom's commands only 'test' is supported."
                     + (first.equals("serve") ? " Use 'minos serve' to browse runs." : ""));
         }
+        if (first.equals("search")) {
+            throw new UsageException("Use 'minos search --bin PROGRAM', which takes Maelstrom's options.");
+        }
         return first.equals("test") ? words.subList(1, words.size()) : words;
     }
 
+    /** The program as a system under test, with nothing traced. */
+    public static SystemChoice system(@Nullable Path bin, List<String> arguments, MaelstromFlags flags)
+            throws IOException {
+        return new MaelstromChoice(program(bin, arguments, flags), Trace.NONE);
+    }
+
     /** Links are resolved as in Maelstrom, so that a script finds the files beside it. */
-    private NodeProgram program(List<String> arguments) throws IOException {
+    private static NodeProgram program(@Nullable Path bin, List<String> arguments, MaelstromFlags flags)
+            throws IOException {
         if (bin == null) {
             throw new UsageException("Name the node program with --bin PROGRAM.");
         }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of Maelstrom that shape a test, with its defaults. */
-final class MaelstromFlags {
+public final class MaelstromFlags {
     private static final int MAX_NODES = 25;
     private static final int MAX_CLIENTS = 2000;
     private static final int MAX_COUNT = 1_000_000;
@@ -121,7 +121,7 @@ final class MaelstromFlags {
     private String topology = "";
 
     /** @param told hears what is left out */
-    MaelstromOptions options(Consumer<String> told) {
+    public MaelstromOptions options(Consumer<String> told) {
         Task task = task();
         int nodes = nodes();
         within("--node-count", nodes, 1, MAX_NODES);

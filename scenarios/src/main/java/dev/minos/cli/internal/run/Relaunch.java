@@ -12,7 +12,7 @@ import java.util.Set;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Whether a command must be run again, as a program inside namespaces of its own. Belongs to one thread. */
-final class Relaunch {
+public final class Relaunch {
     /** Exit codes above it are those of processes that a signal has ended. */
     private static final int KILLED = 128;
 
@@ -20,7 +20,7 @@ final class Relaunch {
     private boolean demanded;
     private boolean wished;
 
-    Relaunch(CommandSpec spec) {
+    public Relaunch(CommandSpec spec) {
         this.spec = spec;
     }
 
@@ -35,16 +35,16 @@ final class Relaunch {
     }
 
     /** Whether it makes no sense elsewhere. */
-    void demandIf(boolean condition) {
+    public void demandIf(boolean condition) {
         demanded |= condition;
     }
 
     /** What needs namespaces is skipped, with the reason, where there can be none. */
-    void wishFor(Set<Need> needs) {
+    public void wishFor(Set<Need> needs) {
         wished |= Means.wantsNamespaces(needs);
     }
 
-    boolean isDue() {
+    public boolean isDue() {
         return !NamespaceTestbed.inside() && (demanded || (wished && NamespaceTestbed.obstacle() == null));
     }
 
@@ -53,7 +53,7 @@ final class Relaunch {
      *
      * @param more what it is told beside the words of this one
      */
-    int call(String... more) throws IOException {
+    public int call(String... more) throws IOException {
         String obstacle = NamespaceTestbed.obstacle();
         if (obstacle != null) {
             throw new IOException("This machine cannot create network namespaces: " + obstacle + ".");

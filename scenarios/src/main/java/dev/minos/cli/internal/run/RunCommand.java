@@ -8,7 +8,10 @@ import dev.minos.scenario.Fitting;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Suite;
 import dev.minos.scenario.Swarm;
+import dev.minos.scenario.internal.generate.Nightly;
+import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.system.Build;
+import dev.minos.system.Capability;
 import dev.minos.yaml.FileMistakeException;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
@@ -276,7 +279,14 @@ public final class RunCommand implements Callable<Integer> {
             if (wanted.size() > 1) {
                 throw new UsageException("'" + Swarm.SUITE + "' is generated as a whole; run it by itself.");
             }
-            return Swarm.suite(drawn, time == null ? Swarm.USUAL_TIME : time());
+            Fitting fitting = system.fitting();
+            Repertoire repertoire = Repertoire.complete()
+                    .forCluster(
+                            fitting.nodes() == 0 && nodes != null
+                                    ? Math.max(1, Math.min(nodes, MOST_NODES))
+                                    : fitting.nodes(),
+                            fitting.capabilities().contains(Capability.LEADER));
+            return Nightly.suite(repertoire, drawn, time == null ? Swarm.USUAL_TIME : time());
         }
         if (wanted.size() == 1) {
             Suite known = Catalogue.suite(wanted.get(0)).orElse(null);

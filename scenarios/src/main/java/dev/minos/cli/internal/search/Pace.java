@@ -1,0 +1,73 @@
+package dev.minos.cli.internal.search;
+
+import dev.minos.scenario.Cause;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Window;
+import dev.minos.scenario.internal.generate.Generator;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Set;
+
+/** Learns how fast the store is, so that episodes are as short as they can be. Belongs to one thread. */
+final class Pace {
+    private static final Set<String> REMOVING = Set.of("isolate", "kill", "pause", "stop", "partition");
+    private static final int SAMPLES = 7;
+    /** A shorter stall is no failover: the fault hit a node that did not matter. */
+    private static final long LEAST_FAILOVER = 400;
+
+    private static final long MOST_FAILOVER = 20_000;
+    private static final long LEAST_MARGIN = 250;
+    private static final long MOST_MARGIN = 3_000;
+
+    private final Deque<Long> stalls = new ArrayDeque<>();
+    private long margin = LEAST_MARGIN;
+
+    /** @param known the failover time that an earlier search measured, in milliseconds; 0 if none did */
+    Pace(long known) {
+        if (known > 0) {
+            stalls.add(Math.max(LEAST_FAILOVER, Math.min(known, MOST_FAILOVER)));
+        }
+    }
+
+    /** The median of the latest stalls of writes that began with the loss of a node and ended while it was away. */
+    Duration failover() {
+        return stalls.isEmpty()
+                ? Generator.USUAL_FAILOVER
+                : Duration.ofMillis(stalls.stream().sorted().toList().get((stalls.size() - 1) / 2));
+    }
+
+    boolean hasMeasured() {
+        return !stalls.isEmpty();
+    }
+
+    /** The traffic before and after an episode's faults. */
+    Duration margin() {
+        return Duration.ofMillis(margin);
+    }
+
+    void learn(RunResult result) {
+        boolean hadTooLittle =
+                result.cause() == Cause.INCONCLUSIVE && !result.sentence().contains("fault");
+        margin = hadTooLittle ? Math.min(MOST_MARGIN, margin * 2) : Math.max(LEAST_MARGIN, margin * 4 / 5);
+        // A patient client would measure its own timeout, and a second fault the two together.
+        if (result.windows().isEmpty() || result.scenario().workload().timeout().compareTo(failover()) > 0) {
+            return;
+        }
+        Window first = result.windows().get(0);
+        long end = result.windows().size() == 1
+                ? first.toNanos()
+                : Math.min(first.toNanos(), result.windows().get(1).fromNanos());
+        long stall = first.recovery().stallNanos() / 1_000_000;
+        boolean isFailover = REMOVING.contains(first.fault().split(" ", 2)[0])
+                && first.left() != Window.Left.NO_MAJORITY
+                && stall >= LEAST_FAILOVER
+                && first.recovery().stallNanos() < end - first.fromNanos();
+        if (isFailover) {
+            stalls.addLast(Math.min(stall, MOST_FAILOVER));
+            if (stalls.size() > SAMPLES) {
+                stalls.removeFirst();
+            }
+        }
+    }
+}

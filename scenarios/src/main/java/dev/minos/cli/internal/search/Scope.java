@@ -1,0 +1,197 @@
+package dev.minos.cli.internal.search;
+
+import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.run.SystemChoice;
+import dev.minos.fault.Fault;
+import dev.minos.fault.Plan;
+import dev.minos.fault.Trigger;
+import dev.minos.scenario.Fitting;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.fit.FaultSupport;
+import dev.minos.scenario.internal.generate.Choices;
+import dev.minos.scenario.internal.generate.FaultFamily;
+import dev.minos.scenario.internal.generate.FaultTemplate;
+import dev.minos.scenario.internal.generate.Generator;
+import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.generate.WorkloadSource;
+import dev.minos.scenario.internal.search.Entry;
+import dev.minos.system.Capability;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** What a search can try on one system and machine, and why it cannot try the rest. Belongs to one thread. */
+public final class Scope {
+    private final SystemChoice system;
+    /** What is left out, by the reason. */
+    private final Map<String, Set<String>> omitted = new LinkedHashMap<>();
+
+    private Repertoire repertoire;
+
+    /**
+     * What the user asks for.
+     *
+     * @param excluded the families of faults that are not to be injected, each with the reason
+     * @param nodes null for any size that the system allows
+     */
+    public record Wish(
+            Map<String, WorkloadSource> workloads,
+            Map<FaultFamily, String> excluded,
+            @Nullable Integer nodes) {}
+
+    /** @throws UsageException if the system supports none of the workloads */
+    public Scope(SystemChoice system, ScenarioRun.Systems systems, Wish wish) {
+        this.system = system;
+        Fitting fitting = system.fitting();
+        List<Integer> sizes = sizes(fitting, wish.nodes());
+        int largest = Collections.max(sizes);
+        Map<String, WorkloadSource> workloads = new LinkedHashMap<>();
+        String lastReason = "";
+        for (Map.Entry<String, WorkloadSource> workload : wish.workloads().entrySet()) {
+            String obstacle = obstacle(sample(workload.getValue(), sizes.get(0)));
+            if (obstacle == null) {
+                workloads.put(workload.getKey(), workload.getValue());
+            } else {
+                omit("workload " + workload.getKey(), obstacle);
+                lastReason = obstacle;
+            }
+        }
+        if (workloads.isEmpty()) {
+            throw new UsageException("Nothing to search: " + lastReason + ".");
+        }
+        Scenario clients = sample(workloads.values().iterator().next(), largest);
+        List<FaultTemplate> faults = new ArrayList<>();
+        for (FaultTemplate template : FaultFamily.allTemplates()) {
+            String obstacle = wish.excluded().get(FaultFamily.of(template));
+            if (obstacle == null) {
+                obstacle = template.leastNodes() > largest
+                        ? "needs more nodes"
+                        : obstacle(sample(template, largest), clients, systems);
+            }
+            if (obstacle == null) {
+                faults.add(template);
+            } else {
+                omit(template.verb(), obstacle);
+            }
+        }
+        boolean isOwn = fitting.capabilities().contains(Capability.MINOS_NODE);
+        repertoire = new Repertoire(
+                workloads,
+                faults,
+                events(fitting),
+                sizes,
+                isOwn ? Repertoire.SETTINGS : fitting.options(),
+                fitting.capabilities().contains(Capability.LEADER),
+                system.carriesMessages() ? 0 : 1);
+    }
+
+    private List<Integer> sizes(Fitting fitting, @Nullable Integer wanted) {
+        int fixed = system instanceof SystemChoice.Described described && isExternal(system)
+                ? described.description().endpoints().size()
+                : fitting.nodes();
+        if (fixed > 0 && wanted != null && wanted != fixed) {
+            throw new UsageException("--nodes is " + wanted + ", but this system has " + fixed + ".");
+        }
+        if (fixed > 0 || wanted != null) {
+            return List.of(wanted == null ? fixed : wanted);
+        }
+        int most = system instanceof SystemChoice.OnHosts remote
+                ? remote.hosts().hosts().size()
+                : Integer.MAX_VALUE;
+        return Repertoire.SIZES.stream().filter(size -> size <= most).toList();
+    }
+
+    static boolean isExternal(SystemChoice system) {
+        return system instanceof SystemChoice.Described described
+                && described.description().isOnlyDriven();
+    }
+
+    private static Scenario sample(WorkloadSource source, int nodes) {
+        return source.draw(nodes, Generator.USUAL_FAILOVER.toMillis(), new Choices())
+                .following("this search", Plan.of());
+    }
+
+    private Fault sample(FaultTemplate template, int nodes) {
+        int first = system.carriesMessages() ? 0 : 1;
+        return template.sample("n" + first, "n" + (first + nodes - 1));
+    }
+
+    private @Nullable String obstacle(Scenario scenario) {
+        try {
+            system.fitted(scenario, line -> {});
+            return null;
+        } catch (Fitting.UnfitException e) {
+            return String.valueOf(e.getMessage()).replace(" of this search", "");
+        }
+    }
+
+    private @Nullable String obstacle(Fault fault, Scenario clients, ScenarioRun.Systems systems) {
+        String obstacle = FaultSupport.obstacle(fault, system.fitting().capabilities());
+        if (obstacle == null) {
+            Plan.Step step = new Plan.Step(Duration.ZERO, Duration.ofSeconds(1), fault);
+            obstacle = obstacle(clients.following(clients.name(), Plan.of(step)));
+        }
+        return obstacle == null ? systems.obstacle(fault.needs()) : obstacle.replace("'" + fault.line() + "' ", "");
+    }
+
+    private Set<Trigger.Event> events(Fitting fitting) {
+        Set<Trigger.Event> events = EnumSet.noneOf(Trigger.Event.class);
+        for (Trigger.Event event : Trigger.Event.values()) {
+            String argument = event == Trigger.Event.LOG ? "." : event == Trigger.Event.FILE ? "fsync" : "";
+            String obstacle =
+                    FaultSupport.obstacle(new Trigger(event, argument, Duration.ZERO, null), fitting.capabilities());
+            if (obstacle == null) {
+                events.add(event);
+            } else {
+                omit("event " + event.text(), obstacle.replaceFirst("^waits for .*?, and ", ""));
+            }
+        }
+        return events;
+    }
+
+    private void omit(String what, String reason) {
+        omitted.computeIfAbsent(reason, unused -> new LinkedHashSet<>()).add(what);
+    }
+
+    /** Some obstacles show only in a running cluster. */
+    void exclude(FaultTemplate template, String reason) {
+        omit(template.verb(), reason);
+        repertoire = repertoire.withFaults(repertoire.faults().stream()
+                .filter(other -> !other.equals(template))
+                .toList());
+    }
+
+    public Repertoire repertoire() {
+        return repertoire;
+    }
+
+    Entry.Scope entry() {
+        List<String> faults =
+                repertoire.faults().stream().map(FaultTemplate::verb).distinct().toList();
+        List<String> lines = new ArrayList<>();
+        omitted.forEach((reason, names) -> {
+            String missing =
+                    names.stream().filter(name -> !faults.contains(name)).collect(Collectors.joining(", "));
+            if (!missing.isEmpty()) {
+                lines.add(missing + ": " + reason);
+            }
+        });
+        // Log lines and file operations are instants, during which nothing else can happen.
+        List<String> events = Arrays.stream(Trigger.Event.values())
+                .filter(event -> repertoire.events().contains(event))
+                .filter(event -> event != Trigger.Event.LOG && event != Trigger.Event.FILE)
+                .map(Trigger.Event::text)
+                .toList();
+        return new Entry.Scope(List.copyOf(repertoire.workloads().keySet()), faults, events, lines);
+    }
+}

@@ -1,0 +1,343 @@
+package dev.minos.cli.internal.search;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.run.ComposeOptions;
+import dev.minos.cli.internal.run.Links;
+import dev.minos.cli.internal.run.MaelstromCommand;
+import dev.minos.cli.internal.run.PreflightSystems;
+import dev.minos.cli.internal.run.Relaunch;
+import dev.minos.cli.internal.run.RunCommand;
+import dev.minos.cli.internal.run.SystemChoice;
+import dev.minos.cli.internal.support.Interruption;
+import dev.minos.cli.internal.support.Terminal;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.generate.FaultFamily;
+import dev.minos.scenario.internal.generate.WorkloadSource;
+import dev.minos.scenario.internal.search.Entry;
+import dev.minos.scenario.internal.search.SearchRecord;
+import dev.minos.yaml.YamlMap;
+import dev.minos.yaml.internal.Suggestion;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Unmatched;
+
+/** {@code minos search}. */
+@Command(
+        name = "search",
+        mixinStandardHelpOptions = true,
+        description = "Search for bugs with short random episodes of faults, and reproduce what is found.",
+        footer = {
+            "",
+            "Exit codes: 0 nothing found; 1 something found; 2 too little was tested;",
+            "3 the testbed itself failed; 64 wrong usage; 65 unreadable input, or a system",
+            "file that does not match its store."
+        })
+public final class SearchCommand implements Callable<Integer> {
+    private static final Pattern SHARD = Pattern.compile("([1-9]\\d{0,5})/([1-9]\\d{0,5})");
+    private static final Duration LONGEST = Duration.ofDays(365);
+    private static final int MAX_NODES = 25;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Option(
+            names = "--system",
+            paramLabel = "minos|FILE.yaml|CLASS",
+            description = "System under test, as for 'minos run'. Default: minos.")
+    private String system = SystemChoice.MINOS;
+
+    @Mixin
+    private ComposeOptions compose = new ComposeOptions();
+
+    @Option(names = "--hosts", paramLabel = "FILE", description = "Start the nodes on these hosts, over SSH.")
+    private @Nullable Path hosts;
+
+    @Option(
+            names = "--bin",
+            paramLabel = "PROGRAM",
+            description = "Search a Maelstrom node program. The options of 'minos maelstrom' that shape its clients and"
+                    + " its network apply too, and its arguments follow --.")
+    private @Nullable Path bin;
+
+    @Option(
+            names = "--time",
+            paramLabel = "10m",
+            description = "Duration of the search; the last episode and the replays of a late finding may exceed it."
+                    + " Default: 10m.")
+    private String time = "10m";
+
+    @Option(
+            names = {"-w", "--workload"},
+            paramLabel = "NAME|FILE.yaml",
+            split = ",",
+            description =
+                    "Use only these workloads, or the clients of these scenario files. Default: all that the system"
+                            + " supports; with --bin, lin-kv.")
+    private List<String> workloads = new ArrayList<>();
+
+    @Option(
+            names = "--faults",
+            paramLabel = "FAMILY",
+            split = ",",
+            description =
+                    "Inject only these: partition, kill, pause, delay, loss, reorder, duplicate, power, disk, clock,"
+                            + " raft, membership, failpoint. Default: all that the system and the machine support.")
+    private List<String> faults = new ArrayList<>();
+
+    @Option(
+            names = "--without",
+            paramLabel = "FAMILY",
+            split = ",",
+            description = "Faults that the store does not promise to tolerate. Default: none.")
+    private List<String> without = new ArrayList<>();
+
+    @Option(
+            names = {"--nodes", "--node-count"},
+            paramLabel = "N",
+            description = "Number of nodes. Default: mostly 3, sometimes 5 or 1.")
+    private @Nullable Integer nodes;
+
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed. Printed at the start of the search.")
+    private @Nullable Long seed;
+
+    @Option(
+            names = "--shard",
+            paramLabel = "I/N",
+            description =
+                    "Be job I of N, from 1, each with episodes of its own; 'minos report' merges their directories."
+                            + " Default: 1/1.")
+    private String shard = "1/1";
+
+    @Option(names = "--stop-at-violation", description = "End the search with its first finding.")
+    private boolean stopAtViolation;
+
+    @Option(
+            names = "--replays",
+            paramLabel = "N",
+            description =
+                    "Replays on fresh clusters that confirm a finding; with 0 it is not shrunk either. Default: 3.")
+    private int replays = 3;
+
+    @Option(names = "--no-preflight", description = "Skip the check of the system file against the healthy cluster.")
+    private boolean noPreflight;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "The search is kept in DIR/search-SYSTEM, and continues an earlier one there. Default: runs.")
+    private Path out = Path.of("runs");
+
+    @Option(
+            names = "--json",
+            description =
+                    "Print one JSON document on standard output at the end; all other output goes to standard error.")
+    private boolean json;
+
+    @Unmatched
+    private List<String> others = new ArrayList<>();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        Duration duration = time();
+        long shardNumber = shardNumber();
+        if (replays < 0 || replays > 100) {
+            throw new UsageException("--replays is " + replays + ", expected 0 to 100.");
+        }
+        if (nodes != null && (nodes < 1 || nodes > MAX_NODES)) {
+            throw new UsageException("--nodes is " + nodes + ", expected 1 to " + MAX_NODES + ".");
+        }
+        MaelstromSearch maelstrom = bin == null ? null : new MaelstromSearch(maelstromOptions());
+        SystemChoice chosen = system(maelstrom);
+        Scope.Wish wish = new Scope.Wish(workloads(chosen, maelstrom), excluded(chosen), nodes);
+        Relaunch relaunch = new Relaunch(spec);
+        relaunch.demandIf(chosen.needsNamespaces());
+        if (!chosen.isElsewhere() && !chosen.carriesMessages() && !Scope.isExternal(chosen)) {
+            FaultFamily.allTemplates().stream()
+                    .filter(fault -> !wish.excluded().containsKey(FaultFamily.of(fault)))
+                    .forEach(fault -> relaunch.wishFor(fault.needs()));
+        }
+        if (relaunch.isDue()) {
+            return relaunch.call();
+        }
+        long drawn = seed == null ? ThreadLocalRandom.current().nextLong(1, 1_000_000_000) : seed;
+        String command = String.join(" ", spec.commandLine().getParseResult().originalArgs());
+        Search.Settings settings = new Search.Settings(
+                new SplittableRandom(drawn).nextLong() + shardNumber, command, duration, replays, stopAtViolation);
+        return search(settings, chosen, wish, new Entry.Start(name(chosen), "minos " + command, drawn, shard));
+    }
+
+    private int search(Search.Settings settings, SystemChoice chosen, Scope.Wish wish, Entry.Start start)
+            throws IOException, InterruptedException {
+        CommandLine line = spec.commandLine();
+        ScenarioRun.Systems plain = chosen.systems(start.seed(), Links.AS_NEEDED);
+        Scope scope = new Scope(chosen, plain, wish);
+        try (SearchTerminal terminal = new SearchTerminal(
+                json ? Terminal.standardError(line.getErr()) : Terminal.standardOutput(line.getOut()),
+                settings.time())) {
+            SearchDirectory directory = new SearchDirectory(out, start);
+            terminal.begin(start, scope.entry(), directory.earlier());
+            ScenarioRun.Systems systems = noPreflight ? plain : new PreflightSystems(plain, terminal::line);
+            Search search = new Search(settings, chosen, systems, scope, directory, terminal);
+            try (Interruption interruption = Interruption.of(search::interrupt);
+                    directory) {
+                try {
+                    search.run();
+                } catch (IOException e) {
+                    if (directory.own().findings().isEmpty()) {
+                        directory.writePage();
+                        throw e;
+                    }
+                    terminal.line("The search ended early: " + e.getMessage());
+                }
+                SearchRecord own = directory.own();
+                Path page = directory.writePage();
+                terminal.conclude(own, directory.earlier(), page);
+                if (json) {
+                    print(own, start, page, line.getOut());
+                }
+                interruption.exitCode(own.conclusion().exitCode());
+                return own.conclusion().exitCode();
+            }
+        }
+    }
+
+    private static void print(SearchRecord own, Entry.Start start, Path page, PrintWriter out) throws IOException {
+        Map<String, Object> document = new LinkedHashMap<>();
+        document.put("outcome", own.conclusion().text());
+        document.put("sentence", own.sentence());
+        document.put("seed", start.seed());
+        document.put("report", page.toString());
+        document.put("episodes", own.episodes());
+        document.put("passed", own.passed());
+        document.put("situations", own.situations());
+        document.put(
+                "findings",
+                own.findings().stream().map(SearchRecord.Located::finding).toList());
+        out.println(new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(document));
+        out.flush();
+    }
+
+    private Duration time() {
+        Duration duration = YamlMap.parseDuration(time);
+        if (duration == null || duration.isZero() || duration.compareTo(LONGEST) > 0) {
+            throw new UsageException("--time is '" + time + "', expected a time such as 30s or 5m.");
+        }
+        return duration;
+    }
+
+    private long shardNumber() {
+        Matcher parts = SHARD.matcher(shard);
+        if (!parts.matches() || Long.parseLong(parts.group(1)) > Long.parseLong(parts.group(2))) {
+            throw new UsageException("--shard is '" + shard + "', expected I/N with I from 1 to N, such as 2/4.");
+        }
+        return Long.parseLong(parts.group(1));
+    }
+
+    /** The words after {@code --}. */
+    private List<String> programArguments() {
+        List<String> typed = spec.commandLine().getParseResult().expandedArgs();
+        return typed.contains("--") ? typed.subList(typed.indexOf("--") + 1, typed.size()) : List.of();
+    }
+
+    private List<String> maelstromOptions() {
+        if (workloads.size() > 1) {
+            throw new UsageException("A Maelstrom node program has one --workload.");
+        }
+        List<String> words = new ArrayList<>(
+                others.subList(0, others.size() - programArguments().size()));
+        words.stream()
+                .filter(word -> word.matches("--(nemesis|time-limit).*"))
+                .findFirst()
+                .ifPresent(word -> {
+                    throw new UsageException("A search has --faults and --time in place of " + word + ".");
+                });
+        workloads.forEach(name -> words.add("--workload=" + name));
+        return words;
+    }
+
+    private SystemChoice system(@Nullable MaelstromSearch maelstrom) throws IOException {
+        if (maelstrom == null && !others.isEmpty()) {
+            throw new CommandLine.UnmatchedArgumentException(spec.commandLine(), others);
+        }
+        if (maelstrom != null && !system.equals(SystemChoice.MINOS)) {
+            throw new UsageException("--bin names the system under test: omit --system.");
+        }
+        SystemChoice store = compose.around(
+                maelstrom == null
+                        ? SystemChoice.of(system)
+                        : MaelstromCommand.system(bin, programArguments(), maelstrom.flags(List.of())));
+        return hosts == null ? store : SystemChoice.on(hosts, store);
+    }
+
+    /** For its directory. */
+    private String name(SystemChoice chosen) {
+        if (chosen instanceof SystemChoice.Own) {
+            return system.substring(system.lastIndexOf('.') + 1);
+        }
+        return String.valueOf((bin == null ? Path.of(system) : bin).getFileName())
+                .replaceFirst("\\.ya?ml$", "");
+    }
+
+    private Map<String, WorkloadSource> workloads(SystemChoice chosen, @Nullable MaelstromSearch maelstrom)
+            throws IOException {
+        if (chosen.carriesMessages()) {
+            MaelstromSearch clients = maelstrom == null ? new MaelstromSearch(maelstromOptions()) : maelstrom;
+            return Map.of(workloads.isEmpty() ? "lin-kv" : workloads.get(0), clients.clients());
+        }
+        Map<String, WorkloadSource> builtIn = WorkloadSource.builtIn();
+        Map<String, WorkloadSource> named = new LinkedHashMap<>();
+        for (String name : workloads) {
+            WorkloadSource source = builtIn.get(name);
+            if (source == null && !name.matches(".*\\.ya?ml")) {
+                throw new UsageException(
+                        "There is no workload '" + name + "'." + Suggestion.of(name, List.copyOf(builtIn.keySet())));
+            }
+            Scenario own = source == null ? RunCommand.named(name, chosen).get(0) : null;
+            named.put(name, own == null ? source : (size, failover, choices) -> own.withNodes(size));
+        }
+        return named.isEmpty() ? builtIn : named;
+    }
+
+    private Map<FaultFamily, String> excluded(SystemChoice chosen) {
+        Map<FaultFamily, String> excluded = new EnumMap<>(FaultFamily.class);
+        if (!faults.isEmpty()) {
+            Arrays.stream(FaultFamily.values()).forEach(family -> excluded.put(family, "not named by --faults"));
+            faults.forEach(name -> excluded.remove(family(name)));
+        } else if (chosen.carriesMessages()) {
+            excluded.putAll(MaelstromSearch.BEYOND_THE_CONTRACT);
+        }
+        without.forEach(name -> excluded.put(family(name), "excluded by --without"));
+        return excluded;
+    }
+
+    private static FaultFamily family(String name) {
+        List<String> names =
+                Arrays.stream(FaultFamily.values()).map(FaultFamily::text).toList();
+        if (!names.contains(name)) {
+            throw new UsageException("There is no family of faults '" + name + "'." + Suggestion.of(name, names));
+        }
+        return FaultFamily.values()[names.indexOf(name)];
+    }
+}

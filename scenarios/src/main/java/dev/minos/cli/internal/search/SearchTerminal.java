@@ -1,0 +1,110 @@
+package dev.minos.cli.internal.search;
+
+import dev.minos.cli.internal.support.Terminal;
+import dev.minos.scenario.internal.search.Entry;
+import dev.minos.scenario.internal.search.SearchRecord;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What a search prints. On a terminal its progress is one line that is redrawn; elsewhere a new line every 15 s. Safe for
+ * use by many threads.
+ */
+final class SearchTerminal implements AutoCloseable {
+    private static final String CLEAR = "\r\033[K";
+    private static final int MAX_REASONS = 3;
+
+    private final PrintWriter out;
+    private final boolean rewritable;
+    private final long deadline;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread thread = new Thread(task, "search-progress");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private String counts = "";
+
+    SearchTerminal(Terminal terminal, Duration time) {
+        out = terminal.out();
+        rewritable = terminal.rewritable();
+        deadline = System.nanoTime() + time.toNanos();
+        long period = rewritable ? 1 : 15;
+        Future<?> ignored = timer.scheduleWithFixedDelay(this::draw, period, period, TimeUnit.SECONDS);
+    }
+
+    void begin(Entry.Start start, Entry.Scope scope, SearchRecord earlier) {
+        line("seed " + start.seed() + "  (to repeat: --seed " + start.seed() + ")");
+        if (earlier.episodes() > 0) {
+            line("resumes  after " + earlier.episodes() + " episodes");
+        }
+        line("clients  " + String.join(", ", scope.workloads()));
+        line("faults   " + (scope.faults().isEmpty() ? "none" : String.join(", ", scope.faults())));
+    }
+
+    /** @param activity what goes on if it is not an episode */
+    synchronized void progress(SearchRecord search, String activity) {
+        counts = "episodes " + search.episodes() + "  situations "
+                + search.situations().size() + "  findings " + search.findings().size()
+                + (activity.isEmpty() ? "" : "  " + activity);
+    }
+
+    private synchronized void draw() {
+        if (!counts.isEmpty()) {
+            long left = Math.max(0, TimeUnit.NANOSECONDS.toSeconds(deadline - System.nanoTime()));
+            String line = String.format(Locale.ROOT, "%3d:%02d left  %s", left / 60, left % 60, counts);
+            out.print(rewritable ? CLEAR + line : line + System.lineSeparator());
+            out.flush();
+        }
+    }
+
+    /** Text from a store or a journal cannot move the cursor. */
+    synchronized void line(String text) {
+        out.println((rewritable ? CLEAR : "") + text.replaceAll("[\\p{Cntrl}&&[^\\n]]", "?"));
+        out.flush();
+    }
+
+    void found(Entry.Finding finding, int number) {
+        line("found    " + number + ". " + finding.description() + ", after " + finding.afterMillis() / 1000 + " s");
+    }
+
+    /** Ends the progress line. */
+    synchronized void conclude(SearchRecord own, SearchRecord earlier, Path page) {
+        counts = "";
+        int number = 0;
+        for (SearchRecord.Located located : own.findings()) {
+            Entry.Finding finding = located.finding();
+            long times = own.occurrences(finding);
+            line("");
+            line("Finding " + ++number + ": " + finding.description() + " (" + times
+                    + (times == 1 ? " episode)" : " episodes)"));
+            line("  " + finding.sentence());
+            finding.counterexample().forEach(this::line);
+            if (finding.reproduction().plan().isEmpty()) {
+                line("  faults   none");
+            }
+            finding.reproduction().plan().forEach(step -> line("  fault    " + step));
+            line("  replay   " + finding.reproduction().command());
+            line("  rate     " + finding.reproduction().text());
+        }
+        line("");
+        line(own.sentence());
+        own.reasons().stream()
+                .limit(MAX_REASONS)
+                .forEach(reason -> line("  " + reason.getValue() + " without a verdict: " + reason.getKey()));
+        earlier.findings().stream()
+                .filter(old -> own.occurrences(old.finding()) == 0)
+                .forEach(old -> line("  not seen again: " + old.finding().description()));
+        line("report   " + page);
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+}

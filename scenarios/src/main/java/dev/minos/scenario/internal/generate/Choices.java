@@ -1,0 +1,75 @@
+package dev.minos.scenario.internal.generate;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * Random choices that prefer what has been tried least for its weight. Independent draws would repeat some options many
+ * times before they reach others, and a search has only dozens of episodes a minute. Belongs to one thread.
+ */
+public final class Choices {
+    private final Map<String, Long> counts = new HashMap<>();
+    private final List<String> recent = new ArrayList<>();
+    private SplittableRandom random = new SplittableRandom(0);
+
+    /** Counts these choices as made, so that others come first. */
+    public void count(Collection<String> names, long times) {
+        names.forEach(name -> counts.merge(name, times, Long::sum));
+    }
+
+    void reseed(long seed) {
+        random = new SplittableRandom(seed);
+    }
+
+    /** The names of the choices since the last call. */
+    List<String> takeRecent() {
+        List<String> names = List.copyOf(recent);
+        recent.clear();
+        return names;
+    }
+
+    /** Over time, each option is chosen in proportion to its weight. */
+    <T> T leastTried(String subject, Collection<T> options, Function<T, String> name, ToDoubleFunction<T> weight) {
+        T best = options.iterator().next();
+        double lowest = Double.MAX_VALUE;
+        for (T option : options) {
+            long count = counts.getOrDefault(subject + " " + name.apply(option), 0L);
+            double score = (count + 0.25 + random.nextDouble()) / weight.applyAsDouble(option);
+            if (score < lowest) {
+                best = option;
+                lowest = score;
+            }
+        }
+        recent.add(subject + " " + name.apply(best));
+        counts.merge(subject + " " + name.apply(best), 1L, Long::sum);
+        return best;
+    }
+
+    /** The same for options in descending order of weight: each weighs {@code ratio} times the one before. */
+    <T> T leastTried(String subject, List<T> options, double ratio) {
+        return leastTried(subject, options, String::valueOf, option -> Math.pow(ratio, options.indexOf(option)));
+    }
+
+    public <T> T any(List<T> options) {
+        return options.get(random.nextInt(options.size()));
+    }
+
+    boolean chance(double probability) {
+        return random.nextDouble() < probability;
+    }
+
+    /** Log-uniform, so that each order of magnitude is as likely as the others. */
+    public long between(double least, double most) {
+        return Math.round(least * Math.pow(Math.max(1, most / least), random.nextDouble()));
+    }
+
+    public long seed() {
+        return random.nextLong(1, 1_000_000_000);
+    }
+}

@@ -1,0 +1,188 @@
+package dev.minos.scenario.internal.generate;
+
+import dev.minos.fault.Plan;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Timing;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Draws clusters and episodes for one system. The same seed and the same calls give the same draws. Belongs to one
+ * thread.
+ */
+public final class Generator {
+    /** Assumed until one has been measured. */
+    public static final Duration USUAL_FAILOVER = Duration.ofMillis(1200);
+
+    private static final int MAX_LOG_LINES = 40;
+    /** A change of members needs a majority of the old and of the new ones. */
+    private static final Duration MEMBERS_RECOVER_WITHIN = Duration.ofSeconds(25);
+
+    private final Choices choices = new Choices();
+    private final Map<FaultTemplate, Set<String>> logLines = new HashMap<>();
+    private final long seed;
+    private Repertoire repertoire;
+
+    /**
+     * @param scenario with the standard read modes, unless its workload came from a user
+     * @param firstFault null if it has no fault
+     * @param choices names what was chosen for it, and for its cluster if it is the first there
+     */
+    public record Episode(
+            Scenario scenario, String workload, @Nullable FaultTemplate firstFault, List<String> choices) {
+        public List<String> faultChoices() {
+            return choices.stream()
+                    .filter(choice -> choice.startsWith("fault "))
+                    .toList();
+        }
+    }
+
+    public Generator(Repertoire repertoire, long seed) {
+        this.repertoire = repertoire;
+        this.seed = seed;
+    }
+
+    public Repertoire repertoire() {
+        return repertoire;
+    }
+
+    /** From now on, only these faults are drawn. */
+    public void restrictTo(List<FaultTemplate> faults) {
+        repertoire = repertoire.withFaults(faults);
+    }
+
+    /** Counts these choices of an {@link Episode} as made so many more times, so that others come first. */
+    public void discourage(Collection<String> names, long times) {
+        choices.count(names, times);
+    }
+
+    /** Later episodes may inject a fault when a node logs a line that one of these expressions matches. */
+    public void sawAfter(FaultTemplate fault, Collection<String> expressions) {
+        Set<String> known = logLines.computeIfAbsent(fault, unused -> new LinkedHashSet<>());
+        expressions.stream().limit(MAX_LOG_LINES - known.size()).forEach(known::add);
+    }
+
+    /** @param number of the first episode on it */
+    public ClusterSettings cluster(long number) {
+        reseed(-number);
+        return ClusterSettings.draw(repertoire, choices);
+    }
+
+    /**
+     * @param failover durations are multiples of it
+     * @param margin the time with traffic before the first fault, and after the last
+     * @param rounds how many groups of faults follow each other
+     */
+    public Episode episode(long number, ClusterSettings cluster, Duration failover, Duration margin, int rounds) {
+        reseed(number);
+        String workload = workload(cluster);
+        Scenario clients = source(workload).draw(cluster.nodes(), failover.toMillis(), choices);
+        List<String> lines = new ArrayList<>();
+        List<FaultTemplate> faults = new ArrayList<>();
+        for (int round = 0; round < rounds; round++) {
+            // The other workloads are there for their operations, registers for the combinations of faults.
+            boolean isMain = workload.equals(mainWorkload());
+            int steps = choices.leastTried(
+                    "steps " + isMain, isMain ? List.of(2, 1, 3) : List.of(1, 2), isMain ? 0.75 : 0.4);
+            PlanGenerator plan = new PlanGenerator(
+                    repertoire, cluster, failover.toMillis(), choices, fault -> logLines.getOrDefault(fault, Set.of()));
+            String start = lines.isEmpty() ? "0s" : "then " + margin.toMillis() + "ms";
+            plan.lines(steps).forEach(line -> lines.add(line.replaceFirst("^0s", start)));
+            faults.addAll(plan.drawn());
+        }
+        return episode(number, cluster, workload, clients, new Faults(lines, faults), failover, margin);
+    }
+
+    /**
+     * An episode that removes one node for as long as the others need to acknowledge writes without it, which measures
+     * the failover time. Null if no fault can do that.
+     *
+     * @param node its index, for a system that does not report its leader
+     */
+    public @Nullable Episode measuring(long number, ClusterSettings cluster, int node) {
+        reseed(number);
+        FaultTemplate fault = repertoire.faults().stream()
+                .filter(one -> one.text().matches("(isolate|kill|pause) \\{node}"))
+                .findFirst()
+                .orElse(null);
+        if (fault == null) {
+            return null;
+        }
+        long usual = USUAL_FAILOVER.toMillis();
+        // Clients that give up early notice the end of the failover at once.
+        Scenario clients = source(mainWorkload()).draw(cluster.nodes(), usual / 5, choices);
+        String target = repertoire.reportsLeader() ? "first-leader" : "n" + (repertoire.firstNode() + node);
+        String line = "0s +" + usual + "ms until 30 writes within 20s: " + fault.line(target, target, usual, choices);
+        Faults faults = new Faults(List.of(line), List.of(fault));
+        return episode(number, cluster, mainWorkload(), clients, faults, USUAL_FAILOVER, Duration.ofMillis(500));
+    }
+
+    private record Faults(List<String> lines, List<FaultTemplate> templates) {}
+
+    private Episode episode(
+            long number,
+            ClusterSettings cluster,
+            String workload,
+            Scenario clients,
+            Faults faults,
+            Duration failover,
+            Duration margin) {
+        boolean changesMembers =
+                faults.templates().stream().anyMatch(fault -> FaultFamily.of(fault) == FaultFamily.MEMBERSHIP);
+        Duration recoverWithin = Collections.max(List.of(
+                clients.timing().recoverWithin(),
+                failover.multipliedBy(5),
+                changesMembers ? MEMBERS_RECOVER_WITHIN : Duration.ZERO));
+        Duration time = faults.lines().isEmpty() ? Duration.ofSeconds(3) : Timing.AS_PLANNED;
+        Scenario scenario = ScenarioBuilder.of(clients, draft -> {
+            draft.name = "episode-" + number;
+            draft.timing = new Timing(margin, time, margin, recoverWithin, false);
+            draft.schedule = List.of();
+            draft.plan = Plan.parse(faults.lines());
+            draft.until = null;
+            draft.evidence = List.of();
+            draft.nodeOptions = cluster.options();
+            draft.seed = choices.seed();
+        });
+        FaultTemplate first =
+                faults.templates().isEmpty() ? null : faults.templates().get(0);
+        return new Episode(scenario, workload, first, choices.takeRecent());
+    }
+
+    private WorkloadSource source(String workload) {
+        return Objects.requireNonNull(repertoire.workloads().get(workload));
+    }
+
+    private String mainWorkload() {
+        return repertoire.workloads().keySet().iterator().next();
+    }
+
+    /** Registers get half of the episodes: most kinds of bug show in them, and their explanations are the shortest. */
+    private String workload(ClusterSettings cluster) {
+        Set<String> names = repertoire.workloads().keySet();
+        if (cluster.options().containsKey("groups") && names.contains(WorkloadSource.REGISTERS)) {
+            // The other workloads need a single group.
+            return WorkloadSource.REGISTERS;
+        }
+        return choices.leastTried(
+                "workload",
+                names,
+                name -> name,
+                name -> name.equals(WorkloadSource.REGISTERS) ? Math.max(1, names.size() - 1) : 1);
+    }
+
+    private void reseed(long number) {
+        choices.reseed(new SplittableRandom(seed).nextLong() + new SplittableRandom(number).nextLong());
+    }
+}

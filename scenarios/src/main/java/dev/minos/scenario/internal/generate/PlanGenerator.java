@@ -1,0 +1,235 @@
+package dev.minos.scenario.internal.generate;
+
+import dev.minos.fault.Need;
+import dev.minos.fault.Trigger;
+import dev.minos.scenario.internal.generate.FaultTemplate.Effect;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Draws the faults of one episode: one to three, of which each later one is placed in relation to the one before, and
+ * sometimes a degraded network or disk behind them. Used once, by one thread.
+ */
+final class PlanGenerator {
+    /** More than the snapshot intervals that are drawn most, with several writes in a log entry. */
+    private static final int MANY_WRITES = 150;
+
+    private static final int FEW_WRITES = 15;
+
+    private final Repertoire repertoire;
+    private final ClusterSettings cluster;
+    private final long failover;
+    private final Choices choices;
+    private final Function<FaultTemplate, Collection<String>> logLines;
+    private final List<FaultTemplate> possible;
+    private final List<String> nodes;
+    private final List<String> lines = new ArrayList<>();
+    private final List<FaultTemplate> drawn = new ArrayList<>();
+    private long length;
+
+    /** How a fault is placed in relation to the one before. */
+    private enum Relation {
+        /** At an event that the other one causes. */
+        TRIGGERED,
+        /** Just before the other one heals, so that its node is needed at once, with the state that it has. */
+        HANDOVER,
+        OVERLAPPING,
+        AFTERWARDS
+    }
+
+    /** @param hold in milliseconds; with {@code longest} above it, the step waits for writes */
+    private record Step(FaultTemplate fault, String node, long hold, long longest) {}
+
+    /**
+     * @param failover in milliseconds
+     * @param logLines regular expressions for the rare log lines that have followed a fault
+     */
+    PlanGenerator(
+            Repertoire repertoire,
+            ClusterSettings cluster,
+            long failover,
+            Choices choices,
+            Function<FaultTemplate, Collection<String>> logLines) {
+        this.repertoire = repertoire;
+        this.cluster = cluster;
+        this.failover = failover;
+        this.choices = choices;
+        this.logLines = logLines;
+        this.possible = repertoire.faults().stream().filter(cluster::supports).toList();
+        // Roles in place of names, so that a plan does the same on a cluster in which another node leads.
+        this.nodes = IntStream.range(0, cluster.nodes())
+                .mapToObj(i -> !repertoire.reportsLeader() || cluster.nodes() == 1
+                        ? "n" + (repertoire.firstNode() + i)
+                        : i == 0 ? "first-leader" : "follower-" + i)
+                .toList();
+    }
+
+    /** The faults of {@link #lines}, without the one in the background. */
+    List<FaultTemplate> drawn() {
+        return drawn;
+    }
+
+    /** No lines if the cluster supports no fault. */
+    List<String> lines(int steps) {
+        if (possible.isEmpty()) {
+            return List.of();
+        }
+        FaultTemplate background = choices.chance(0.35) ? background() : null;
+        Relation next = steps == 1 ? null : relation();
+        FaultTemplate first = fault(next == Relation.TRIGGERED ? PlanGenerator::causesEvents : any -> true);
+        Step step = add(background == null ? "0s" : "with 200ms", "", first, firstNode(), next);
+        for (int i = 1; next != null; i++) {
+            Relation relation = next;
+            next = i + 1 == steps ? null : relation();
+            step = follow(step, relation, next);
+        }
+        if (background != null && !drawn.contains(background)) {
+            String node = choices.any(nodes);
+            lines.add(0, "0s +" + (length + 400) + "ms " + background.line(node, other(node), failover, choices));
+        } else {
+            lines.set(0, lines.get(0).replaceFirst("^with 200ms", "0s"));
+        }
+        return lines;
+    }
+
+    private Relation relation() {
+        return choices.leastTried("relation", List.of(Relation.values()), 0.75);
+    }
+
+    private @Nullable FaultTemplate background() {
+        List<FaultTemplate> degrading = possible.stream()
+                .filter(fault -> fault.effect() == Effect.DEGRADES)
+                .toList();
+        return degrading.isEmpty() ? null : leastTried("background", degrading);
+    }
+
+    private static boolean causesEvents(FaultTemplate fault) {
+        return fault.effect() != Effect.DEGRADES;
+    }
+
+    private FaultTemplate fault(Predicate<FaultTemplate> suits) {
+        List<FaultTemplate> suitable = possible.stream().filter(suits).toList();
+        return leastTried("fault", suitable.isEmpty() ? possible : suitable);
+    }
+
+    private FaultTemplate leastTried(String subject, List<FaultTemplate> faults) {
+        // Only some clusters have the means for a family, so it weighs more where they do.
+        FaultFamily family = choices.leastTried(
+                subject + " family with " + cluster.needs().stream().sorted().toList(),
+                faults.stream().map(FaultFamily::of).distinct().toList(),
+                FaultFamily::text,
+                one -> one.weight() * (one.templates().get(0).needs().isEmpty() ? 1 : 3));
+        return choices.leastTried(
+                subject,
+                faults.stream().filter(family.templates()::contains).toList(),
+                FaultTemplate::text,
+                FaultTemplate::weight);
+    }
+
+    private String firstNode() {
+        return repertoire.reportsLeader() && choices.leastTried("target", List.of(0, 1), 0.8) == 0
+                ? nodes.get(0)
+                : other(repertoire.reportsLeader() ? nodes.get(0) : "");
+    }
+
+    private String other(String node) {
+        List<String> others = nodes.stream().filter(name -> !name.equals(node)).toList();
+        return others.isEmpty() ? nodes.get(0) : choices.any(others);
+    }
+
+    private Step follow(Step before, Relation relation, @Nullable Relation next) {
+        // Some episodes keep to one family, in the manner of swarm testing: faults of other kinds can hide its bugs.
+        FaultFamily family = choices.chance(0.25) ? FaultFamily.of(before.fault()) : null;
+        FaultTemplate fault = fault(one -> causesEvents(one) && (family == null || FaultFamily.of(one) == family));
+        String event = relation == Relation.TRIGGERED ? event(before) : null;
+        if (event != null) {
+            long delay = choices.chance(0.5) ? 0 : choices.between(10, failover * 0.5);
+            long limit = before.longest() + failover + (before.fault().effect().restarts() ? 3000 : 500);
+            String trigger = " on " + event + (delay == 0 ? "" : " after " + delay + "ms") + " within " + limit + "ms";
+            String node = choices.chance(0.6) && !namesTwo(fault) ? "it" : nextNode(before, fault);
+            return add("with 0s", trigger, fault, node, next);
+        }
+        String start = switch (relation) {
+            case HANDOVER -> "with " + Math.max(0, before.hold() - choices.between(20, 200)) + "ms";
+            case OVERLAPPING, TRIGGERED -> "with " + choices.between(5, Math.max(5, before.hold())) + "ms";
+            case AFTERWARDS -> "then " + choices.between(1, failover * 0.5) + "ms";
+        };
+        return add(start, "", fault, nextNode(before, fault), next);
+    }
+
+    private static boolean namesTwo(FaultTemplate fault) {
+        return fault.text().contains("{other}");
+    }
+
+    /** The node that leads by then, another one than before, or the same again. */
+    private String nextNode(Step before, FaultTemplate fault) {
+        boolean canAimAtLeader = repertoire.reportsLeader() && nodes.size() > 1 && !namesTwo(fault);
+        if (canAimAtLeader && choices.chance(0.45)) {
+            return "leader";
+        }
+        return nodes.contains(before.node()) && !fault.equals(before.fault()) && choices.chance(0.25)
+                ? before.node()
+                : other(before.node());
+    }
+
+    /** An event that this step can cause and the system can show; null if there is none. */
+    private @Nullable String event(Step before) {
+        Effect effect = before.fault().effect();
+        boolean mayHitLeader =
+                !before.node().startsWith("follower") || !before.fault().text().contains("{node}");
+        List<String> events = new ArrayList<>();
+        for (Trigger.Event event : Trigger.Event.values()) {
+            boolean isLikely = switch (event) {
+                case ELECTION, NEW_LEADER -> mayHitLeader && nodes.size() > 1;
+                case RESTART -> effect.restarts();
+                case CATCH_UP -> effect != Effect.INSTANT && effect.leavesQuorum() && nodes.size() > 1;
+                case SNAPSHOT -> cluster.options().containsKey("snapshot-every");
+                case LOG -> !logLines.apply(before.fault()).isEmpty();
+                case FILE -> cluster.needs().contains(Need.DISK);
+            };
+            if (isLikely && repertoire.events().contains(event)) {
+                events.add(event.text());
+            }
+        }
+        if (events.isEmpty()) {
+            return null;
+        }
+        String event = choices.leastTried("event", events, 1);
+        if (event.equals(Trigger.Event.LOG.text())) {
+            return event + " " + choices.any(List.copyOf(logLines.apply(before.fault())));
+        }
+        return event.equals(Trigger.Event.FILE.text())
+                ? event + " " + choices.leastTried("file", List.of("fsync", "rename", "create", "delete"), 0.8)
+                : event;
+    }
+
+    private Step add(String start, String trigger, FaultTemplate fault, String node, @Nullable Relation next) {
+        Effect effect = fault.effect();
+        long hold;
+        int writes = 0;
+        if (effect == Effect.INSTANT) {
+            hold = 300;
+        } else if (!effect.leavesQuorum() || nodes.size() < 3 || effect == Effect.DEGRADES) {
+            hold = effect.restarts() ? choices.between(50, 300) : choices.between(failover * 0.7, failover * 2.0);
+        } else if (next == Relation.HANDOVER) {
+            // Its end must be known in advance.
+            hold = choices.between(failover * 0.7, failover * 2.5);
+        } else {
+            // Too short for a failover, long enough for one, or long enough for the node to need a snapshot.
+            writes = choices.leastTried("writes", List.of(FEW_WRITES, MANY_WRITES, 0), 0.6);
+            hold = writes == 0 ? choices.between(50, failover * 0.7) : choices.between(failover * 0.5, failover * 1.5);
+        }
+        long longest = writes == 0 ? hold : hold + 2 * failover + 10L * writes;
+        String until = writes == 0 ? "" : " until " + writes + " writes within " + longest + "ms";
+        lines.add(start + " +" + hold + "ms" + trigger + until + (trigger.isEmpty() && until.isEmpty() ? " " : ": ")
+                + fault.line(node, other(node), failover, choices));
+        drawn.add(fault);
+        length += hold;
+        return new Step(fault, node, hold, longest);
+    }
+}

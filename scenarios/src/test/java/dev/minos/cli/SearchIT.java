@@ -1,0 +1,127 @@
+package dev.minos.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.minos.fault.Tools;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class SearchIT {
+    /** A map that each node keeps for itself: correct on one node only. */
+    private static final String PROGRAM = """
+            #!/usr/bin/env python3
+            import json, sys
+            values = {}
+            for line in sys.stdin:
+                message = json.loads(line)
+                body = message["body"]
+                kind, key = body["type"], body.get("key")
+                reply = {"type": kind + "_ok", "in_reply_to": body["msg_id"]}
+                if kind in ("read", "cas") and key not in values:
+                    reply.update(type="error", code=20)
+                elif kind == "read":
+                    reply["value"] = values[key]
+                elif kind == "cas" and values[key] != body["from"]:
+                    reply.update(type="error", code=22)
+                elif kind != "init":
+                    values[key] = body["to" if kind == "cas" else "value"]
+                print(json.dumps({"dest": message["src"], "body": reply}), flush=True)
+            """;
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private String search = "";
+
+    @BeforeEach
+    void writeProgram() throws IOException {
+        assumeTrue(Tools.find("python3").isPresent(), "python3 is not installed");
+        Path file = Files.writeString(directory.resolve("map.py"), PROGRAM);
+        assertTrue(file.toFile().setExecutable(true));
+        search = "search --seed 1 --bin " + file + " ";
+    }
+
+    private static String minos(int code, String line, String... expected) {
+        StringWriter said = new StringWriter();
+        PrintWriter out = new PrintWriter(said, true);
+        assertEquals(code, Main.execute(out, out, line.split(" ")), said::toString);
+        for (String text : expected) {
+            assertTrue(said.toString().contains(text), () -> "no '" + text + "' in:\n" + said);
+        }
+        return said.toString();
+    }
+
+    private static List<String> names(Path parent) throws IOException {
+        try (Stream<Path> children = Files.list(parent)) {
+            return children.map(child -> child.getFileName().toString().replaceAll("-.*", ""))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @Test
+    void aFindingReplaysIsSeenAgainAndMergesWithAShardThatTestedTooLittle() throws IOException {
+        Path first = directory.resolve("first");
+        String failing = search + "--nodes 2 --faults pause --stop-at-violation --replays 1 --out " + first;
+        String said = minos(1, failing, "Finding 1: linearizability violation", "failed in 1 of 1 replay");
+        Matcher replay = Pattern.compile("replay +(?:\\S+=\\S+ )?minos (.*)").matcher(said);
+        assertTrue(replay.find(), said);
+        minos(1, replay.group(1) + " --out " + directory.resolve("replay"), "Linearizability violation");
+
+        minos(1, failing, "resumes  after 1 episodes", "again    linearizability violation");
+        Path home = first.resolve("search-map.py");
+        assertEquals(List.of("episode", "journals", "report.html"), names(home));
+
+        Path second = directory.resolve("second");
+        minos(2, search + "--nodes 1 --time 200ms --shard 2/2 --out " + second, "Too little was tested");
+        assertEquals(List.of("journals", "report.html"), names(second.resolve("search-map.py")));
+
+        minos(0, "report " + second + " " + first + " " + home, "1 finding in 3 episodes");
+        String page = Files.readString(second.resolve("merged.html"));
+        assertTrue(page.contains("href=\"../first/search-map.py/episode-1-"), page);
+        assertTrue(page.contains("Seen in 2 episodes") && page.contains("never"), page);
+    }
+
+    @Test
+    void aJournalIsDataAndADamagedLineIsNamed() throws IOException {
+        Path journal = Files.createDirectories(directory.resolve("s/journals")).resolve("a.jsonl");
+        Files.writeString(journal, """
+                {"finding":{"key":"k","description":"<script>","sentence":"s","counterexample":[],"run":"javascript:x",\
+                "reproduction":{"scenario":"f","plan":[],"command":"c","replays":3,"failed":0}}}
+                {"episode":{"number":1,"workl""");
+
+        minos(0, "report " + directory.resolve("s"), "1 finding in 0 episodes");
+        String page = Files.readString(directory.resolve("s/report.html"));
+        assertFalse(page.contains("<script>") || page.contains("javascript:"), page);
+        assertTrue(page.contains("not reproduced: failed in 0 of 3 replays"), page);
+
+        Files.writeString(journal, "\n{}\n", StandardOpenOption.APPEND);
+        minos(65, "report " + directory.resolve("s"), "a.jsonl:2:");
+    }
+
+    @Test
+    void wrongUsageGetsOneMessage() {
+        minos(64, search + "--shard 0/2", "expected I/N");
+        minos(64, search + "--shard 3/2", "expected I/N");
+        minos(64, search + "--time soon", "--time is 'soon'");
+        minos(64, search + "--faults partitions", "Did you mean 'partition'?");
+        minos(64, search + "--nemesis partition", "--faults and --time in place of --nemesis");
+        minos(64, search + "--rat 5", "--rat");
+        minos(64, "search --workload register", "Did you mean 'registers'?");
+        minos(64, "search --sed 4", "--sed");
+    }
+}
