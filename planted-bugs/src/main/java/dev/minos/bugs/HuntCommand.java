@@ -1,5 +1,6 @@
 package dev.minos.bugs;
 
+import dev.minos.bugs.search.EvidenceCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import picocli.CommandLine.Parameters;
 /** {@code planted-bugs/hunt}: hunts the bugs of the catalogue, or runs healthy nodes through the same scenarios. */
 @Command(
         name = "hunt",
+        subcommands = EvidenceCommand.class,
         mixinStandardHelpOptions = true,
         description = "Plant each bug in the nodes and run the scenario that must catch it. Exit code:"
                 + " 0 if every bug was caught (with --healthy: if no run found a violation), otherwise 1.")
@@ -66,6 +68,7 @@ public final class HuntCommand implements Callable<Integer> {
     /** Exits with the code that the description gives; 64 for an unknown name. */
     public static void main(String[] arguments) {
         CommandLine line = new CommandLine(new HuntCommand())
+                .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler((wrong, unused) -> {
                     System.err.println("hunt: " + wrong.getMessage());
                     return USAGE;

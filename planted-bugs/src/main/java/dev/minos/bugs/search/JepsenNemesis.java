@@ -1,0 +1,72 @@
+package dev.minos.bugs.search;
+
+import dev.minos.fault.Plan;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The timing and targets of Jepsen's combined nemesis with its defaults, on five nodes: partitions, clocks, and kills and
+ * pauses together, each have a timeline with 0 to 20 s before every start and every stop.
+ */
+final class JepsenNemesis {
+    static final int NODES = 5;
+
+    private static final long LONGEST_GAP_MILLIS = 20_000;
+    private static final List<String> PARTITIONS =
+            List.of("isolate one", "partition minority-third", "partition halves", "partition ring", "isolate leader");
+    private static final List<String> TARGETS =
+            List.of("one", "minority-third", "minority", "majority", "all", "leader");
+
+    private final SplittableRandom random;
+    private final List<String> lines = new ArrayList<>();
+    private final long length;
+
+    private JepsenNemesis(long seed, Duration length) {
+        this.random = new SplittableRandom(seed);
+        this.length = length.toMillis();
+    }
+
+    static Plan plan(long seed, Duration length) {
+        JepsenNemesis nemesis = new JepsenNemesis(seed, length);
+        nemesis.timeline(() -> nemesis.any(PARTITIONS));
+        nemesis.timeline(() -> nemesis.any(List.of("kill ", "pause ")) + nemesis.target());
+        nemesis.timeline(() -> "clock " + nemesis.target() + " " + nemesis.clock());
+        return Plan.parse(nemesis.lines);
+    }
+
+    private void timeline(Supplier<String> fault) {
+        for (long at = random.nextLong(LONGEST_GAP_MILLIS); at < length; at += random.nextLong(LONGEST_GAP_MILLIS)) {
+            long hold = Math.min(1 + random.nextLong(LONGEST_GAP_MILLIS), length - at);
+            lines.add(at + "ms +" + hold + "ms " + fault.get());
+            at += hold;
+        }
+    }
+
+    private String target() {
+        if (random.nextInt(TARGETS.size() + 1) > 0) {
+            return any(TARGETS);
+        }
+        int subset = random.nextInt(1, 1 << NODES);
+        return IntStream.range(0, NODES)
+                .filter(i -> (subset >> i & 1) == 1)
+                .mapToObj(i -> "n" + (i + 1))
+                .collect(Collectors.joining(","));
+    }
+
+    /** A jump or an oscillation of 4 ms to 262 s. */
+    private String clock() {
+        String amount = Math.round(Math.pow(2, 2 + 16 * random.nextDouble())) + "ms";
+        return random.nextBoolean()
+                ? any(List.of("+", "-")) + amount
+                : "strobe " + amount + " " + Math.round(Math.pow(2, 10 * random.nextDouble())) + "ms";
+    }
+
+    private String any(List<String> options) {
+        return options.get(random.nextInt(options.size()));
+    }
+}
