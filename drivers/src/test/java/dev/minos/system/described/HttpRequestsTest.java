@@ -13,9 +13,12 @@ import dev.minos.system.Transaction.Step;
 import dev.minos.system.described.internal.driver.Connector;
 import dev.minos.system.described.internal.driver.DriverClient;
 import dev.minos.system.described.internal.driver.Endpoints;
+import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
 import dev.minos.yaml.FileMistakeException;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -127,6 +130,26 @@ final class HttpRequestsTest {
         assertEquals(Outcome.INFO, execute(shipped("rqlite"), write).outcome());
         server.then(200, "{'error':'leadership lost while committing log'}");
         assertEquals(Outcome.INFO, execute(shipped("rqlite"), write).outcome());
+    }
+
+    @Test
+    void aRedirectLeadsOnlyWhereTheClusterResolvesIt() throws IOException {
+        Nodes closed = (Nodes) Proxy.newProxyInstance(
+                Nodes.class.getClassLoader(),
+                new Class<?>[] {Nodes.class},
+                (proxy, method, arguments) -> method.getName().equals("resolve")
+                        ? InetSocketAddress.createUnresolved((String) arguments[0], (int) arguments[1])
+                        : method.invoke(new Endpoints(Map.of("n1", server.address()), "http", ""), arguments));
+        server.thenRedirect(307, leader, "/kv/k");
+
+        try (Connector connector =
+                        SystemFile.parse("mine.yaml", SYSTEM).driver().connect(closed);
+                DriverClient client = connector.client("n1", PATIENCE, new UnexplainedTally())) {
+            assertEquals(
+                    Outcome.FAIL, client.execute(new Request.Write("k", "v")).outcome());
+        }
+        assertEquals(1, server.requests().size());
+        assertEquals(List.of(), leader.requests());
     }
 
     @Test

@@ -40,6 +40,13 @@ final class MajorityHealthTest {
     }
 
     @Test
+    void theNodesMayDependOnAService() {
+        FaultTimeline.Span kill =
+                new FaultTimeline.Span(1, "kill service.dcs", 0, 1, List.of(), List.of("service.dcs"));
+        assertEquals(Health.HAMPERED, during(kill));
+    }
+
+    @Test
     void whoDoesNotVoteNeitherCountsNorMatters() {
         List<String> voters = NODES.subList(0, 4);
         FaultTimeline.Span split = cut(Grudges.partition(List.of(List.of("n1", "n2"), List.of("n3", "n4", "n5"))));

@@ -36,17 +36,22 @@ public final class ComposeDraft {
     private static String text(ComposeFile project, List<String> nodes, PrintWriter out) throws IOException {
         SystemDescription known = null;
         Layout layout = null;
-        // A variant, such as postgres-replica, follows its base and replaces it if the project has its shape.
+        // The store with the most nodes. A variant, such as postgres-replica, follows its base and replaces it if the
+        // project has its shape.
         for (SystemDescription shipped : ShippedSystems.all()) {
             if (project.runs(shipped.name())) {
                 Layout its = new Layout(project, ComposedSystem.store(shipped, nodes));
-                boolean fits = shipped.ports().size() > 1 && shipped.name().contains("-")
-                        ? its.hasCompanions()
-                        : its.nodes().size() > 1;
-                boolean isBetter = layout == null
-                        || (shipped.name().contains("-")
-                                ? fits && its.nodes().size() >= layout.nodes().size()
-                                : its.nodes().size() > layout.nodes().size());
+                boolean isBetter;
+                if (shipped.name().contains("-")) {
+                    isBetter = known != null
+                            && shipped.name().startsWith(known.name())
+                            && (shipped.ports().size() > 1
+                                    ? its.hasCompanions()
+                                    : its.nodes().size() > 1);
+                } else {
+                    isBetter = layout == null
+                            || its.nodes().size() > layout.nodes().size();
+                }
                 if (its.runsTheStore() && isBetter) {
                     known = shipped;
                     layout = its;
