@@ -87,6 +87,15 @@ public final class Reduction {
         return size > 0 && accept(all.compact());
     }
 
+    /** Tries each fault only once, or else all of them, without idle time. */
+    void dropRepetitions() throws IOException, InterruptedException, Trials.Stopped {
+        Candidate all = current();
+        List<String> lines =
+                all.plan().steps().stream().map(step -> step.fault().line()).toList();
+        Candidate once = all.keeping(position -> lines.indexOf(lines.get(position)) == position);
+        boolean ignored = accept(once.compact()) || accept(all.compact());
+    }
+
     /** Removes faults until none can be removed. Idle time goes with them, unless the failure has proved to need it. */
     void remove() throws IOException, InterruptedException, Trials.Stopped {
         boolean needsTime = !current().equals(current().compact());
@@ -137,7 +146,9 @@ public final class Reduction {
         while (true) {
             Plan.Step step = current().plan().steps().get(position);
             Duration half = Candidate.rounded(step.hold().dividedBy(2));
-            if (step.hold().compareTo(SHORT) <= 0
+            // A fault that lasts until some writes is not shorter for a shorter hold.
+            if (step.until() != null
+                    || step.hold().compareTo(SHORT) <= 0
                     || !accept(current().with(position, step.withTimes(step.at(), half)))) {
                 return;
             }

@@ -123,9 +123,9 @@ final class Shrinking {
                 start,
                 candidate -> (rates.containsKey(candidate) || mayTry()) && fails(candidate, needed, 2 * replays));
         try {
-            boolean ignored = reduction.guess();
+            // Each accepted candidate costs all its replays here, which is too much for a shorter fault.
+            reduction.dropRepetitions();
             reduction.remove();
-            reduction.shorten(1);
         } finally {
             failing.addAll(reduction.chain());
         }

@@ -81,6 +81,14 @@ final class ShrinkingTest {
     }
 
     @Test
+    void repeatedFaultsGoInOneStep() throws Exception {
+        Plan plan = Plan.parse(List.of("1s +1s isolate n0", "3s +1s isolate n1", "9s +1s isolate n0"));
+        Reduction reduction = new Reduction(new Candidate(plan, Duration.ZERO), candidate -> true);
+        reduction.dropRepetitions();
+        assertEquals(plan.lines().subList(0, 2), reduction.current().plan().lines());
+    }
+
+    @Test
     void whatNeverFailsAgainIsTheOriginal() throws Exception {
         Shrinking.Result result = shrink(3, new Clusters(1, (candidate, leader) -> false));
         assertEquals(
