@@ -66,7 +66,7 @@ public record FaultTemplate(String text, Effect effect, double weight, int least
             case "tick" -> choices.between(10, 80) + "ms";
             case "delay" -> delay + "ms";
             case "jitter" -> delay / 2 + "ms";
-            case "long" -> Math.min(LONGEST_RAMP_MILLIS, choices.between(failover, failover * 2.5)) + "ms";
+            case "long" -> Math.min(LONGEST_RAMP_MILLIS, choices.between(failover * 1.0, failover * 2.5)) + "ms";
             case "share" -> choices.between(5, 30) + "%";
             case "sign" -> choices.any(List.of("+", "-"));
             case "offset" -> choices.any(List.of("+", "-")) + choices.between(1, 7200) + "s";

@@ -156,7 +156,7 @@ final class PlanGenerator {
         }
         String start = switch (relation) {
             case HANDOVER -> "with " + Math.max(0, before.hold() - choices.between(20, 200)) + "ms";
-            case OVERLAPPING, TRIGGERED -> "with " + choices.between(5, Math.max(5, before.hold())) + "ms";
+            case OVERLAPPING, TRIGGERED -> "with " + choices.between(5, (double) before.hold()) + "ms";
             case AFTERWARDS -> "then " + choices.between(1, failover * 0.5) + "ms";
         };
         return add(start, "", fault, nextNode(before, fault), next);
