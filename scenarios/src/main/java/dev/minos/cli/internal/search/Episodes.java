@@ -44,6 +44,7 @@ final class Episodes {
     private final Scope scope;
     private final Generator generator;
     private final Pace pace;
+    private final boolean isResumed;
     private final Deque<Scenario> regressions = new ArrayDeque<>();
     private @Nullable ClusterSettings cluster;
     private int onCluster;
@@ -59,6 +60,7 @@ final class Episodes {
         this.scope = scope;
         this.generator = new Generator(scope.repertoire(), seed);
         this.pace = new Pace(earlier.failover());
+        this.isResumed = pace.hasMeasured();
         earlier.choices().forEach((choice, times) -> generator.discourage(List.of(choice), times));
         earlier.findings().stream().limit(MAX_REGRESSIONS).forEach(this::tryAgain);
     }
@@ -105,10 +107,10 @@ final class Episodes {
                 "No episode fits this system: " + Objects.requireNonNull(unfit).getMessage() + ".");
     }
 
-    /** Until the failover time is known, the leader is removed, or each node in turn. Null afterwards. */
+    /** To measure the failover time, the leader is removed, or each node in turn. Null afterwards. */
     private Generator.@Nullable Episode measuring(long number, ClusterSettings settings) {
         int needed = scope.repertoire().reportsLeader() ? 1 : settings.nodes();
-        return pace.hasMeasured() || settings.nodes() < 3 || probes >= needed
+        return isResumed || settings.nodes() < 3 || probes >= needed
                 ? null
                 : generator.measuring(number, settings, probes++);
     }
@@ -124,8 +126,9 @@ final class Episodes {
         return settings;
     }
 
+    /** Zero until it has been measured. */
     Duration failover() {
-        return pace.failover();
+        return pace.hasMeasured() ? pace.failover() : Duration.ZERO;
     }
 
     /** Leaves out the faults that a running cluster turns out not to support. Returns whether there were any. */

@@ -16,17 +16,18 @@ final class Pace {
     /** A shorter stall is no failover: the fault hit a node that did not matter. */
     private static final long LEAST_FAILOVER = 400;
 
-    private static final long MOST_FAILOVER = 20_000;
     private static final long LEAST_MARGIN = 250;
     private static final long MOST_MARGIN = 3_000;
 
     private final Deque<Long> stalls = new ArrayDeque<>();
     private long margin = LEAST_MARGIN;
+    /** False for a store that waits for its primary to return. */
+    private boolean failsOver = true;
 
     /** @param known the failover time that an earlier search measured, in milliseconds; 0 if none did */
     Pace(long known) {
         if (known > 0) {
-            stalls.add(Math.max(LEAST_FAILOVER, Math.min(known, MOST_FAILOVER)));
+            add(Math.max(LEAST_FAILOVER, known));
         }
     }
 
@@ -34,7 +35,7 @@ final class Pace {
     Duration failover() {
         return stalls.isEmpty()
                 ? Generator.USUAL_FAILOVER
-                : Duration.ofMillis(stalls.stream().sorted().toList().get((stalls.size() - 1) / 2));
+                : Duration.ofMillis(stalls.stream().sorted().toList().get(stalls.size() / 2));
     }
 
     boolean hasMeasured() {
@@ -58,16 +59,27 @@ final class Pace {
         long end = result.windows().size() == 1
                 ? first.toNanos()
                 : Math.min(first.toNanos(), result.windows().get(1).fromNanos());
+        if (!REMOVING.contains(first.fault().split(" ", 2)[0]) || first.left() == Window.Left.NO_MAJORITY) {
+            return;
+        }
         long stall = first.recovery().stallNanos() / 1_000_000;
-        boolean isFailover = REMOVING.contains(first.fault().split(" ", 2)[0])
-                && first.left() != Window.Left.NO_MAJORITY
-                && stall >= LEAST_FAILOVER
-                && first.recovery().stallNanos() < end - first.fromNanos();
-        if (isFailover) {
-            stalls.addLast(Math.min(stall, MOST_FAILOVER));
-            if (stalls.size() > SAMPLES) {
-                stalls.removeFirst();
+        long length = (end - first.fromNanos()) / 1_000_000;
+        if (stall < length) {
+            if (stall >= LEAST_FAILOVER) {
+                add(stall);
             }
+        } else if (length >= Generator.LONGEST_FAILOVER.toMillis() * 9 / 10) {
+            failsOver = false;
+        } else if (failsOver && length > 2 * failover().toMillis()) {
+            // It takes longer than was assumed, or no episode would ever outlast it.
+            add(length * 3 / 2);
+        }
+    }
+
+    private void add(long stall) {
+        stalls.addLast(Math.min(stall, Generator.LONGEST_FAILOVER.toMillis()));
+        if (stalls.size() > SAMPLES) {
+            stalls.removeFirst();
         }
     }
 }

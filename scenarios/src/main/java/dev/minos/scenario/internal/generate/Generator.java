@@ -25,6 +25,8 @@ public final class Generator {
     /** Assumed until one has been measured. */
     public static final Duration USUAL_FAILOVER = Duration.ofMillis(1200);
 
+    public static final Duration LONGEST_FAILOVER = Duration.ofSeconds(20);
+
     private static final int MAX_LOG_LINES = 40;
     /** A change of members needs a majority of the old and of the new ones. */
     private static final Duration MEMBERS_RECOVER_WITHIN = Duration.ofSeconds(25);
@@ -123,7 +125,7 @@ public final class Generator {
         // Clients that give up early notice the end of the failover at once.
         Scenario clients = source(mainWorkload()).draw(cluster.nodes(), usual / 5, choices);
         String target = repertoire.reportsLeader() ? "first-leader" : "n" + (repertoire.firstNode() + node);
-        String line = "0s +" + usual + "ms until 30 writes within 20s: " + fault.line(target, target, usual, choices);
+        String line = "0s +" + usual + "ms until 30 writes within " + LONGEST_FAILOVER.toSeconds() + "s: " + fault.line(target, target, usual, choices);
         Faults faults = new Faults(List.of(line), List.of(fault));
         return episode(number, cluster, mainWorkload(), clients, faults, USUAL_FAILOVER, Duration.ofMillis(500));
     }

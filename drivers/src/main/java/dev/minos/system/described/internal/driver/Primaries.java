@@ -103,10 +103,10 @@ public final class Primaries {
                     .forEach(node -> pending.add(query(source, node, notBeforeNanos).answer));
             while (!pending.isEmpty()) {
                 await(CompletableFuture.anyOf(pending.toArray(CompletableFuture<?>[]::new)), deadlineNanos);
-                List<CompletableFuture<Answer>> done =
-                        pending.stream().filter(CompletableFuture::isDone).toList();
+                List<Answer> done = new ArrayList<>();
+                pending.removeIf(answer -> answer.isDone() && done.add(answer.join()));
                 NodeStatus leader = done.stream()
-                        .map(answer -> answer.join().status)
+                        .map(answer -> answer.status)
                         .filter(Objects::nonNull)
                         .filter(NodeStatus::leads)
                         .max(Comparator.comparingLong(NodeStatus::term))
@@ -114,7 +114,6 @@ public final class Primaries {
                 if (leader != null) {
                     return leader.node();
                 }
-                pending.removeAll(done);
             }
             throw new IOException("no primary: no node says that it is the leader");
         }

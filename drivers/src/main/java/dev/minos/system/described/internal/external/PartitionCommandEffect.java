@@ -63,7 +63,11 @@ final class PartitionCommandEffect extends CommandEffect {
             return open.isEmpty();
         };
         // Twice, because a busy cluster can look cut for a moment.
-        if (!Observer.until(() -> isCut.holds() && isCut.holds(), faults.commands.timeout())) {
+        Observer.Look staysCut = () -> {
+            boolean wasCut = isCut.holds();
+            return wasCut && isCut.holds();
+        };
+        if (!Observer.until(staysCut, faults.commands.timeout())) {
             Command command = faults.commands.command(Action.PARTITION, "n1", "n1");
             String symptom = open + " still carry data, " + faults.observer.method() + ",";
             throw new IOException(faults.ineffective(command.toString(), symptom) + hint());
