@@ -97,6 +97,14 @@ final class SearchIT {
     }
 
     @Test
+    void anEarlierFindingIsNotTriedAgainOutsideTheNewOptions() {
+        String shared = search + "--faults pause --out " + directory.resolve("runs");
+        minos(1, shared + " --nodes 2 --stop-at-violation --replays 0", "Finding 1");
+
+        minos(2, shared + " --nodes 1 --time 200ms", "not seen again: linearizability violation");
+    }
+
+    @Test
     void aJournalIsDataAndADamagedLineIsNamed() throws IOException {
         Path journal = Files.createDirectories(directory.resolve("s/journals")).resolve("a.jsonl");
         Files.writeString(journal, """

@@ -307,7 +307,9 @@ public final class RunExecution {
     private int writeOnceInterval() {
         boolean canShowLoss = scenario.breaks()
                 && tally == null
-                && (run.setup().drawn() || !system.name().equals("minos"));
+                && (run.setup().drawn()
+                        || scenario.description().equals(WriteOnceKeys.GENERATED)
+                        || !system.name().equals("minos"));
         return canShowLoss ? WriteOnceKeys.USUAL_INTERVAL : WriteOnceKeys.NEVER;
     }
 

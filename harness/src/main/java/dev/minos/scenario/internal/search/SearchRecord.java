@@ -31,6 +31,10 @@ public final class SearchRecord {
     private final List<Entry.Scope> scopes = new ArrayList<>();
     private final Map<String, Located> findings = new LinkedHashMap<>();
     private final Map<String, Long> occurrences = new HashMap<>();
+    /** The number of the invocation, counted by its start. */
+    private final Map<String, Integer> lastSeenBy = new HashMap<>();
+
+    private final Map<Path, Integer> lastPassedBy = new HashMap<>();
     private final Map<String, Long> conclusions = new HashMap<>();
     private final Map<String, Long> workloads = new TreeMap<>();
     private final Map<String, Long> situations = new TreeMap<>();
@@ -74,16 +78,18 @@ public final class SearchRecord {
         }
         if (entry.episode() != null) {
             add(entry.episode());
+            if (entry.episode().conclusion().equals(Conclusion.EXPECTED.text())) {
+                lastPassedBy.put(directory, starts.size());
+            }
         }
         if (entry.finding() != null) {
             findings.merge(entry.finding().key(), new Located(entry.finding(), directory), SearchRecord::better);
         }
     }
 
-    /** Of two episodes with one cause, the one that reproduces more often is shown. */
+    /** A later finding in one directory is about the store as it is now. Among shards, the more reliable one is shown. */
     private static Located better(Located earlier, Located later) {
-        boolean isUpdate = earlier.finding().run().equals(later.finding().run());
-        return isUpdate || rate(later) >= rate(earlier) ? later : earlier;
+        return earlier.directory().equals(later.directory()) || rate(later) >= rate(earlier) ? later : earlier;
     }
 
     private static double rate(Located located) {
@@ -100,6 +106,7 @@ public final class SearchRecord {
         episode.choices().forEach(choice -> choices.merge(choice, 1L, Long::sum));
         if (!episode.finding().isEmpty()) {
             occurrences.merge(episode.finding(), 1L, Long::sum);
+            lastSeenBy.put(episode.finding(), starts.size());
         } else if (!episode.conclusion().equals(Conclusion.EXPECTED.text())) {
             // It proves nothing, so what it reached does not count as tried.
             String reason = episode.reason().replaceAll("\\d+([.,]\\d+)*", "N");
@@ -162,6 +169,12 @@ public final class SearchRecord {
     /** How many episodes had this finding. */
     public long occurrences(Entry.Finding finding) {
         return occurrences.getOrDefault(finding.key(), 0L);
+    }
+
+    /** Whether one directory was searched again, with passing episodes, after this finding was last seen. */
+    public boolean isOutdated(Located located) {
+        int lastSeen = lastSeenBy.getOrDefault(located.finding().key(), starts.size());
+        return lastPassedBy.getOrDefault(located.directory(), 0) > lastSeen;
     }
 
     public long episodes() {

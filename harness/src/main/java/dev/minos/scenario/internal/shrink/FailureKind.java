@@ -42,6 +42,15 @@ public record FailureKind(
     /** Faults that leave files other than the node wrote them. */
     private static final Set<String> DAMAGE = Set.of("flip-bit", "truncate", "tear", "copy-chunk", "lose-file");
 
+    /** Whether clients saw it: an anomaly, or lost writes. */
+    public boolean isWrongData() {
+        return mode != null || equals(LOST_WRITES);
+    }
+
+    public boolean isCrash() {
+        return mode == null && (key.startsWith(StoreFailures.CRASH_KEY) || key.startsWith(StoreFailures.EXIT_KEY));
+    }
+
     /** The kind by which a run is grouped: the first of {@link #findings}, or null. */
     public static @Nullable FailureKind of(Path run) throws IOException {
         return findings(run).stream().findFirst().orElse(null);

@@ -9,6 +9,9 @@ import java.util.regex.Pattern;
 
 /** The kinds of the failures that no history shows. A run stores these only as sentences. */
 final class StoreFailures {
+    static final String CRASH_KEY = "crash/";
+    static final String EXIT_KEY = "exit/";
+
     private static final Pattern CRASH_LINE = Pattern.compile(
             "(?is)the log of \\S+ reports a crash, line \\d+: (.*?)(?: \\(and \\d+ more such lines\\))?\\.?");
     private static final Pattern EXIT = Pattern.compile(
@@ -62,7 +65,7 @@ final class StoreFailures {
         Matcher crash = CRASH_LINE.matcher(sentence);
         if (crash.matches()) {
             String line = masked(crash.group(1));
-            return new Symptom(Stage.CRASH_LINE, "crash/" + line, "a node logs a crash: " + line);
+            return new Symptom(Stage.CRASH_LINE, CRASH_KEY + line, "a node logs a crash: " + line);
         }
         Matcher exit = EXIT.matcher(sentence);
         if (exit.matches()) {
@@ -70,7 +73,7 @@ final class StoreFailures {
                     exit.group(3) == null ? new NodeOutput(nodes.resolve(exit.group(1))).lastWords() : exit.group(3);
             // After a silent exit the last line is an arbitrary one.
             String how = exit.group(2) + (ERROR.matcher(last).find() ? ": " + masked(last) : "");
-            return new Symptom(Stage.EXIT, "exit/" + how, "a node exits with code " + how);
+            return new Symptom(Stage.EXIT, EXIT_KEY + how, "a node exits with code " + how);
         }
         if (DIVERGED.matcher(sentence).matches()) {
             return new Symptom(Stage.DIVERGED, "diverged", "the replicas do not converge");

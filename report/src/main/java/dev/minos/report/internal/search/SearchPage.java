@@ -75,7 +75,7 @@ public final class SearchPage {
                 """
                 <section class="run" id="finding-{}"><h2>Finding {}: {}</h2>
                 <p>{}</p>{}
-                <p>Seen in {}, first after {}. <a href="{}">The report of that episode</a> has its charts and logs.</p>
+                <p>Seen in {}, first after {}. <a href="{}">The report of that episode</a> has its charts and logs.{}</p>
                 <h3>Reproduction: {}</h3>
                 <p>The faults of <a href="{}">the scenario</a>, and the command that runs it:</p>{}{}</section>
                 """,
@@ -87,6 +87,7 @@ public final class SearchPage {
                 Formats.count(Math.max(1, search.occurrences(finding)), "episode"),
                 Formats.duration(finding.afterMillis() * 1_000_000),
                 link(located.directory(), finding.run() + "/report.html"),
+                search.isOutdated(located) ? " The latest search did not see it again." : "",
                 reproduction.text(),
                 link(located.directory(), reproduction.scenario()),
                 block(reproduction.plan().isEmpty() ? List.of("no fault") : reproduction.plan()),

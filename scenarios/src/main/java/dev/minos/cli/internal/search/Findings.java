@@ -18,9 +18,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +36,7 @@ final class Findings {
     private final SearchDirectory directory;
     private final ScenarioRun.Setup setup;
     private final Consumer<String> told;
-    /** The finding of each symptom that has been seen. */
-    private final Map<String, Entry.Finding> bySymptom = new HashMap<>();
+    private final Symptoms seen = new Symptoms();
 
     private volatile boolean interrupted;
     private volatile @Nullable Reproducer reproducer;
@@ -49,34 +47,41 @@ final class Findings {
         this.told = told;
     }
 
+    /** The symptom that makes an episode with these a new finding; null if it belongs to a known one. */
+    @Nullable
+    FailureKind unexplained(List<FailureKind> symptoms) {
+        return directory.own().findings().size() < MAX_KEPT ? seen.unexplained(symptoms) : null;
+    }
+
+    /** The key of the finding of an episode without an unexplained symptom. Beyond the limit, it may be of none. */
+    String keyOf(List<FailureKind> symptoms) {
+        return Objects.requireNonNullElse(
+                seen.findingOf(symptoms), symptoms.get(0).key());
+    }
+
     /**
-     * The finding to which an episode with these symptoms belongs; null if they are new. One bug shows with more symptoms
-     * in some episodes than in others: a lost write is also a stale read, if it is read before it is overwritten.
+     * Records a finding of an earlier search again, if this was its scenario. Any other episode with its symptom may
+     * show another bug, so it needs evidence of its own.
      */
-    Entry.@Nullable Finding known(List<FailureKind> symptoms) throws IOException {
-        Entry.Finding finding = bySymptom.get(symptoms.get(0).key());
-        if (finding != null) {
-            return finding;
-        }
-        for (SearchRecord.Located own : directory.own().findings()) {
-            if (directory.own().findings().size() >= MAX_KEPT
-                    || symptoms.stream()
-                            .anyMatch(kind -> kind.key().equals(own.finding().key()))) {
-                return own.finding();
-            }
-        }
+    boolean recurs(Scenario episode, FailureKind kind, List<FailureKind> symptoms) throws IOException {
         for (SearchRecord.Located earlier : directory.earlier().findings()) {
             Entry.Finding old = earlier.finding();
-            if (old.key().equals(symptoms.get(0).key()) && old.reproduction().failed() > 0) {
+            if (old.key().equals(kind.key())
+                    && old.reproduction().failed() > 0
+                    && old.reproduction().plan().equals(episode.plan().lines())
+                    && Files.exists(
+                            earlier.directory().resolve(old.reproduction().scenario()))) {
                 told.accept("again    " + old.description());
-                return record(old, symptoms);
+                record(old, kind, symptoms);
+                return true;
             }
         }
-        return null;
+        return false;
     }
 
     /** Moves the episode out of the work directory, and records it as a finding that has not been replayed. */
-    Entry.Finding keep(RunResult episode, long number, List<FailureKind> symptoms, Duration after) throws IOException {
+    Entry.Finding keep(RunResult episode, long number, FailureKind kind, List<FailureKind> symptoms, Duration after)
+            throws IOException {
         List<String> counterexample = ViolationText.lines(episode.modes(), episode.directory());
         Path run = Files.move(episode.directory(), directory.kept(number));
         try {
@@ -85,18 +90,19 @@ final class Findings {
             told.accept("report   none for episode " + number + ": " + Reason.of(e));
         }
         Entry.Finding finding = new Entry.Finding(
-                symptoms.get(0).key(),
-                symptoms.get(0).description(),
+                kind.key(),
+                kind.description(),
                 episode.sentence(),
                 counterexample,
                 run.getFileName().toString(),
                 after.toMillis(),
                 write(episode.scenario(), run, 0, 0));
-        return record(finding, symptoms);
+        return record(finding, kind, symptoms);
     }
 
-    private Entry.Finding record(Entry.Finding finding, List<FailureKind> symptoms) throws IOException {
-        symptoms.forEach(kind -> bySymptom.putIfAbsent(kind.key(), finding));
+    private Entry.Finding record(Entry.Finding finding, FailureKind kind, List<FailureKind> symptoms)
+            throws IOException {
+        seen.add(kind, symptoms);
         directory.add(Entry.of(finding));
         return finding;
     }
@@ -126,7 +132,7 @@ final class Findings {
         Reproduction result;
         try {
             result = shrinks ? current.shrink(budget) : current.confirm(budget);
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             if (!interrupted) {
                 told.accept("replay   impossible: " + Reason.of(e));
             }

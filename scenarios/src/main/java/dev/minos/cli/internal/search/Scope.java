@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -169,6 +170,31 @@ public final class Scope {
         repertoire = repertoire.withFaults(repertoire.faults().stream()
                 .filter(other -> !other.equals(template))
                 .toList());
+    }
+
+    /**
+     * Whether a scenario keeps to the nodes, faults and guarantees of this search. That of an earlier search may demand
+     * what the user has since said that the store does not promise.
+     */
+    boolean admits(Scenario scenario) {
+        Set<String> verbs =
+                repertoire.faults().stream().map(FaultTemplate::verb).collect(Collectors.toSet());
+        return repertoire.sizes().contains(scenario.nodes())
+                && scenario.plan().steps().stream()
+                        .allMatch(step -> verbs.contains(step.fault().line().split(" ", 2)[0]))
+                && repertoire.workloads().values().stream()
+                        .map(source -> sample(source, scenario.nodes()))
+                        .filter(clients -> obstacle(clients) == null)
+                        .anyMatch(clients ->
+                                demands(system.fitted(clients, line -> {})).equals(demands(scenario)));
+    }
+
+    private static List<Object> demands(Scenario scenario) {
+        Map<String, String> settings = new HashMap<>(scenario.workload().kind().settings());
+        // Drawn for each episode of a Maelstrom program.
+        settings.remove("total-rate");
+        return List.of(
+                scenario.workload().kind().word(), settings, scenario.workload().levels(), scenario.expectations());
     }
 
     public Repertoire repertoire() {

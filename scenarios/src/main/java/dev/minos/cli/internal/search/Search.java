@@ -129,13 +129,16 @@ final class Search {
 
     private void episode(long number) throws IOException, InterruptedException {
         Episodes.Next next = episodes.next(number);
+        while (isRepetition(next) && !scope.admits(next.fitted())) {
+            next = episodes.next(number);
+        }
         Path run = directory.work().resolve("episode");
         Trees.remove(run);
         RunResult result;
         try {
             warm.prepareFor(next.expected());
             result = warm.run(next.fitted(), run);
-        } catch (IOException | CannotInjectException e) {
+        } catch (IOException | CannotInjectException | RuntimeException e) {
             couldNotRun(number, next, run, e);
             return;
         }
@@ -156,15 +159,23 @@ final class Search {
             record(number, next, conclusion, reason, result.operations(), result.took(), events, "");
             return;
         }
-        Entry.Finding known = findings.known(symptoms);
-        Entry.Finding finding = known == null ? findings.keep(result, number, symptoms, elapsed()) : known;
-        record(number, next, Conclusion.VIOLATED, "", result.operations(), result.took(), events, finding.key());
-        episodes.failed(next, known != null);
-        if (known == null) {
+        FailureKind kind = findings.unexplained(symptoms);
+        Entry.Finding finding = kind == null || findings.recurs(next.fitted(), kind, symptoms)
+                ? null
+                : findings.keep(result, number, kind, symptoms, elapsed());
+        String key = kind == null ? findings.keyOf(symptoms) : kind.key();
+        record(number, next, Conclusion.VIOLATED, "", result.operations(), result.took(), events, key);
+        episodes.failed(next, finding == null);
+        if (kind != null && finding != null) {
             terminal.found(finding, directory.own().findings().size());
             directory.writePage();
-            reproduce(finding, symptoms.get(0));
+            reproduce(finding, kind);
         }
+    }
+
+    /** Whether it is the scenario of an earlier finding, for which nothing was drawn. */
+    private static boolean isRepetition(Episodes.Next next) {
+        return next.drawn().choices().isEmpty();
     }
 
     /** Shrinking gets a fifth of a search, or the rest of one that ends with this finding. */
@@ -198,6 +209,9 @@ final class Search {
         if (isHopeless || ++failuresInARow >= MAX_FAILURES_IN_A_ROW) {
             if (Files.exists(run)) {
                 terminal.line("logs     " + Files.move(run, directory.kept(number)));
+            }
+            if (cause instanceof RuntimeException unchecked) {
+                throw unchecked;
             }
             throw cause instanceof IOException io ? io : new IOException(cause.getMessage(), cause);
         }

@@ -11,6 +11,7 @@ import dev.minos.cli.internal.run.RunCommand;
 import dev.minos.cli.internal.run.SystemChoice;
 import dev.minos.cli.internal.support.Interruption;
 import dev.minos.cli.internal.support.Terminal;
+import dev.minos.scenario.Reason;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.generate.FaultFamily;
@@ -204,12 +205,12 @@ public final class SearchCommand implements Callable<Integer> {
                     directory) {
                 try {
                     search.run();
-                } catch (IOException e) {
+                } catch (IOException | RuntimeException e) {
                     if (directory.own().findings().isEmpty()) {
                         directory.writePage();
                         throw e;
                     }
-                    terminal.line("The search ended early: " + e.getMessage());
+                    terminal.line("The search ended early: " + Reason.of(e));
                 }
                 SearchRecord own = directory.own();
                 Path page = directory.writePage();
