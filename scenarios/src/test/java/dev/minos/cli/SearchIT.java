@@ -122,6 +122,18 @@ final class SearchIT {
     }
 
     @Test
+    void searchesOfDifferentSystemsAreNotMerged() throws IOException {
+        for (String system : List.of("a", "b")) {
+            Files.writeString(
+                    Files.createDirectories(directory.resolve(system + "/journals"))
+                            .resolve(system + ".jsonl"),
+                    "{\"start\":{\"system\":\"" + system + "\",\"command\":\"\",\"shard\":\"1/1\"}}\n");
+        }
+
+        minos(64, "report " + directory, "these are of a, b");
+    }
+
+    @Test
     void wrongUsageGetsOneMessage() {
         minos(64, search + "--shard 0/2", "expected I/N");
         minos(64, search + "--shard 3/2", "expected I/N");

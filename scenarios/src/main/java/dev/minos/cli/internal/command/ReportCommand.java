@@ -6,6 +6,7 @@ import dev.minos.cli.internal.search.SearchDirectory;
 import dev.minos.report.ComparisonPage;
 import dev.minos.report.ReportPage;
 import dev.minos.report.internal.search.SearchPage;
+import dev.minos.scenario.internal.search.Entry;
 import dev.minos.scenario.internal.search.SearchRecord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,6 +70,12 @@ final class ReportCommand implements Callable<Integer> {
             searches.addAll(found);
         }
         SearchRecord all = SearchDirectory.read(searches);
+        List<String> systems =
+                all.starts().stream().map(Entry.Start::system).distinct().toList();
+        if (searches.size() > 1 && systems.size() > 1) {
+            throw new UsageException("Only searches of one system can be merged, and these are of "
+                    + String.join(", ", systems) + ". Name the directories of one, such as " + searches.get(0) + ".");
+        }
         Path page = searches.size() == 1 ? searches.get(0).resolve("report.html") : run.resolve("merged.html");
         spec.commandLine().getErr().println(all.sentence());
         spec.commandLine().getOut().println(SearchPage.write(all, page));

@@ -41,7 +41,9 @@ public final class SearchDirectory implements AutoCloseable {
 
     /** {@code out/search-SYSTEM}, to which {@code out/latest} points from now on. */
     public SearchDirectory(Path out, Entry.Start start) throws IOException {
-        path = Files.createDirectories(out.resolve(PREFIX + start.system().replaceAll("[^\\w.-]", "_")));
+        path = out.resolve(PREFIX + start.system().replaceAll("[^\\w.-]", "_"));
+        // Its result may be absolute, and a replay command must also work where the directory is copied to.
+        Files.createDirectories(path);
         tag = Integer.toHexString(ThreadLocalRandom.current().nextInt(0x100000, 0x1000000));
         earlier = read(List.of(path));
         removeAbandonedWork();

@@ -125,7 +125,8 @@ public final class Generator {
         // Clients that give up early notice the end of the failover at once.
         Scenario clients = source(mainWorkload()).draw(cluster.nodes(), usual / 5, choices);
         String target = repertoire.reportsLeader() ? "first-leader" : "n" + (repertoire.firstNode() + node);
-        String line = "0s +" + usual + "ms until 30 writes within " + LONGEST_FAILOVER.toSeconds() + "s: " + fault.line(target, target, usual, choices);
+        String line = "0s +" + usual + "ms until 30 writes within " + LONGEST_FAILOVER.toSeconds() + "s: "
+                + fault.line(target, target, usual, choices);
         Faults faults = new Faults(List.of(line), List.of(fault));
         return episode(number, cluster, mainWorkload(), clients, faults, USUAL_FAILOVER, Duration.ofMillis(500));
     }
