@@ -12,20 +12,25 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -49,10 +54,11 @@ final class LossCheck {
     private final History history;
     private final LossProof proof;
     private final Duration searchPatience;
+    private final int readers;
     private long undecided;
 
     LossCheck(ClientContext shift) {
-        this(shift, shift.recorder().snapshot(), shift.closingLog(), Duration.ZERO);
+        this(shift, shift.recorder().snapshot(), shift.closingLog(), Duration.ZERO, 1);
     }
 
     /**
@@ -60,13 +66,15 @@ final class LossCheck {
      *
      * @param log records the reads that prove a loss
      * @param moreSearch how much longer than usual the write-once keys may be read
+     * @param readers how many clients read them at once
      */
-    LossCheck(ClientContext shift, History history, ClientLog log, Duration moreSearch) {
+    LossCheck(ClientContext shift, History history, ClientLog log, Duration moreSearch, int readers) {
         this.shift = shift;
         this.log = log;
         this.history = history;
         this.proof = new LossProof(history);
         this.searchPatience = SEARCH_PATIENCE.plus(moreSearch);
+        this.readers = readers;
     }
 
     /** How many keys {@link #run} could not read, or missed at some nodes while others did not respond. */
@@ -123,30 +131,55 @@ final class LossCheck {
         return values;
     }
 
-    /** The write-once keys that one node lacks; the next node takes over when a read fails. */
-    private List<String> missingWriteOnceKeys() {
-        Deque<String> unread = new ArrayDeque<>(WriteOnceKeys.acknowledged(history));
-        List<String> missing = new ArrayList<>();
+    /** The write-once keys that one node lacks. */
+    private Collection<String> missingWriteOnceKeys() throws InterruptedException {
+        Queue<String> unread = new ConcurrentLinkedQueue<>(WriteOnceKeys.acknowledged(history));
+        Set<String> missing = ConcurrentHashMap.newKeySet();
         long deadline = System.nanoTime() + searchPatience.toNanos();
-        for (String node : unread.isEmpty() ? List.<String>of() : shift.system().members()) {
+        Runnable reader = () -> search(unread, missing, deadline);
+        ExecutorService threads = Executors.newFixedThreadPool(readers);
+        try {
+            for (Future<?> done : threads.invokeAll(Collections.nCopies(readers, Executors.callable(reader)))) {
+                done.get();
+            }
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof RuntimeException thrown ? thrown : new IllegalStateException(e);
+        } finally {
+            threads.shutdownNow();
+        }
+        undecided += unread.size();
+        return missing;
+    }
+
+    /** One reader; the next node takes over when two reads in a row fail, since one may only reveal a dead connection. */
+    private void search(Queue<String> unread, Set<String> missing, long deadlineNanos) {
+        for (String node : shift.system().members()) {
+            if (unread.isEmpty()) {
+                return;
+            }
             try (SystemClient client = shift.system().client(node, TIMEOUT)) {
-                while (!unread.isEmpty()
+                int failures = 0;
+                while (failures < 2
                         && missing.size() < MAX_MISSING
-                        && System.nanoTime() - deadline < 0
+                        && System.nanoTime() - deadlineNanos < 0
                         && !shift.state().interrupted()) {
-                    Reply reply = client.execute(new Request.Read(unread.element(), modes().first()));
-                    if (reply.outcome() != Outcome.OK) {
-                        break;
+                    String key = unread.poll();
+                    if (key == null) {
+                        return;
                     }
-                    String key = unread.remove();
-                    if (reply.value() == null) {
+                    Reply reply = client.execute(new Request.Read(key, modes().first()));
+                    failures = reply.outcome() == Outcome.OK ? 0 : failures + 1;
+                    if (failures > 0) {
+                        unread.add(key);
+                    } else if (reply.value() == null) {
                         missing.add(key);
                     }
                 }
             }
         }
-        undecided += unread.size();
-        return missing;
     }
 
     /** The values of those keys that every node returned in at least one mode. */

@@ -123,11 +123,10 @@ final class WriteModeClients implements AutoCloseable {
             Recorder recorder = entry.getValue();
             History history = recorder.snapshot();
             long acknowledged = WriteOnceKeys.acknowledged(history).size();
+            // As many readers as there were writers, or a store with slow reads would never be read back in time.
+            int writers = context.system().nodes().size();
             LossCheck check = new LossCheck(
-                    context,
-                    history,
-                    log(recorder, context.system().nodes().size()),
-                    context.state().elapsed());
+                    context, history, log(recorder, writers), context.state().elapsed(), writers);
             LostWrites lost = check.run(Long.MAX_VALUE, patience);
             long checked = context.state().interrupted() ? 0 : acknowledged - check.undecided();
             results.add(new WriteModeResult(mode.name(), mode.durable(), acknowledged, checked, lost.keys()));

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.run;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.history.Recorder;
@@ -21,6 +22,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -70,6 +73,49 @@ final class LossCheckTest {
             assertEquals(
                     List.of("once-0-4", "once-0-6"),
                     lost.keys().stream().map(LostWrites.Key::key).toList());
+        }
+    }
+
+    @Test
+    void severalReadersShareTheKeys() throws Exception {
+        Phaser together = new Phaser(3);
+        Function<Request, Reply> node = request -> {
+            if (together.getPhase() == 0) {
+                int arrived = together.arrive();
+                assertDoesNotThrow(() -> together.awaitAdvanceInterruptibly(arrived, 20, TimeUnit.SECONDS));
+            }
+            return Reply.ok(request.key().equals("once-7") ? null : "found", -1, "n1");
+        };
+        assertEquals(new Found(List.of("once-7"), 0), readBack(node, 3));
+    }
+
+    @Test
+    void singleFailedReadsDoNotEndTheSearch() throws Exception {
+        AtomicLong reads = new AtomicLong();
+        Function<Request, Reply> node = request ->
+                reads.incrementAndGet() % 2 == 1 ? Reply.fail("connection lost", null) : Reply.ok("found", -1, "n1");
+        assertEquals(new Found(List.of(), 0), readBack(node, 1));
+    }
+
+    @Test
+    void keysThatNoNodeReturnsAreUndecided() throws Exception {
+        assertEquals(new Found(List.of(), 20), readBack(request -> Reply.fail("timeout", null), 3));
+    }
+
+    private record Found(List<String> lost, long undecided) {}
+
+    /** After 20 acknowledged writes of a key each. */
+    private Found readBack(Function<Request, Reply> node, int readers) throws IOException, InterruptedException {
+        try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), clock::incrementAndGet)) {
+            ClientContext shift = shift(new FakeSystem(node, node), recorder);
+            ClientLog log = shift.log(0);
+            for (int i = 0; i < 20; i++) {
+                String value = Integer.toString(i);
+                log.record(new Request.Write(WriteOnceKeys.keyOf(value), value), "n1", () -> Reply.ok(null, -1, "n1"));
+            }
+            LossCheck check = new LossCheck(shift, recorder.snapshot(), log, Duration.ZERO, readers);
+            LostWrites lost = check.run(Long.MAX_VALUE, Duration.ZERO);
+            return new Found(lost.keys().stream().map(LostWrites.Key::key).toList(), check.undecided());
         }
     }
 
