@@ -126,7 +126,10 @@ public final class YamlMap {
         return entries.containsKey(key);
     }
 
-    /** This map with the entries of another map of the same file. Maps are merged; any other value is replaced. */
+    /**
+     * This map with the entries of another map of the same file. Maps are merged, a plain {@code null} removes its key,
+     * and any other value is replaced.
+     */
     public YamlMap mergedWith(YamlMap changes) {
         Map<String, NodeTuple> merged = new LinkedHashMap<>();
         node.getValue().forEach(tuple -> merged.put(scalar(tuple.getKeyNode()), tuple));
@@ -136,7 +139,13 @@ public final class YamlMap {
             if (value instanceof MappingNode && entries.get(key) instanceof MappingNode) {
                 value = map(key).mergedWith(changes.map(key)).node;
             }
-            merged.put(key, new NodeTuple(tuple.getKeyNode(), value));
+            if (value instanceof ScalarNode word
+                    && word.isPlain()
+                    && word.getValue().equals("null")) {
+                merged.remove(key);
+            } else {
+                merged.put(key, new NodeTuple(tuple.getKeyNode(), value));
+            }
         }
         MappingNode at = changes.node;
         return new YamlMap(

@@ -29,6 +29,26 @@ final class WriteModesTest {
     }
 
     @Test
+    void aModeCanRemoveAKeyToUseAnotherHttpMethod() {
+        String text = """
+                name: mine
+                description: A store.
+                endpoints: {n1: '127.0.0.1:1'}
+                status: {get: /status}
+                requests:
+                  read:
+                    consistent: {get: '/{key}', answers: [{status: 200, means: ok}, {status: 404, means: absent}]}
+                  write: {put: '/{key}', body: '{value}', answers: [{status: 200, means: ok}]}
+                write-modes:
+                  queued: {guarantee: none, requests: {write: {put: null, post: '/queue/{key}'}}}
+                """;
+        assertEquals(
+                List.of(new WriteModes.Mode("queued", false)),
+                new DrivenSystem(SystemFile.parse("mine.yaml", text)).writeModes());
+        assertThrows(FileMistakeException.class, () -> SystemFile.parse("mine.yaml", text.replace("put: null, ", "")));
+    }
+
+    @Test
     void aMistakeIsReportedAtTheModesLine() {
         assertMistake("w1: {}", "needs a 'guarantee'");
         assertMistake("w1: {guarantee: safe}", "'safe' is not a valid value");
