@@ -16,7 +16,8 @@ final class StoreFailures {
             "(?is)the log of \\S+ reports a crash, line \\d+: (.*?)(?: \\(and \\d+ more such lines\\))?\\.?");
     private static final Pattern EXIT = Pattern.compile(
             "(?is)node (\\w+) (?:crashed with exit|exited with) code (-?\\d+)(?: \\(the end of its log: (.*)\\))?.*");
-    private static final Pattern ERROR = Pattern.compile("(?i)error|exception|fatal|panic|assert|abort");
+    private static final Pattern ERROR =
+            Pattern.compile("(?i)error|exception|fatal|panic|assert|abort|corrupt|checksum|\\bbad\\b");
     private static final Pattern DIVERGED =
             Pattern.compile("(?is)the replicas still differ.*|a key of an earlier episode .*, even after \\d+ s\\.?");
     /** One long run with the same faults shows this as lost writes, so a scenario file can reproduce it. */
