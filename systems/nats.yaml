@@ -16,7 +16,8 @@ command: [nats-server, --name, '{id}', --addr, '{host}', --port, '{nats-port}', 
 client:
   supports: [delete, leader]
   modes:
-    leader: {at: primary, guarantee: none, role: leader-local}
+    # Any node passes these reads, and all writes, on to the leader.
+    leader: {guarantee: none, role: leader-local}
     direct: {guarantee: none, role: node-local}
   command:
     - python3
