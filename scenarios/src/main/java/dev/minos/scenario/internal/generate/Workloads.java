@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.generate;
 
+import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.fault.Plan;
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.ClientGroup;
@@ -20,7 +21,7 @@ import java.util.TreeMap;
 /** Random variations of the built-in workloads. */
 public final class Workloads {
     /** Marks a scenario whose read modes stand for roles, as those of built-in scenarios do. */
-    public static final String DESCRIPTION = "Random faults, clients and settings.";
+    public static final String DESCRIPTION = WriteOnceKeys.GENERATED;
 
     private static final OperationKind READ = OperationKind.of("read");
 
