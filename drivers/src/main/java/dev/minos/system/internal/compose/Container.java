@@ -116,7 +116,8 @@ final class Container implements NodeProcess {
         // The project is not removed between the check and the start.
         synchronized (project) {
             project.requireOpen();
-            started = new Run(Commands.builder(engine.command("start", "--attach", container))
+            // The engine's own log lines would be taken for the node's.
+            started = new Run(Commands.builder(engine.command("--log-level=fatal", "start", "--attach", container))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
                     .start());
