@@ -14,6 +14,7 @@ services:
       - --http=n1:8080
       - --raft=n1:9090
       - --peers=n1=n1:9090/n1:8080,n2=n2:9090/n2:8080,n3=n3:9090/n3:8080
+      - --election-timeout=1s..3s
       - --on-follower=forward
       - --insecure
     ports: ['127.0.0.1:8081:8080']
@@ -25,6 +26,7 @@ services:
       - --http=n2:8080
       - --raft=n2:9090
       - --peers=n1=n1:9090/n1:8080,n2=n2:9090/n2:8080,n3=n3:9090/n3:8080
+      - --election-timeout=1s..3s
       - --on-follower=forward
       - --insecure
     ports: ['127.0.0.1:8082:8080']
@@ -36,6 +38,7 @@ services:
       - --http=n3:8080
       - --raft=n3:9090
       - --peers=n1=n1:9090/n1:8080,n2=n2:9090/n2:8080,n3=n3:9090/n3:8080
+      - --election-timeout=1s..3s
       - --on-follower=forward
       - --insecure
     ports: ['127.0.0.1:8083:8080']
