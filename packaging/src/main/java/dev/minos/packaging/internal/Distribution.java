@@ -77,7 +77,7 @@ public final class Distribution {
         documents.addAll(moduleReadmes());
         documents.addAll(files(
                 source.resolve("docs"),
-                "(?!.*/target/)(.*\\.(md|png|svg|yaml|java|py)|.*/pom\\.xml|.*/Containerfile|.*/META-INF/services/.*)"));
+                "(?!.*/target/)(.*\\.(md|png|svg|yaml|java|py)|.*/(pom\\.xml|Containerfile|META-INF/services/.*))"));
         for (Path document : documents) {
             archive.add(source.relativize(document).toString(), Files.readAllBytes(document));
         }
