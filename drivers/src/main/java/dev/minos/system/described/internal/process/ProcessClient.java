@@ -71,9 +71,11 @@ final class ProcessClient implements DriverClient {
     ObjectNode call(ObjectNode body) throws ProgramException {
         if (program != null && !program.isUsable()) {
             close();
+            // The last idle program serves the statuses. Without it, no client could find the primary meanwhile.
+            program = programs.take(node, 1);
         }
         if (program == null) {
-            program = programs.take(node);
+            program = programs.take(node, 0);
         }
         return program.call(body, timeout);
     }

@@ -35,9 +35,13 @@ final class Programs implements AutoCloseable {
         this.initPatience = initPatience;
     }
 
-    /** A program for this node that is the caller's until it is released. */
-    Program take(String node) throws ProgramException {
-        Program program = takeIdle(node);
+    /**
+     * A program for this node that is the caller's until it is released.
+     *
+     * @param leaving how many idle programs the caller must leave to others
+     */
+    Program take(String node, int leaving) throws ProgramException {
+        Program program = takeIdle(node, leaving);
         try {
             return program != null ? program : start(node);
         } catch (IOException e) {
@@ -46,9 +50,9 @@ final class Programs implements AutoCloseable {
         }
     }
 
-    private synchronized @Nullable Program takeIdle(String node) {
+    private synchronized @Nullable Program takeIdle(String node, int leaving) {
         Deque<Program> programs = idleAt(node);
-        while (!programs.isEmpty()) {
+        while (programs.size() > leaving) {
             Program program = programs.pop();
             if (program.isUsable()) {
                 return program;

@@ -140,6 +140,24 @@ final class ProcessClientTest {
     }
 
     @Test
+    void aClientThatLostItsProgramLeavesTheLastIdleOneToTheStatuses() throws IOException {
+        try (ProcessConnector connector = connector(SCRIPT, LONG);
+                ProcessClient client = connector.client("n1", LONG, tally)) {
+            long first = pid(client, READ);
+            long idle;
+            try (ProcessClient other = connector.client("n1", LONG, tally)) {
+                idle = pid(other, READ);
+            }
+            assertEquals(
+                    Outcome.INFO,
+                    client.execute(new Request.Write("crash", "v")).outcome());
+            long replacement = pid(client, READ);
+            assertNotEquals(first, replacement);
+            assertNotEquals(idle, replacement);
+        }
+    }
+
+    @Test
     void aProgramThatDoesNotFlushIsToldSo() throws IOException {
         try (ProcessConnector connector =
                 connector("cat >/dev/null; echo '{\"in_reply_to\": 1}'", Duration.ofMillis(100))) {
