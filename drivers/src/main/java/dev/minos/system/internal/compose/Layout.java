@@ -173,7 +173,7 @@ public final class Layout {
                     return !isOdd
                             || listens(service)
                             || group.stream()
-                                    .anyMatch(other -> other != service
+                                    .anyMatch(other -> !other.name().equals(service.name())
                                             && names(service).stream().anyMatch(other::mentions));
                 })
                 .toList();
@@ -199,7 +199,7 @@ public final class Layout {
             return plain == 0 || ports.containsKey(usual) ? usual : plain;
         }
         return ports.keySet().stream()
-                .filter(port -> usual == 0 || ports.get(port) == usual || service.mentions(port.toString()))
+                .filter(port -> usual == 0 || ports.getOrDefault(port, 0) == usual || service.mentions(port.toString()))
                 .filter(port -> !store.ports().containsValue(port))
                 .findFirst()
                 .orElse(usual);

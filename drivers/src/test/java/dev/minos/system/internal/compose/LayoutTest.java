@@ -39,11 +39,11 @@ class LayoutTest {
     void asksWhereTheNodesAreNotPlain() throws IOException {
         String yaml = "services: {left: {image: one}, right: {image: other}}";
 
-        assertTrue(assertThrows(SystemFileException.class, () -> Projects.layout(directory, yaml))
-                .getMessage()
+        assertTrue(String.valueOf(assertThrows(SystemFileException.class, () -> Projects.layout(directory, yaml))
+                .getMessage())
                 .contains("--compose-nodes"));
-        assertTrue(assertThrows(SystemFileException.class, () -> Projects.layout(directory, yaml, "rigt"))
-                .getMessage()
+        assertTrue(String.valueOf(assertThrows(SystemFileException.class, () -> Projects.layout(directory, yaml, "rigt"))
+                .getMessage())
                 .contains("'right'"));
         assertEquals(
                 "n1 is right:7000; beside them service.left",

@@ -130,10 +130,10 @@ class SafeCopyTest {
         write("conf/store.conf", "setting");
         Files.createSymbolicLink(users.resolve("conf/link"), users.resolve("elsewhere"));
 
-        assertTrue(assertThrows(
+        assertTrue(String.valueOf(assertThrows(
                         SystemFileException.class,
                         () -> copy("services: {a: {image: etcd, volumes: ['./conf:/etc/a', './conf/link:/b']}}"))
-                .getMessage()
+                .getMessage())
                 .contains("link 'link'"));
     }
 
@@ -169,9 +169,9 @@ class SafeCopyTest {
                 "command: --peer=host.docker.internal:2380 | your own project"
             })
     void refusesWhatReachesBeyondTheCopy(String setting, String reason) {
-        String message = assertThrows(
+        String message = String.valueOf(assertThrows(
                         SystemFileException.class, () -> copy("services:\n  a:\n    image: etcd\n    " + setting))
-                .getMessage();
+                .getMessage());
         assertTrue(Stream.of("compose.yaml:2: The service 'a'", reason).allMatch(message::contains), message);
     }
 
