@@ -72,11 +72,13 @@ public final class EvidenceCommand implements Callable<Integer> {
             String tables = new EvidenceTables(trials.recorded()).markdown();
             Files.writeString(page, text.substring(0, begin) + BEGIN + tables + text.substring(end));
         }
-        List<Trial> planted =
-                made.stream().filter(trial -> trial.part() == Trial.Part.PLANTED).toList();
+        List<Trial> planted = made.stream()
+                .filter(trial -> trial.part() == Trial.Part.PLANTED)
+                .toList();
         long missed = planted.stream().filter(trial -> trial.found().isEmpty()).count();
         boolean hasAlarm = made.stream()
-                .anyMatch(trial -> trial.part() == Trial.Part.ALARMS && !trial.found().isEmpty());
+                .anyMatch(trial ->
+                        trial.part() == Trial.Part.ALARMS && !trial.found().isEmpty());
         return hasAlarm || missed * 10 > planted.size() ? 1 : 0;
     }
 

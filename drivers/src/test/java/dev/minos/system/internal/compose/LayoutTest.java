@@ -40,10 +40,11 @@ class LayoutTest {
         String yaml = "services: {left: {image: one}, right: {image: other}}";
 
         assertTrue(String.valueOf(assertThrows(SystemFileException.class, () -> Projects.layout(directory, yaml))
-                .getMessage())
+                        .getMessage())
                 .contains("--compose-nodes"));
-        assertTrue(String.valueOf(assertThrows(SystemFileException.class, () -> Projects.layout(directory, yaml, "rigt"))
-                .getMessage())
+        assertTrue(String.valueOf(
+                        assertThrows(SystemFileException.class, () -> Projects.layout(directory, yaml, "rigt"))
+                                .getMessage())
                 .contains("'right'"));
         assertEquals(
                 "n1 is right:7000; beside them service.left",

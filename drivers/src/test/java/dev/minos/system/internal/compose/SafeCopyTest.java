@@ -131,9 +131,10 @@ class SafeCopyTest {
         Files.createSymbolicLink(users.resolve("conf/link"), users.resolve("elsewhere"));
 
         assertTrue(String.valueOf(assertThrows(
-                        SystemFileException.class,
-                        () -> copy("services: {a: {image: etcd, volumes: ['./conf:/etc/a', './conf/link:/b']}}"))
-                .getMessage())
+                                SystemFileException.class,
+                                () -> copy(
+                                        "services: {a: {image: etcd, volumes: ['./conf:/etc/a', './conf/link:/b']}}"))
+                        .getMessage())
                 .contains("link 'link'"));
     }
 
@@ -169,9 +170,9 @@ class SafeCopyTest {
                 "command: --peer=host.docker.internal:2380 | your own project"
             })
     void refusesWhatReachesBeyondTheCopy(String setting, String reason) {
-        String message = String.valueOf(assertThrows(
-                        SystemFileException.class, () -> copy("services:\n  a:\n    image: etcd\n    " + setting))
-                .getMessage());
+        String message = String.valueOf(
+                assertThrows(SystemFileException.class, () -> copy("services:\n  a:\n    image: etcd\n    " + setting))
+                        .getMessage());
         assertTrue(Stream.of("compose.yaml:2: The service 'a'", reason).allMatch(message::contains), message);
     }
 

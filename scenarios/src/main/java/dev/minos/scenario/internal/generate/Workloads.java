@@ -1,6 +1,5 @@
 package dev.minos.scenario.internal.generate;
 
-import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.fault.Plan;
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.ClientGroup;
@@ -9,6 +8,7 @@ import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Capability;
 import java.time.Duration;
 import java.util.ArrayList;
