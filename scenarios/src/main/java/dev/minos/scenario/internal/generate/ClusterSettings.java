@@ -25,7 +25,11 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
         List<Integer> sizes = repertoire.sizes().stream()
                 .filter(size -> repertoire.faults().stream().anyMatch(fault -> fault.leastNodes() <= size))
                 .toList();
-        int nodes = choices.leastTried("nodes", sizes.isEmpty() ? repertoire.sizes() : sizes, 0.4);
+        int nodes = choices.leastTried(
+                "nodes",
+                sizes.isEmpty() ? repertoire.sizes() : sizes,
+                String::valueOf,
+                size -> size.equals(repertoire.sizes().get(0)) ? 1 : 0.2);
         Set<Need> needs = needs(repertoire, choices);
         Map<String, String> options = new TreeMap<>();
         if (repertoire.options().contains("election-timeout")) {
@@ -44,8 +48,8 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
             // Only whole segments of a log are dropped.
             options.put("segment-bytes", every.equals(DEFAULT) ? DEFAULT : "16384");
         }
-        options.put("consistent-reads", choices.chance(0.1) ? "log" : DEFAULT);
-        options.put("groups", choices.chance(0.05) ? "3" : DEFAULT);
+        options.put("consistent-reads", choices.leastTried("consistent-reads", List.of(DEFAULT, "log"), 0.1));
+        options.put("groups", choices.leastTried("groups", List.of(DEFAULT, "3"), 0.05));
         // Failpoints are reached through the ports of proxies.
         options.put("failpoints", needs.contains(Need.PACKETS) ? DEFAULT : "true");
         options.keySet().retainAll(repertoire.options());
@@ -75,7 +79,7 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
                         "means",
                         possible,
                         String::valueOf,
-                        needs -> needs.contains(Need.CLOCK) ? 0.15 : needs.isEmpty() ? 1 : 0.6));
+                        needs -> needs.contains(Need.CLOCK) ? 0.15 : needs.isEmpty() ? 1 : 0.5));
     }
 
     public boolean supports(FaultTemplate fault) {

@@ -123,7 +123,7 @@ public final class Generator {
         }
         long usual = USUAL_FAILOVER.toMillis();
         // Clients that give up early notice the end of the failover at once.
-        Scenario clients = source(mainWorkload()).draw(cluster.nodes(), usual / 5, choices);
+        Scenario clients = source(mainWorkload()).draw(cluster.nodes(), usual / 12, choices);
         String target = repertoire.reportsLeader() ? "first-leader" : "n" + (repertoire.firstNode() + node);
         String line = "0s +" + usual + "ms until 30 writes within " + LONGEST_FAILOVER.toSeconds() + "s: "
                 + fault.line(target, target, usual, choices);

@@ -75,7 +75,7 @@ public final class Workloads {
         return Duration.ofMillis(
                 isShort
                         ? Math.max(250, choices.between(failover * 0.25, failover * 0.5))
-                        : Math.min(10_000, choices.between(failover * 2.0, failover * 5.0)));
+                        : Math.max(250, Math.min(10_000, choices.between(failover * 2.0, failover * 5.0))));
     }
 
     private static Scenario of(int nodes, Workload workload, Map<String, Expectation> expectations) {
