@@ -328,8 +328,9 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
         List<String> reasons = new ArrayList<>();
         Plan plan = scenario.plan().retain(step -> {
             String fault = "'" + step.fault().line() + "'";
-            String unseen = FaultSupport.obstacle(step.trigger(), capabilities);
-            boolean stays = unseen == null && obstacles.apply(step.fault()) == null;
+            boolean isPossible = obstacles.apply(step.fault()) == null;
+            String unseen = isPossible ? FaultSupport.obstacle(step.trigger(), capabilities) : null;
+            boolean stays = isPossible && unseen == null;
             if (unseen != null) {
                 reasons.add(fault + " " + unseen);
             }
