@@ -111,6 +111,7 @@ final class ExternalClusterIT {
     }
 
     @Test
+    @TakesLong
     void aCommandWithoutEffectGivesNoPass() throws Exception {
         try (CommandProcess run =
                 run("kill: ['true', '{id}'], start: ['true'], timeout: 1s", SCENARIO.formatted("9s"))) {

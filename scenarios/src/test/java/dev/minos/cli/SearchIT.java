@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minos.fault.Tools;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -97,6 +98,7 @@ final class SearchIT {
     }
 
     @Test
+    @TakesLong
     void anEarlierFindingIsNotTriedAgainOutsideTheNewOptions() {
         String shared = search + "--faults pause --out " + directory.resolve("runs");
         minos(1, shared + " --nodes 2 --stop-at-violation --replays 0", "Finding 1");
