@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The faults that are generated. Damage to files is not among them: hardly any store promises to survive it. Weights
- * follow how often published analyses name a kind of fault as the trigger, and how long it takes.
+ * The faults that are generated. Damage to files is not among them, nor is {@code torn-write}, which can tear a sector:
+ * hardly any store promises to survive that. The weights are estimates of how often a kind of fault triggers a bug, for
+ * the time that it takes.
  */
 public enum FaultFamily {
     PARTITION(
@@ -50,11 +51,7 @@ public enum FaultFamily {
     LOSS(0.5, DEGRADES.of(1, 2, "lose all>all {share}"), DEGRADES.of(1, 2, "reset {node}")),
     REORDER(0.5, DEGRADES.of(1, 2, "reorder all>all {share}")),
     DUPLICATE(0.25, DEGRADES.of(1, 2, "duplicate all>all {share}")),
-    POWER(
-            2,
-            CRASHES_QUORUM.of(3, 2, "unsync-drop all"),
-            CRASHES.of(1.5, 1, "unsync-drop {node}"),
-            CRASHES.of(1, 1, "torn-write {node}")),
+    POWER(2, CRASHES_QUORUM.of(3, 2, "unsync-drop all"), CRASHES.of(1.5, 1, "unsync-drop {node}")),
     DISK(
             0.75,
             DEGRADES.of(2, 1, "slow-fsync all {tick}"),
