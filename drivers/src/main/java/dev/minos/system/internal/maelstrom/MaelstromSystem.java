@@ -137,6 +137,11 @@ public final class MaelstromSystem implements SystemUnderTest, Cluster, FailureS
         return Stream.ofNullable(failure.get()).map(Node.Failure::sentence).toList();
     }
 
+    /** The messages that have been sent so far. */
+    public MessageCounts messageCounts() {
+        return router.counts();
+    }
+
     /** They are among the {@link #failures}. */
     @Override
     public List<NodeProcess.Exit> crashes() {

@@ -27,6 +27,8 @@ final class Router {
     private final Map<String, Consumer<Message>> receivers = new ConcurrentHashMap<>();
     private final AtomicLong messages = new AtomicLong();
     private final AtomicLong clients = new AtomicLong();
+    private final AtomicLong ofClients = new AtomicLong();
+    private final AtomicLong ofServers = new AtomicLong();
 
     Router(List<String> nodes, MessageNetwork network, SplittableRandom random, Trace trace) {
         this.nodes = List.copyOf(nodes);
@@ -38,6 +40,10 @@ final class Router {
 
     List<String> nodes() {
         return nodes;
+    }
+
+    MessageCounts counts() {
+        return new MessageCounts(ofClients.get(), ofServers.get());
     }
 
     void attach(String node, Consumer<Message> receiver) {
@@ -65,6 +71,7 @@ final class Router {
     }
 
     private Message message(String src, String dest, JsonNode body) {
+        (src.startsWith("c") || dest.startsWith("c") ? ofClients : ofServers).incrementAndGet();
         return new Message(messages.getAndIncrement(), src, dest, body);
     }
 

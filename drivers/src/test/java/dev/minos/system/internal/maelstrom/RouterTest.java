@@ -89,6 +89,21 @@ final class RouterTest {
     }
 
     @Test
+    void messagesAreCountedOnceByTheirSrcAndDest() throws IOException {
+        Network.Rule cut = impose(new Trouble.Cut());
+        send("n0", "{'dest': 'n1', 'body': 'dropped'}");
+        send("n0", "{'src': 'c7', 'dest': 'n1', 'body': 'forwarded'}");
+        network.lift(cut);
+        assertEquals(Network.Reach.OPEN, probe(LONG).reach());
+        send("n0", "{'dest': 'c7', 'body': 'response'}");
+        send("n0", "not a message");
+        send("n1", "{'dest': 'lin-tso', 'body': {'type': 'ts', 'msg_id': 9}}");
+        next();
+
+        assertEquals(new MessageCounts(2, 3), router.counts());
+    }
+
+    @Test
     void linesThatAreNoMessagesAreNamed() {
         assertTrue(String.valueOf(send("n0", "elected!")).contains("not a JSON object"));
         assertTrue(String.valueOf(send("n0", "{'dest': 'n1', 'body': {}} {}")).contains("not a JSON object"));
