@@ -90,6 +90,7 @@ final class ArchitectureTest {
             "system.internal.maelstrom.Latency",
             "system.internal.maelstrom.MaelstromSystem",
             "system.internal.maelstrom.NodeProgram",
+            "system.internal.maelstrom.Rpc",
             "system.internal.maelstrom.Trace",
             // Commands start the preflight and print its exchanges.
             "system.internal.preflight.Exchange",

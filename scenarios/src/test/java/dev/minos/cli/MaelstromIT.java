@@ -115,7 +115,7 @@ final class MaelstromIT {
 
     @Test
     void whatCannotRunGetsOneMessage() {
-        minos(64, "maelstrom test -w kafka " + map + "plain", "'kafka' is not supported");
+        minos(64, "maelstrom test -w linkv " + map + "plain", "Did you mean 'lin-kv'?");
         minos(64, "maelstrom --bin pom.xml", "pom.xml is not executable");
         minos(64, "maelstrom " + map + "plain --concurrency 2x", "expected a number such as 10 or 2n");
         minos(64, "maelstrom " + map + "plain --nemesis partitions", "Did you mean 'partition'?");

@@ -99,7 +99,7 @@ final class MaelstromClient implements SystemClient {
     public Reply execute(Request request) {
         // The harness also writes keys of its own, which a program could not tell from a workload's.
         boolean isKnown = request.keys().stream().allMatch(KEY.asMatchPredicate());
-        ObjectNode body = isKnown ? BODIES.of(request) : null;
+        ObjectNode body = request instanceof Rpc rpc ? rpc.body() : isKnown ? BODIES.of(request) : null;
         if (body == null) {
             return Reply.unsupported(request);
         }
@@ -123,8 +123,12 @@ final class MaelstromClient implements SystemClient {
 
     /** An error without a code is only counted: Maelstrom's Go library leaves out the code 0. */
     private Reply reply(Request request, JsonNode response) {
+        boolean isError = response.path("type").asText().equals("error");
+        if (request instanceof Rpc rpc && !isError) {
+            return rpc.reply(response, node);
+        }
         Bodies.Reading reading = BODIES.read(request, response, node);
-        if (response.path("type").asText().equals("error")) {
+        if (isError) {
             if (reading.rule() == null) {
                 count(request.f(), String.valueOf(reading.reply().error()), response);
             }

@@ -28,6 +28,11 @@ public final class Json {
         return object().put("type", type);
     }
 
+    /** Strings, numbers, lists and maps as JSON. */
+    public static JsonNode of(@Nullable Object value) {
+        return MAPPER.valueToTree(value);
+    }
+
     /** Null unless the line is exactly one JSON object. */
     public static @Nullable ObjectNode parse(String line) {
         try {

@@ -6,6 +6,7 @@ import dev.minos.scenario.internal.maelstrom.FaultKind;
 import dev.minos.scenario.internal.maelstrom.MaelstromOptions;
 import dev.minos.scenario.internal.maelstrom.Settings;
 import dev.minos.scenario.internal.maelstrom.Task;
+import dev.minos.scenario.internal.maelstrom.Topology;
 import dev.minos.system.internal.maelstrom.Latency;
 import dev.minos.system.internal.maelstrom.MaelstromSystem;
 import dev.minos.yaml.internal.Suggestion;
@@ -116,9 +117,8 @@ public final class MaelstromFlags {
             description = "Number of writes after which a key is replaced. Default: 16.")
     private int writesPerKey = 16;
 
-    @SuppressWarnings("unused") // Maelstrom accepts it for every workload, and these do not use it
     @Option(names = "--topology", hidden = true)
-    private String topology = "";
+    private String topology = "grid";
 
     /** @param told hears what is left out */
     public MaelstromOptions options(Consumer<String> told) {
@@ -137,7 +137,14 @@ public final class MaelstromFlags {
         int keyCount = keys != null ? keys : task == Task.LIN_KV ? Math.max(1, clients / (2 * nodes)) : 10;
         within("--key-count", keyCount, 1, MAX_COUNT);
         return new MaelstromOptions(
-                new Settings(task, rate, availability(), levels(), maxSteps, writesPerKey),
+                new Settings(
+                        task,
+                        rate,
+                        availability(),
+                        levels(),
+                        maxSteps,
+                        writesPerKey,
+                        word("topology", topology, Topology.values(), Topology::text)),
                 nodes,
                 clients,
                 keyCount,
@@ -162,11 +169,6 @@ public final class MaelstromFlags {
     }
 
     private Task task() {
-        if (Task.UNSUPPORTED.contains(workload)) {
-            throw new UsageException("Maelstrom's workload '" + workload + "' is not supported. Minos runs "
-                    + String.join(", ", Task.names()) + "; use Maelstrom itself for "
-                    + String.join(", ", Task.UNSUPPORTED) + ".");
-        }
         return word("workload", workload, Task.values(), Task::text);
     }
 

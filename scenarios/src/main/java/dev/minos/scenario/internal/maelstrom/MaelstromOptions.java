@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The options of one test, which become a scenario.
@@ -45,13 +46,16 @@ public record MaelstromOptions(
         Duration length = schedule.stream().map(Step::length).reduce(Duration.ZERO, Duration::plus);
         WorkloadKind kind = MaelstromWorkload.of(settings);
         Map<String, Expectation> expectations = new LinkedHashMap<>();
-        expectations.put(MaelstromWorkload.MODE, task == Task.LIN_KV ? Expectation.LINEARIZABLE : Expectation.KEPT);
+        Workload workload = new Workload(kind, keys, timeout(), groups());
+        for (String mode : workload.readModes()) {
+            expectations.put(mode, task == Task.LIN_KV ? Expectation.LINEARIZABLE : Expectation.KEPT);
+        }
         kind.promises().forEach(name -> expectations.put(name, Expectation.KEPT));
         return new Scenario(
                 task.text(),
                 "Maelstrom's workload " + task.text() + ".",
                 nodes,
-                new Workload(kind, keys, timeout(), groups()),
+                workload,
                 new Timing(Duration.ZERO, length, Duration.ZERO, longer(RECOVER_WITHIN, timeFor(30)), false),
                 schedule,
                 Plan.of(),
@@ -72,6 +76,10 @@ public record MaelstromOptions(
 
     /** With two clients a node, one only reads: it goes on while the other waits for a write that cannot commit. */
     private List<ClientGroup> groups() {
+        Protocol protocol = settings.task().protocol();
+        if (protocol != null) {
+            return List.of(new ClientGroup(clients, 0, protocol.mix()));
+        }
         if (settings.task() != Task.LIN_KV) {
             return List.of(new ClientGroup(
                     clients, 0, Map.of(OperationKind.of(Transaction.F).inMode(MaelstromWorkload.MODE), 1)));
@@ -122,13 +130,18 @@ public record MaelstromOptions(
     }
 
     /** A run with many requests for each node gets most of them outside this step. */
-    private Step.Until enough(Duration least) {
+    private Step.@Nullable Until enough(Duration least) {
+        if (settings.rate() == 0) {
+            return null;
+        }
         boolean isLong = timeFor(60 * nodes).compareTo(time) <= 0 && least.compareTo(time.dividedBy(2)) <= 0;
         return new Step.Until(isLong ? ENOUGH_WRITES / 3 : ENOUGH_WRITES, least.plus(EXTENSION));
     }
 
     private Duration timeFor(int requests) {
-        return Duration.ofMillis((long) Math.ceil(requests * 1000 / settings.rate()));
+        return settings.rate() == 0
+                ? Duration.ZERO
+                : Duration.ofMillis((long) Math.ceil(requests * 1000 / settings.rate()));
     }
 
     private static Duration around(Duration mean, Random random) {

@@ -41,7 +41,9 @@ public final class MaelstromWorkload implements WorkloadProvider {
 
     /** The read mode of a system that runs this workload. */
     public static ReadMode mode(WorkloadKind kind) {
-        String level = kind.settings().getOrDefault("levels", "").split(",")[0];
+        String level = kind.levels().isEmpty()
+                ? ""
+                : kind.settings().getOrDefault("levels", "").split(",")[0];
         Guarantee guarantee = kind.isOfRegisters()
                 ? Guarantee.LINEARIZABLE
                 : Arrays.stream(Guarantee.values())
@@ -55,7 +57,7 @@ public final class MaelstromWorkload implements WorkloadProvider {
     public WorkloadDefinition define(YamlMap yaml) {
         Settings settings = Settings.read(yaml);
         WorkloadDefinition workload = new WorkloadDefinition(
-                        WORD, "The clients of 'minos maelstrom': lin-kv, txn-list-append or txn-rw-register.")
+                        WORD, "The clients of 'minos maelstrom', for each of Maelstrom's workloads.")
                 .remark(history -> new Availability(history).text());
         settings.asText().forEach(workload::setting);
         double share = settings.availability();
@@ -64,6 +66,10 @@ public final class MaelstromWorkload implements WorkloadProvider {
                     Availability.NAME,
                     share == 1 ? "is total" : "is at least " + Settings.text(share),
                     (history, context) -> new Availability(history).check(share));
+        }
+        Protocol protocol = settings.task().protocol();
+        if (protocol != null) {
+            return protocol.define(workload, settings);
         }
         TransactionModel model = settings.task().model();
         if (model == null) {

@@ -13,12 +13,14 @@ import java.util.Map;
 
 /** Makes clients share one rate. Safe for use by many threads. */
 final class PacedClients implements WorkloadClients {
+    private static final Duration UNTIL_THE_END = Duration.ofDays(365);
+
     private final WorkloadRun run;
     private final Settings settings;
     private final WorkloadClients clients;
     private volatile boolean hasSucceeded;
 
-    /** For reads, and for everything else. Each has its share, so that neither starves in a short fault. */
+    /** In lin-kv, for reads and for everything else. Each has its share, so that neither starves in a short fault. */
     private final Map<Boolean, Long> nextSlotNanos = new HashMap<>();
 
     PacedClients(WorkloadRun run, Settings settings, WorkloadClients clients) {
@@ -50,9 +52,13 @@ final class PacedClients implements WorkloadClients {
 
     /** Each request has a time slot of its own, and a random place from 0 to 1 in it. */
     private synchronized Duration untilTurn(OperationKind operation, double place) {
-        double rate = settings.task() == Task.LIN_KV ? settings.rate() / 2 : settings.rate();
+        if (settings.rate() == 0) {
+            return UNTIL_THE_END;
+        }
+        boolean isSplit = settings.task() == Task.LIN_KV;
+        double rate = isSplit ? settings.rate() / 2 : settings.rate();
         long now = System.nanoTime();
-        boolean isRead = operation.verb() == OperationKind.Verb.READ;
+        boolean isRead = isSplit && operation.verb() == OperationKind.Verb.READ;
         long length = Math.round(1e9 / rate);
         long wait = Math.max(0, nextSlotNanos.getOrDefault(isRead, now) - now);
         nextSlotNanos.put(isRead, now + wait + length);

@@ -7,20 +7,28 @@ import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * The settings of the workload {@code maelstrom}.
  *
- * @param rate requests a second, of all clients together
+ * @param rate requests a second, of all clients together; 0 for none
  * @param availability the share of requests that must be served
  * @param levels what transactions are checked against
  */
 public record Settings(
-        Task task, double rate, double availability, List<IsolationLevel> levels, int maxSteps, int writesPerKey) {
+        Task task,
+        double rate,
+        double availability,
+        List<IsolationLevel> levels,
+        int maxSteps,
+        int writesPerKey,
+        Topology topology) {
     public static final int MAX_STEPS = 100;
     public static final double MIN_RATE = 0.01;
 
-    static final Settings DEFAULT = new Settings(Task.LIN_KV, 5, 0, List.of(IsolationLevel.STRICT_SERIALIZABLE), 4, 16);
+    static final Settings DEFAULT =
+            new Settings(Task.LIN_KV, 5, 0, List.of(IsolationLevel.STRICT_SERIALIZABLE), 4, 16, Topology.GRID);
 
     public Settings {
         levels = List.copyOf(levels);
@@ -35,21 +43,36 @@ public record Settings(
     }
 
     static Settings read(YamlMap yaml) {
-        String word = yaml.has("task") ? yaml.text("task") : DEFAULT.task.text();
-        Task task = Task.named(word)
-                .orElseThrow(() ->
-                        yaml.mistake("task", "There is no task '" + word + "'." + Suggestion.of(word, Task.names())));
+        Task task = word(yaml, "task", DEFAULT.task, Task::text);
         int maxSteps = yaml.number("max-steps", 1, DEFAULT.maxSteps);
         if (maxSteps > MAX_STEPS) {
             throw yaml.mistake("max-steps", "'max-steps' must be at most " + MAX_STEPS + ".");
         }
         return new Settings(
                 task,
-                yaml.has("total-rate") ? decimal(yaml, "total-rate", MIN_RATE, Integer.MAX_VALUE) : DEFAULT.rate,
+                rate(yaml),
                 yaml.has("availability") ? decimal(yaml, "availability", 0, 1) : DEFAULT.availability,
                 levels(yaml),
                 maxSteps,
-                yaml.number("writes-per-key", 1, DEFAULT.writesPerKey));
+                yaml.number("writes-per-key", 1, DEFAULT.writesPerKey),
+                word(yaml, "topology", DEFAULT.topology, Topology::text));
+    }
+
+    private static <T extends Enum<T>> T word(YamlMap yaml, String key, T usual, Function<T, String> text) {
+        T[] values = usual.getDeclaringClass().getEnumConstants();
+        List<String> known = Arrays.stream(values).map(text).toList();
+        String word = yaml.has(key) ? yaml.text(key) : text.apply(usual);
+        if (!known.contains(word)) {
+            throw yaml.mistake(key, "There is no " + key + " '" + word + "'." + Suggestion.of(word, known));
+        }
+        return values[known.indexOf(word)];
+    }
+
+    private static double rate(YamlMap yaml) {
+        if (!yaml.has("total-rate")) {
+            return DEFAULT.rate;
+        }
+        return yaml.text("total-rate").equals("0") ? 0 : decimal(yaml, "total-rate", MIN_RATE, Integer.MAX_VALUE);
     }
 
     private static List<IsolationLevel> levels(YamlMap yaml) {
@@ -77,12 +100,20 @@ public record Settings(
     /** What {@link #read} reads back. */
     Map<String, String> asText() {
         return Map.of(
-                "task", task.text(),
-                "total-rate", text(rate),
-                "availability", text(availability),
-                "levels", String.join(",", levelNames()),
-                "max-steps", String.valueOf(maxSteps),
-                "writes-per-key", String.valueOf(writesPerKey));
+                "task",
+                task.text(),
+                "total-rate",
+                text(rate),
+                "availability",
+                text(availability),
+                "levels",
+                String.join(",", levelNames()),
+                "max-steps",
+                String.valueOf(maxSteps),
+                "writes-per-key",
+                String.valueOf(writesPerKey),
+                "topology",
+                topology.text());
     }
 
     static String text(double number) {

@@ -9,21 +9,27 @@ import org.jspecify.annotations.Nullable;
 
 /** The workloads of Maelstrom that Minos runs. */
 public enum Task {
-    LIN_KV(null),
-    TXN_LIST_APPEND(TransactionModel.LIST_APPEND),
-    TXN_RW_REGISTER(TransactionModel.RW_REGISTER);
-
-    /** Maelstrom's other workloads. */
-    public static final List<String> UNSUPPORTED =
-            List.of("echo", "unique-ids", "broadcast", "g-set", "g-counter", "pn-counter", "kafka");
+    LIN_KV(null, null),
+    TXN_LIST_APPEND(TransactionModel.LIST_APPEND, null),
+    TXN_RW_REGISTER(TransactionModel.RW_REGISTER, null);
 
     private final @Nullable TransactionModel model;
 
-    Task(@Nullable TransactionModel model) {
+    @SuppressWarnings("ImmutableEnumChecker") // a protocol has no state
+    private final @Nullable Protocol protocol;
+
+    Task(@Nullable TransactionModel model, @Nullable Protocol protocol) {
         this.model = model;
+        this.protocol = protocol;
     }
 
-    /** Null for {@code lin-kv}. */
+    /** Null for {@code lin-kv} and the workloads of transactions. */
+    @Nullable
+    Protocol protocol() {
+        return protocol;
+    }
+
+    /** Null unless it is a workload of transactions. */
     @Nullable
     TransactionModel model() {
         return model;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 final class MaelstromOptionsTest {
     private static MaelstromOptions options(Task task, int nodes, List<FaultKind> faults, int seconds) {
         return new MaelstromOptions(
-                new Settings(task, 100, 0.5, Settings.levels("read-committed, PL-3"), 3, 9),
+                new Settings(task, 100, 0.5, Settings.levels("read-committed, PL-3"), 3, 9, Topology.TREE3),
                 nodes,
                 2 * nodes,
                 4,
