@@ -13,6 +13,8 @@ import dev.minos.kv.http.internal.request.Route;
 import dev.minos.kv.http.internal.request.Target;
 import dev.minos.kv.http.internal.response.Forwarder;
 import dev.minos.kv.http.internal.response.Replies;
+import dev.minos.kv.http.internal.ui.Origins;
+import dev.minos.kv.http.internal.ui.UiHandler;
 import dev.minos.kv.http.internal.watch.WatchHandler;
 import dev.minos.kv.internal.memory.Heap;
 import dev.minos.kv.internal.server.Listener;
@@ -47,6 +49,7 @@ public final class HttpServer implements AutoCloseable {
     private final PeerHttp peers;
     private final IdentityHandler identity;
     private final Guard guard;
+    private final Origins origins;
     private final Metrics metrics;
     private final StoppableHandler handler;
     private final Listener listener;
@@ -66,6 +69,7 @@ public final class HttpServer implements AutoCloseable {
         this.guard = new Guard(settings.tokens());
         this.handler = new StoppableHandler(this::route);
         Tls tls = settings.tls();
+        this.origins = new Origins(tls == null ? "http" : "https");
         this.metrics = new Metrics(tls == null ? null : tls.expiry());
         // Last: requests arrive from here on.
         this.listener = Listener.start(
@@ -108,7 +112,12 @@ public final class HttpServer implements AutoCloseable {
     private void route(HttpServerExchange exchange) {
         try {
             Framing.check(exchange);
-            route(exchange, Target.of(exchange));
+            Target target = Target.of(exchange);
+            Serving now = serving;
+            if (origins.admit(exchange, now == null ? null : now.raft())
+                    && (now == null || !UiHandler.serve(exchange, target.path(), origins, now.raft()))) {
+                route(exchange, target);
+            }
         } catch (BadRequestException e) {
             BodyReader.leave(exchange);
             Replies.bad(exchange, e);

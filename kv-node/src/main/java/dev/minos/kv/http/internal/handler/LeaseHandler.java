@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ import java.util.function.Predicate;
 /** Grants, extends, shows and revokes leases. Called on worker threads. */
 final class LeaseHandler {
     private static final int LEASE_FORMAT = 2;
+    private static final int LISTED_LEASES = 100;
     private static final int LISTED_BYTES = 256 << 10;
     /** For the listed keys: their bytes, and the objects of the most that a lease can have. */
     private static final long LISTING_HEAP = 2L * LISTED_BYTES + 256L * LeaseState.MAX_KEYS;
@@ -94,6 +96,27 @@ final class LeaseHandler {
     private void change(HttpServerExchange exchange, Command command, Consumer<Result> applied) {
         Conditions.refuse(exchange, "a lease takes no conditions");
         writes.submit(exchange, writes.admit(exchange, command), applied);
+    }
+
+    /** The leases that end soonest. */
+    void list(HttpServerExchange exchange, Target target) {
+        reads.atAll(Level.parse(target.text("level")), exchange, () -> {
+            List<LeaseState> leases = new ArrayList<>();
+            for (KvGroup group : raft.groups()) {
+                leases.addAll(Objects.requireNonNull(
+                        group.read(store -> store.overdueLeases(Long.MAX_VALUE, LISTED_LEASES + 1))));
+            }
+            leases.sort(Comparator.comparingLong(LeaseState::expiresMillis));
+            List<Map<String, Object>> listed = new ArrayList<>();
+            for (LeaseState lease : leases.subList(0, Math.min(leases.size(), LISTED_LEASES))) {
+                Map<String, Object> item = terms(lease.id(), lease.ttlMillis());
+                item.put("expires", Instant.ofEpochMilli(lease.expiresMillis()).toString());
+                item.put("keyCount", lease.keys());
+                listed.add(item);
+            }
+            replies.mark(exchange, raft.groups());
+            Replies.sendJson(exchange, 200, Map.of("leases", listed, "more", leases.size() > LISTED_LEASES));
+        });
     }
 
     void get(HttpServerExchange exchange, Target target) {

@@ -73,6 +73,7 @@ public final class Routes {
                         "all"),
                 Route.withBody(Access.WRITE, "POST", "/txn", (e, target, body) -> txns.post(e, body)),
                 Route.plain(Access.WRITE, "POST", "/lease", (e, target, body) -> leases.grant(e, target), "ttl", "key"),
+                Route.plain(Access.READ, "GET", "/lease", (e, target, body) -> leases.list(e, target), "level"),
                 Route.plain(Access.READ, "GET", "/lease/{id}", (e, target, body) -> leases.get(e, target)),
                 Route.plain(Access.WRITE, "PUT", "/lease/{id}", (e, target, body) -> leases.keepAlive(e, target)),
                 Route.plain(Access.WRITE, "DELETE", "/lease/{id}", (e, target, body) -> leases.revoke(e, target)),

@@ -39,7 +39,7 @@ public final class Forwarder {
     private static final AttachmentKey<byte[]> BODY = AttachmentKey.create(byte[].class);
     private static final int AT_ONCE = 512;
 
-    /** They concern one connection (RFC 9110 §7.6.1), or are made anew by the client of this node. */
+    /** They concern one connection (RFC 9110 §7.6.1), are checked by this node, or are made anew by its client. */
     private static final Set<String> NOT_FORWARDED = Set.of(
             "connection",
             "keep-alive",
@@ -53,6 +53,7 @@ public final class Forwarder {
             "http2-settings",
             "expect",
             "host",
+            "origin",
             "content-length",
             "date");
 
