@@ -44,7 +44,8 @@ public final class ObservedGrpc implements RpcType {
                 AppendsOnEventLoop.configure(builder);
             }
             // What is added last sees a message first.
-            NettyServerBuilder guarded = builder.intercept(new BeforeSnapshots(observers::temporary))
+            NettyServerBuilder guarded = builder.intercept(
+                            new BeforeSnapshots(observers::temporary, observers::isLoadingSnapshot))
                     .intercept(new SerializingInterceptor(id -> observers.of(id).turn()))
                     .intercept(new FlushBeforeAck(observers::log))
                     .intercept(new RecipientCheck(observers::self));

@@ -4,6 +4,7 @@ import dev.minos.kv.raft.internal.storage.SnapshotDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -15,6 +16,7 @@ import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.util.ProtoUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,9 +30,14 @@ import org.slf4j.LoggerFactory;
  * Protobuf, up to a second on a busy machine, in which a member that was started again belongs to nothing: should it stand for
  * election then, it closes for ever ({@code docs/findings/README.md}).
  *
+ * <p>A snapshot that arrives while the one before is still being loaded is refused, and the leader sends it again. Ratis
+ * would pause the state machine a second time, and replace the files that it is reading.
+ *
  * @param temporary where a group keeps the pieces
+ * @param isLoading whether a group has received a snapshot and not loaded it yet
  */
-public record BeforeSnapshots(Function<RaftGroupId, Path> temporary) implements ServerInterceptor {
+public record BeforeSnapshots(Function<RaftGroupId, Path> temporary, Predicate<RaftGroupId> isLoading)
+        implements ServerInterceptor {
     private static final Logger log = LoggerFactory.getLogger(BeforeSnapshots.class);
     private static final LogEntryProto ANY = LogEntryProto.newBuilder()
             .setConfigurationEntry(RaftConfigurationProto.newBuilder()
@@ -40,12 +47,13 @@ public record BeforeSnapshots(Function<RaftGroupId, Path> temporary) implements 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        if (call.getMethodDescriptor()
+        if (!call.getMethodDescriptor()
                 .getFullMethodName()
                 .equals(RaftServerProtocolServiceGrpc.getInstallSnapshotMethod().getFullMethodName())) {
-            loadPrinter();
+            return next.startCall(call, headers);
         }
-        return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
+        loadPrinter();
+        ServerCall.Listener<Q> receiving = new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
             @Override
             public void onMessage(Q message) {
                 super.onMessage(message);
@@ -56,13 +64,22 @@ public record BeforeSnapshots(Function<RaftGroupId, Path> temporary) implements 
                 }
             }
         };
+        return new RefusingListener<>(
+                call,
+                receiving,
+                message -> message instanceof InstallSnapshotRequestProto install && isLoading.test(group(install))
+                        ? Status.ABORTED.withDescription("the previous snapshot is still being loaded")
+                        : null);
+    }
+
+    private static RaftGroupId group(InstallSnapshotRequestProto request) {
+        return ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
     }
 
     private void begun(InstallSnapshotRequestProto first) {
-        RaftGroupId group = ProtoUtils.toRaftGroupId(first.getServerRequest().getRaftGroupId());
         try {
             SnapshotDirectory.forgetUnfinished(
-                    temporary.apply(group), first.getSnapshotChunk().getRequestId());
+                    temporary.apply(group(first)), first.getSnapshotChunk().getRequestId());
         } catch (IOException e) {
             log.warn("could not delete the chunks of an older snapshot", e);
         }

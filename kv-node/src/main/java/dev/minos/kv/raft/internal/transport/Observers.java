@@ -18,6 +18,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /** What Ratis' transport and the Raft groups of one server know of each other. Any thread. */
@@ -93,6 +94,16 @@ public final class Observers {
     /** Where a group keeps the pieces of a snapshot that is being sent to this server. */
     public Path temporary(RaftGroupId id) {
         return division(id).getRaftStorage().getStorageDir().getTmpDir().toPath();
+    }
+
+    /** Whether a group has received a snapshot and not loaded it yet. False if this server does not take part in it. */
+    public boolean isLoadingSnapshot(RaftGroupId id) {
+        try {
+            LifeCycle.State state = division(id).getStateMachine().getLifeCycleState();
+            return state == LifeCycle.State.PAUSED || state == LifeCycle.State.STARTING;
+        } catch (IllegalStateException e) {
+            return false;
+        }
     }
 
     private RaftServer.Division division(RaftGroupId id) {

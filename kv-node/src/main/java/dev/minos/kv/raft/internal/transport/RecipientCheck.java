@@ -4,7 +4,6 @@ import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
@@ -22,33 +21,12 @@ public record RecipientCheck(Supplier<RaftPeerId> self) implements ServerInterce
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-            private boolean refused;
-
-            @Override
-            public void onMessage(Q message) {
-                RaftRpcRequestProto request = SerializingInterceptor.request(message);
-                if (refused || (request != null && !isMeant(request.getReplyId()))) {
-                    refuse();
-                } else {
-                    super.onMessage(message);
-                }
-            }
-
-            private void refuse() {
-                if (!refused) {
-                    refused = true;
-                    call.close(Status.FAILED_PRECONDITION.withDescription("this is " + self.get()), new Metadata());
-                }
-            }
-
-            @Override
-            public void onHalfClose() {
-                if (!refused) {
-                    super.onHalfClose();
-                }
-            }
-        };
+        return new RefusingListener<>(call, next.startCall(call, headers), message -> {
+            RaftRpcRequestProto request = SerializingInterceptor.request(message);
+            return request == null || isMeant(request.getReplyId())
+                    ? null
+                    : Status.FAILED_PRECONDITION.withDescription("this is " + self.get());
+        });
     }
 
     private boolean isMeant(ByteString member) {

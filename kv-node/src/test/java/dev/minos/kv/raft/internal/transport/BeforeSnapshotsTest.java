@@ -25,6 +25,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageOrBuilder;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,7 +65,19 @@ final class BeforeSnapshotsTest {
         assertTrue(Files.exists(now) && Files.exists(other));
     }
 
+    @Test
+    void aSnapshotIsRefusedWhileTheOneBeforeIsLoaded(@TempDir Path temporary) {
+        assertEquals(List.of("ABORTED"), receive(temporary, "next", 0, true));
+        assertEquals(List.of("delivered"), receive(temporary, "next", 0, false));
+    }
+
     private static void receive(Path temporary, String requestId, int piece) {
+        receive(temporary, requestId, piece, false);
+    }
+
+    /** What became of the piece. */
+    private static List<String> receive(Path temporary, String requestId, int piece, boolean isLoading) {
+        List<String> events = new ArrayList<>();
         InstallSnapshotRequestProto message = InstallSnapshotRequestProto.newBuilder()
                 .setServerRequest(RaftRpcRequestProto.newBuilder()
                         .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(RaftGroupId.randomId())))
@@ -74,18 +87,29 @@ final class BeforeSnapshotsTest {
                 .build();
         NoCall<Object, Object> call = new NoCall<>() {
             @Override
+            public void close(Status status, Metadata trailers) {
+                events.add(status.getCode().name());
+            }
+
+            @Override
             @SuppressWarnings("unchecked")
             public MethodDescriptor<Object, Object> getMethodDescriptor() {
                 return (MethodDescriptor<Object, Object>)
                         (MethodDescriptor<?, ?>) RaftServerProtocolServiceGrpc.getInstallSnapshotMethod();
             }
         };
-        new BeforeSnapshots(group -> temporary)
+        new BeforeSnapshots(group -> temporary, group -> isLoading)
                 .interceptCall(
                         call,
                         new Metadata(),
-                        (ServerCall<Object, Object> same, Metadata headers) -> new ServerCall.Listener<Object>() {})
+                        (ServerCall<Object, Object> same, Metadata headers) -> new ServerCall.Listener<Object>() {
+                            @Override
+                            public void onMessage(Object delivered) {
+                                events.add("delivered");
+                            }
+                        })
                 .onMessage(message);
+        return events;
     }
 
     /** As a leader sends it. */
