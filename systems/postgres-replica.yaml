@@ -11,7 +11,7 @@ path: ['/usr/lib/postgresql/*/bin', '/usr/pgsql-*/bin']
 user: postgres
 
 files:
-  # Nobody needs a password, so only roles that are not superusers may connect.
+  # No role needs a password, so only roles that are not superusers may connect.
   hba.conf: |
     host postgres minos all trust
     host replication standby all trust

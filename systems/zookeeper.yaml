@@ -19,10 +19,13 @@ command:
   - -Dorg.slf4j.simpleLogger.showDateTime=true
   - -Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS
   - -Dorg.slf4j.simpleLogger.log.org.apache.zookeeper.server.NIOServerCnxn=error
+  - '{options}'
   - -cp
   - /usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar
   - org.apache.zookeeper.server.quorum.QuorumPeerMain
   - '{home}/zoo.cfg'
+options:
+  snapshot-every: ['-Dzookeeper.snapCount={value}', '-Dzookeeper.commitLogCount={value}']
 peers: {each: 'server.{number}={host}:{quorum-port}:{election-port}', separator: "\n"}
 files:
   data/myid: '{number}'

@@ -66,6 +66,17 @@ final class LaunchKeysTest {
     }
 
     @Test
+    void thePlaceOfTheOptionsIsAnArgumentOfItsOwn() {
+        String file = BASE + "options: {snapshot-every: ['-s', '{value}']}\ncommand: [sh, %s]\n";
+        assertTrue(SystemFile.parse("mine.yaml", file.formatted("'{options}', last"))
+                .options()
+                .contains("snapshot-every"));
+        FileMistakeException mistake = assertThrows(
+                FileMistakeException.class, () -> SystemFile.parse("mine.yaml", file.formatted("'-x={options}'")));
+        assertEquals("mine.yaml:8: '{options}' must be an argument of its own.", mistake.getMessage());
+    }
+
+    @Test
     void aCommandForLeadershipGivesTheCapability() {
         assertEquals(Set.of(), with("ready: ['true']").capabilities());
         assertEquals(Set.of(Capability.LEADER), with("leads: ['true']").capabilities());

@@ -206,7 +206,7 @@ final class HostFiles {
                 Files.setAttribute(copy, attribute, Files.getAttribute(original, attribute));
             }
         } else if (Files.isDirectory(copy)) {
-            // For whichever user the container has. Nobody else gets past the project's directory.
+            // For whichever user the container has. The project's directory keeps other users out.
             Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rwxrwxrwx"));
         }
     }

@@ -71,7 +71,7 @@ final class Watchdog {
             pipe.write((line + "\n").getBytes(StandardCharsets.US_ASCII));
             pipe.flush();
         } catch (IOException e) {
-            // Somebody killed it. Minos still undoes the fault itself.
+            // It was killed. Minos still undoes the fault itself.
         }
     }
 }

@@ -49,7 +49,13 @@ public final class LaunchReader {
         List<Port> ports = yaml.has("ports") ? PortReader.ports(yaml) : usual;
         Launch.Peers peers = peers(yaml, ports);
         List<String> names = concat(Placeholders.ofNode(ports), List.of("peers"));
-        List<Template> command = templates(yaml, "command", names);
+        List<Template> command = templates(yaml, "command", concat(names, List.of("options")));
+        for (int i = 0; i < command.size() && !names.contains("options"); i++) {
+            if (command.get(i).names().contains("options")
+                    && (i == 0 || !command.get(i).equals(Launch.OPTIONS))) {
+                throw yaml.mistake("command", "'{options}' must be an argument of its own.");
+            }
+        }
         return new Launch(
                 nodes(yaml),
                 new Surroundings(program(yaml, command), path(yaml), user(yaml)),

@@ -40,6 +40,9 @@ public record Launch(
         environment = Map.copyOf(environment);
     }
 
+    /** The word of the command that stands for the arguments of the node options. Without it, they come last. */
+    public static final Template OPTIONS = new Template("{options}");
+
     /**
      * What is appended to the command.
      *

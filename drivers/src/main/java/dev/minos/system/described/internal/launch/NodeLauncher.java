@@ -112,16 +112,28 @@ public final class NodeLauncher implements ProcessGroup.Starter {
         } else if (hasServed) {
             more = Objects.requireNonNullElse(arguments.again(), more);
         }
-        List<String> words = new ArrayList<>(Template.fill(launch.command(), current));
-        words.addAll(Template.fill(more, current));
+        List<Template> templates = new ArrayList<>(launch.command());
+        templates.addAll(more);
+        // A port of that name takes precedence.
+        int place = current.containsKey("options") ? -1 : templates.indexOf(Launch.OPTIONS);
+        if (place >= 0) {
+            templates.removeIf(Launch.OPTIONS::equals);
+        }
+        List<String> words = new ArrayList<>(Template.fill(templates, current));
+        words.addAll(place < 0 ? words.size() : place, options(current));
+        String upgraded = nodeOptions.get(SystemFactory.UPGRADE_OPTION);
+        if (upgraded != null && hasServed) {
+            words.set(0, upgraded);
+        }
+        return words;
+    }
+
+    private List<String> options(Map<String, String> current) {
+        List<String> words = new ArrayList<>();
         nodeOptions.forEach((name, value) -> {
-            if (!name.equals(SystemFactory.UPGRADE_OPTION)) {
-                Map<String, String> withValue = new HashMap<>(current);
-                withValue.put("value", value);
-                words.addAll(Template.fill(arguments.options().getOrDefault(name, List.of()), withValue));
-            } else if (hasServed) {
-                words.set(0, value);
-            }
+            Map<String, String> withValue = new HashMap<>(current);
+            withValue.put("value", value);
+            words.addAll(Template.fill(launch.arguments().options().getOrDefault(name, List.of()), withValue));
         });
         return words;
     }
