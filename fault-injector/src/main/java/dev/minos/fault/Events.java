@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happens in a cluster, for the steps that depend on it. The defaults describe a cluster that nobody observes.
+ * What happens in a cluster, for the steps that depend on it. The defaults describe a cluster that is not observed.
  * Implementations are safe for use by many threads.
  */
 public interface Events {

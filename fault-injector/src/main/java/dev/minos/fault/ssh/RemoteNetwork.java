@@ -87,7 +87,7 @@ public final class RemoteNetwork implements Network {
         String ignored = shell.run(firewall(node).install(all));
     }
 
-    /** Not API. A node has a new, empty network: installs the chains again, and the rules in force. */
+    /** Not API. A node has a new, empty network: installs the chains again, and the active rules. */
     public synchronized void restore(String node) throws IOException {
         install(node);
         at(shapers, node).forget();

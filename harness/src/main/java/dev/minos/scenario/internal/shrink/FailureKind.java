@@ -16,6 +16,7 @@ import dev.minos.system.ReadMode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -112,11 +113,16 @@ public record FailureKind(
                 .toList();
     }
 
+    /** The family with the most anomalies comes first, since it gives a finding its title. */
     private static Stream<FailureKind> families(ModeResult mode) {
         Stream<String> names = mode.anomalies().isEmpty()
                 ? Stream.of("nonlinearizable")
                 : mode.anomalies().stream().map(Anomaly::name);
-        return names.map(name -> family(mode, name)).distinct().sorted(Comparator.comparing(FailureKind::key));
+        List<FailureKind> kinds = names.map(name -> family(mode, name)).toList();
+        return kinds.stream()
+                .distinct()
+                .sorted(Comparator.comparing((FailureKind kind) -> -Collections.frequency(kinds, kind))
+                        .thenComparing(FailureKind::key));
     }
 
     /** Which pattern a counterexample has depends on the operations around the bug, so related patterns are merged. */

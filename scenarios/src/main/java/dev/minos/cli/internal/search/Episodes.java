@@ -62,7 +62,7 @@ final class Episodes {
         this.pace = new Pace(earlier.failover());
         this.isResumed = pace.hasMeasured();
         earlier.choices().forEach((choice, times) -> generator.discourage(List.of(choice), times));
-        earlier.findings().stream().limit(MAX_REGRESSIONS).forEach(this::tryAgain);
+        earlier.findings().forEach(this::tryAgain);
     }
 
     /** A search that goes on after a fix first shows whether the earlier findings are gone. */
@@ -70,8 +70,11 @@ final class Episodes {
         try {
             Path file =
                     earlier.directory().resolve(earlier.finding().reproduction().scenario());
-            if (Files.exists(file)) {
-                regressions.add(system.fitted(system.scenario(file), line -> {}));
+            if (regressions.size() < MAX_REGRESSIONS && Files.exists(file)) {
+                Scenario scenario = system.fitted(system.scenario(file), line -> {});
+                if (scope.admits(scenario)) {
+                    regressions.add(scenario);
+                }
             }
         } catch (IOException | RuntimeException outdated) {
             // The system file has changed since.

@@ -113,7 +113,7 @@ final class Findings {
      * @param earlier the episodes before it on its cluster
      * @param shrinks whether it is made smaller first
      */
-    Entry.Finding reproduce(
+    void reproduce(
             Entry.Finding finding,
             FailureKind kind,
             List<Scenario> earlier,
@@ -126,7 +126,7 @@ final class Findings {
         Reproducer current = Reproducer.of(run, kind, earlier, new Reproducer.Workplace(setup, trials, line -> {}));
         reproducer = current;
         if (interrupted) {
-            return finding;
+            return;
         }
         Reproducer.Budget budget = new Reproducer.Budget(time, replays, MAX_CANDIDATES);
         Reproduction result;
@@ -136,14 +136,13 @@ final class Findings {
             if (!interrupted) {
                 told.accept("replay   impossible: " + Reason.of(e));
             }
-            return finding;
+            return;
         } finally {
             Trees.remove(trials);
         }
         Entry.Finding reproduced = finding.with(write(
                 result.scenario(), run, result.rate().replays(), result.rate().failed()));
         directory.add(Entry.of(reproduced));
-        return reproduced;
     }
 
     private Entry.Reproduction write(Scenario scenario, Path run, int replays, int failed) throws IOException {

@@ -129,9 +129,6 @@ final class Search {
 
     private void episode(long number) throws IOException, InterruptedException {
         Episodes.Next next = episodes.next(number);
-        while (isRepetition(next) && !scope.admits(next.fitted())) {
-            next = episodes.next(number);
-        }
         Path run = directory.work().resolve("episode");
         Trees.remove(run);
         RunResult result;
@@ -171,11 +168,6 @@ final class Search {
             directory.writePage();
             reproduce(finding, kind);
         }
-    }
-
-    /** Whether it is the scenario of an earlier finding, for which nothing was drawn. */
-    private static boolean isRepetition(Episodes.Next next) {
-        return next.drawn().choices().isEmpty();
     }
 
     /** Shrinking gets a fifth of a search, or the rest of one that ends with this finding. */
