@@ -2,50 +2,89 @@ package dev.minos.system.internal.maelstrom;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /** The messages that wait for one process to read them. A paused process blocks no other. Thread-safe. */
 final class Inbox {
-    /** Beyond this, messages are dropped, as by a full socket buffer. */
-    private static final long MAX_BYTES = 32 << 20;
+    private static final String DOWN = "node down";
 
-    private static final byte[] END = new byte[0];
+    private final Journal journal;
+    private final long maxBytes;
+    private List<Waiting> waiting = new ArrayList<>();
+    private long bytes;
+    private boolean isClosed;
+    private volatile @Nullable Thread writer;
 
-    private final BlockingQueue<byte[]> lines = new LinkedBlockingQueue<>();
-    private final AtomicLong bytes = new AtomicLong();
-    private volatile boolean isClosed;
+    private record Waiting(Message message, long sinceNanos) {}
+
+    /** @param maxBytes beyond this, messages are dropped, as by a full socket buffer */
+    Inbox(Journal journal, long maxBytes) {
+        this.journal = journal;
+        this.maxBytes = maxBytes;
+    }
 
     void add(Message message) {
-        if (!isClosed && bytes.get() < MAX_BYTES) {
-            byte[] line = (message.line() + "\n").getBytes(StandardCharsets.UTF_8);
-            bytes.addAndGet(line.length);
-            lines.add(line);
+        synchronized (this) {
+            if (isClosed || bytes >= maxBytes) {
+                journal.dropped(message, isClosed ? DOWN : "input full");
+                return;
+            }
+            bytes += message.weightBytes();
+            waiting.add(new Waiting(message.waiting(message.passage()), System.nanoTime()));
         }
+        LockSupport.unpark(writer);
     }
 
     /** Blocks until this is closed or the process is gone, and then closes its stdin. */
     void writeTo(OutputStream stdin) {
+        writer = Thread.currentThread();
+        Deque<Waiting> batch = new ArrayDeque<>();
         try (stdin) {
-            for (byte[] line = lines.take(); line.length > 0; line = lines.take()) {
-                stdin.write(line);
-                bytes.addAndGet(-line.length);
-                if (lines.isEmpty()) {
-                    stdin.flush();
+            while (!isDone()) {
+                // A write blocks while the node does not read, so only the time since the last one is added by Minos.
+                long idleSinceNanos = System.nanoTime();
+                while (!batch.addAll(take()) && !isDone()) {
+                    LockSupport.park();
                 }
+                long now = System.nanoTime();
+                for (Waiting next = batch.poll(); next != null; next = batch.poll()) {
+                    long handOff = Math.min(now - idleSinceNanos, now - next.sinceNanos());
+                    journal.delivered(next.message(), next.sinceNanos() + handOff);
+                    stdin.write(next.message().bytes());
+                    stdin.write('\n');
+                    release(next.message());
+                }
+                stdin.flush();
             }
-        } catch (IOException | InterruptedException gone) {
+        } catch (IOException gone) {
             // The exit of the process is reported by its owner.
-        } finally {
-            isClosed = true;
-            lines.clear();
+            close();
+            batch.addAll(take());
+            batch.forEach(lost -> journal.dropped(lost.message(), DOWN));
         }
     }
 
-    void close() {
+    private synchronized boolean isDone() {
+        return isClosed && waiting.isEmpty();
+    }
+
+    private synchronized List<Waiting> take() {
+        List<Waiting> taken = waiting;
+        waiting = new ArrayList<>();
+        return taken;
+    }
+
+    private synchronized void release(Message message) {
+        bytes -= message.weightBytes();
+    }
+
+    synchronized void close() {
         isClosed = true;
-        lines.add(END);
+        LockSupport.unpark(writer);
     }
 }

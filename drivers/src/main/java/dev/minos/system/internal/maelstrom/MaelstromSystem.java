@@ -15,6 +15,7 @@ import dev.minos.system.UnexplainedResponses;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.spi.FailureSource;
+import dev.minos.system.internal.spi.MessageSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,13 +27,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster of Maelstrom node programs, all of whose messages pass through this process. No node reports a leader. */
-public final class MaelstromSystem implements SystemUnderTest, Cluster, FailureSource {
+public final class MaelstromSystem implements SystemUnderTest, Cluster, FailureSource, MessageSource {
     public static final Set<Capability> CAPABILITIES = Set.of(Capability.CAS, Capability.TRANSACTIONS);
 
     /** The file beside the nodes' directories that has the first failure with the end of the node's stderr. */
@@ -48,7 +50,8 @@ public final class MaelstromSystem implements SystemUnderTest, Cluster, FailureS
     private final Router router;
     private final Map<String, Node> nodes = new LinkedHashMap<>();
     private final UnexplainedTally unexplained = new UnexplainedTally();
-    private final @Nullable StderrEcho echo;
+    private final Journal journal;
+    private final StderrWatch stderr;
 
     /** Only the first: all nodes run the same program, and one failure often causes the next. */
     private final AtomicReference<Node.@Nullable Failure> failure = new AtomicReference<>();
@@ -66,17 +69,16 @@ public final class MaelstromSystem implements SystemUnderTest, Cluster, FailureS
         this.guard = ProcessGuard.start();
         SplittableRandom random = new SplittableRandom(setup.seed());
         this.network = new MessageNetwork(program.latency(), random.split());
-        this.router = new Router(names(setup.nodes()), network, random.split(), setup.trace());
+        this.journal = new Journal(setup.trace(), Journal.MAX_FILE_BYTES);
+        this.router = new Router(names(setup.nodes()), network, random.split(), journal);
         Map<String, Path> logs = new LinkedHashMap<>();
         for (String name : router.nodes()) {
             Path log = setup.directory().resolve(name).resolve("node.log");
             logs.put(name, log);
             NodeProcess.Spec spec = new NodeProcess.Spec(name, program.command(), Map.of(), setup.work(), log);
-            nodes.put(name, new Node(spec, guard, router, found -> failure.compareAndSet(null, found)));
+            nodes.put(name, new Node(spec, guard, router, journal, found -> failure.compareAndSet(null, found)));
         }
-        this.echo = setup.trace().topics().contains(Trace.Topic.STDERR)
-                ? new StderrEcho(logs, setup.trace().out())
-                : null;
+        this.stderr = new StderrWatch(logs, setup.trace());
     }
 
     /** They count from 0, as in Maelstrom. */
@@ -140,6 +142,16 @@ public final class MaelstromSystem implements SystemUnderTest, Cluster, FailureS
     /** The messages that have been sent so far. */
     public MessageCounts messageCounts() {
         return router.counts();
+    }
+
+    /** For the messages of the current run, or of the latest one. */
+    public AddedDelay addedDelay() {
+        return journal.delay();
+    }
+
+    @Override
+    public Recording record(Path directory, LongSupplier clock) throws IOException {
+        return journal.record(directory, clock);
     }
 
     /** They are among the {@link #failures}. */
@@ -254,7 +266,7 @@ public final class MaelstromSystem implements SystemUnderTest, Cluster, FailureS
     public void close() throws IOException {
         try (guard;
                 network;
-                echo) {
+                stderr) {
             for (Node node : nodes.values()) {
                 node.process().kill();
             }

@@ -4,6 +4,7 @@ import dev.minos.fault.Link;
 import dev.minos.fault.Network;
 import dev.minos.fault.Rules;
 import dev.minos.fault.Trouble;
+import dev.minos.system.internal.maelstrom.Message.Passage;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
@@ -19,6 +20,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Links that carry whole messages. A cut link drops them, also those in flight. Probes take the same way as messages,
@@ -37,14 +40,11 @@ final class MessageNetwork implements Network {
     /** Guarded by the network. */
     private static final class State {
         List<Trouble> troubles = List.of();
-        long lastDueNanos = System.nanoTime();
+        volatile boolean isCut;
+        long lastSlowedNanos = System.nanoTime() - Long.MAX_VALUE / 2;
         long bytes;
         long delivered;
         long dropped;
-
-        boolean isCut() {
-            return troubles.stream().anyMatch(trouble -> trouble instanceof Trouble.Cut);
-        }
     }
 
     MessageNetwork(Latency latency, SplittableRandom random) {
@@ -52,64 +52,87 @@ final class MessageNetwork implements Network {
         this.random = random;
     }
 
-    private State state(Link link) {
+    private synchronized State state(Link link) {
         return states.computeIfAbsent(link, unused -> new State());
     }
 
     private synchronized void treat(Link link, List<Trouble> troubles) {
         state(link).troubles = List.copyOf(troubles);
+        state(link).isCut = troubles.stream().anyMatch(trouble -> trouble instanceof Trouble.Cut);
     }
 
     /** For a message from or to a client: no delay and no fault. */
-    void carryAtOnce(Runnable delivery) {
-        courier.at(System.nanoTime(), delivery);
+    void carryAtOnce(Message message, Consumer<Message> delivery) {
+        courier.at(message.passage().dueNanos(), message.weightBytes(), () -> delivery.accept(message));
+        courier.runDue();
     }
 
     /** For a message from or to a service, or from a node to itself: the normal latency, but no fault. */
-    synchronized void carry(Runnable delivery) {
-        courier.at(System.nanoTime() + latency.nextNanos(random), delivery);
+    void carry(Message message, Consumer<Message> delivery) {
+        long nanos = latencyNanos();
+        carryAtOnce(
+                nanos == 0
+                        ? message
+                        : message.waiting(new Passage(message.origin().nanos() + nanos, 0, false)),
+                delivery);
     }
 
-    /** For a message between nodes. */
-    synchronized void carry(Link link, int bytes, Runnable delivery) {
-        State state = state(link);
-        Runnable counted = () -> {
-            synchronized (this) {
-                state.bytes += bytes;
-                state.delivered++;
-            }
-            delivery.run();
-        };
-        Runnable dropped = () -> {
-            synchronized (this) {
-                state.dropped++;
-            }
-        };
-        pass(state, latency.nextNanos(random), counted, dropped);
+    private synchronized long latencyNanos() {
+        return latency.nextNanos(random);
     }
 
-    /** Returns when its last copy is due. */
-    private synchronized long pass(State state, long latencyNanos, Runnable delivery, Runnable dropped) {
-        long now = System.nanoTime();
-        if (state.isCut() || strikes(state, Trouble.Mishap.LOSE)) {
-            dropped.run();
-            return now;
+    /** For a message between nodes. {@code dropped} is told why. */
+    void carryOnLink(Message message, Consumer<Message> delivery, BiConsumer<Message, String> dropped) {
+        State state = state(new Link(message.origin().sender(), message.dest()));
+        boolean wasCut = state.isCut;
+        List<Passage> copies = plan(state, message.origin().nanos(), latencyNanos());
+        if (copies.isEmpty()) {
+            count(state, 0);
+            dropped.accept(message, wasCut || state.isCut ? "partition" : "loss");
+        }
+        for (Passage passage : copies) {
+            Message copy = message.waiting(passage);
+            courier.at(passage.dueNanos(), copy.weightBytes(), () -> {
+                if (state.isCut) {
+                    count(state, 0);
+                    dropped.accept(copy, "partition");
+                } else {
+                    count(state, copy.bytes().length);
+                    delivery.accept(copy);
+                }
+            });
+        }
+        courier.runDue();
+    }
+
+    /** No bytes means that a message was dropped. */
+    private synchronized void count(State state, int bytes) {
+        state.bytes += bytes;
+        state.delivered += bytes > 0 ? 1 : 0;
+        state.dropped += bytes > 0 ? 0 : 1;
+    }
+
+    void awaitRoom() {
+        courier.awaitRoom();
+    }
+
+    /** How each copy of a message passes the link; none does if it is dropped. */
+    private synchronized List<Passage> plan(State state, long sentNanos, long latencyNanos) {
+        if (state.isCut || strikes(state, Trouble.Mishap.LOSE)) {
+            return List.of();
         }
         // A slow link keeps the order; the normal latency and the fault 'reorder' do not.
-        long slowed = now + delayNanos(state);
-        state.lastDueNanos = slowed - state.lastDueNanos > 0 ? slowed : state.lastDueNanos;
-        long due = state.lastDueNanos + latencyNanos + (strikes(state, Trouble.Mishap.REORDER) ? holdNanos() : 0);
-        Runnable arrival = () -> (isCut(state) ? dropped : delivery).run();
-        courier.at(due, arrival);
-        if (strikes(state, Trouble.Mishap.DUPLICATE)) {
-            due += holdNanos();
-            courier.at(due, arrival);
+        long slowNanos = Math.max(0, Math.max(delayNanos(state), state.lastSlowedNanos - sentNanos));
+        if (slowNanos > 0) {
+            state.lastSlowedNanos = sentNanos + slowNanos;
         }
-        return due;
-    }
-
-    private synchronized boolean isCut(State state) {
-        return state.isCut();
+        long held = slowNanos + (strikes(state, Trouble.Mishap.REORDER) ? holdNanos() : 0);
+        Passage first = new Passage(sentNanos + latencyNanos + held, held, false);
+        if (!strikes(state, Trouble.Mishap.DUPLICATE)) {
+            return List.of(first);
+        }
+        long later = holdNanos();
+        return List.of(first, new Passage(first.dueNanos() + later, held + later, true));
     }
 
     private long holdNanos() {
@@ -117,10 +140,11 @@ final class MessageNetwork implements Network {
     }
 
     private boolean strikes(State state, Trouble.Mishap mishap) {
-        return state.troubles.stream()
-                .anyMatch(trouble -> trouble instanceof Trouble.Packets packets
-                        && packets.mishap() == mishap
-                        && random.nextDouble() < packets.chance());
+        return !state.troubles.isEmpty()
+                && state.troubles.stream()
+                        .anyMatch(trouble -> trouble instanceof Trouble.Packets packets
+                                && packets.mishap() == mishap
+                                && random.nextDouble() < packets.chance());
     }
 
     private long delayNanos(State state) {
@@ -158,8 +182,20 @@ final class MessageNetwork implements Network {
         return seen;
     }
 
-    private synchronized long send(Link link, Runnable arrival) {
-        return pass(state(link), 0, arrival, () -> {});
+    /** Returns when its last copy is due. */
+    private long send(Link link, Runnable arrival) {
+        State state = state(link);
+        long due = System.nanoTime();
+        for (Passage passage : plan(state, due, 0)) {
+            due = passage.dueNanos();
+            courier.at(due, 0, () -> {
+                if (!state.isCut) {
+                    arrival.run();
+                }
+            });
+        }
+        courier.runDue();
+        return due;
     }
 
     @Override
@@ -177,10 +213,11 @@ final class MessageNetwork implements Network {
         }
         Map<Link, Sample> samples = new HashMap<>();
         CountDownLatch counted = new CountDownLatch(1);
-        courier.at(last, () -> {
+        courier.at(last, 0, () -> {
             arrived.forEach((link, numbers) -> samples.put(link, sample(link, datagrams, numbers)));
             counted.countDown();
         });
+        courier.runDue();
         if (!await(counted, patience.plusNanos(Math.max(0, last - System.nanoTime())))) {
             throw new IOException("the sample of messages did not arrive in time");
         }

@@ -7,12 +7,19 @@ import dev.minos.fault.ProcessGuard;
 import dev.minos.system.internal.message.Json;
 import dev.minos.system.internal.message.Lines;
 import dev.minos.system.internal.preflight.Excerpt;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.function.Consumer;
 
 /** One node: its process, whose pipes are joined to the router. Every start begins with {@code init}. Thread-safe. */
 final class Node {
+    /** The inboxes of all nodes share it, and none gets more than an eighth. */
+    private static final long INBOXES_BYTES = 256 << 20;
+
     private final String name;
     private final Router router;
+    private final Journal journal;
     private final LocalProcess process;
     private final Consumer<Failure> onFailure;
 
@@ -28,7 +35,8 @@ final class Node {
 
     /** From one start to its exit. */
     private final class Life {
-        final Inbox inbox = new Inbox();
+        final Inbox inbox =
+                new Inbox(journal, INBOXES_BYTES / Math.max(8, router.nodes().size()));
         volatile boolean isStarted;
         volatile boolean isInitialized;
 
@@ -47,10 +55,28 @@ final class Node {
         }
     }
 
+    /** Dates a message by the read that completed it. A node that floods the network waits here. */
+    private final class Stdout extends FilterInputStream {
+        long readNanos;
+
+        Stdout(InputStream in) {
+            super(in);
+        }
+
+        @Override
+        public int read(byte[] buffer, int offset, int length) throws IOException {
+            router.awaitRoom();
+            int count = super.read(buffer, offset, length);
+            readNanos = System.nanoTime();
+            return count;
+        }
+    }
+
     /** @param onFailure is told when the node crashes or breaks the protocol */
-    Node(NodeProcess.Spec spec, ProcessGuard guard, Router router, Consumer<Failure> onFailure) {
+    Node(NodeProcess.Spec spec, ProcessGuard guard, Router router, Journal journal, Consumer<Failure> onFailure) {
         this.name = spec.name();
         this.router = router;
+        this.journal = journal;
         this.onFailure = onFailure;
         this.process = LocalProcess.piped(spec, guard, this::exited, this::started);
         this.life = new Life();
@@ -81,8 +107,9 @@ final class Node {
     }
 
     private void read(Process started) {
-        Lines.read(started.getInputStream(), line -> {
-            String mistake = router.fromNode(name, line);
+        Stdout stdout = new Stdout(started.getInputStream());
+        Lines.read(stdout, line -> {
+            String mistake = router.fromNode(name, line, stdout.readNanos);
             if (mistake != null && !wasCutShort(started)) {
                 fail("wrote " + mistake + ": " + Excerpt.of(line));
             }

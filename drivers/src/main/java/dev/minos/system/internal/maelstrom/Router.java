@@ -2,7 +2,6 @@ package dev.minos.system.internal.maelstrom;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.minos.fault.Link;
 import dev.minos.system.internal.message.Json;
 import java.util.List;
 import java.util.Map;
@@ -10,19 +9,16 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Passes messages between nodes, clients and services. Faults and latency follow the real sender of a message, whatever
- * its {@code src} says. Thread-safe; receivers are called on the network's one thread and must not block.
+ * its {@code src} says. Thread-safe; receivers are called one at a time and must not block.
  */
 final class Router {
-    private static final Pattern CLIENT = Pattern.compile("c\\d+");
-
     private final List<String> nodes;
     private final MessageNetwork network;
-    private final Trace trace;
+    private final Journal journal;
     private final Map<String, Service> services;
     private final Map<String, Consumer<Message>> receivers = new ConcurrentHashMap<>();
     private final AtomicLong messages = new AtomicLong();
@@ -30,12 +26,12 @@ final class Router {
     private final AtomicLong ofClients = new AtomicLong();
     private final AtomicLong ofServers = new AtomicLong();
 
-    Router(List<String> nodes, MessageNetwork network, SplittableRandom random, Trace trace) {
+    Router(List<String> nodes, MessageNetwork network, SplittableRandom random, Journal journal) {
         this.nodes = List.copyOf(nodes);
         this.network = network;
-        this.trace = trace;
+        this.journal = journal;
         this.services = Service.all(random);
-        services.forEach((name, service) -> receivers.put(name, request -> serve(service, request)));
+        services.forEach((name, service) -> receivers.put(name, recorded(request -> serve(service, request))));
     }
 
     List<String> nodes() {
@@ -46,6 +42,7 @@ final class Router {
         return new MessageCounts(ofClients.get(), ofServers.get());
     }
 
+    /** The receiver tells the journal what becomes of each message. */
     void attach(String node, Consumer<Message> receiver) {
         receivers.put(node, receiver);
     }
@@ -53,8 +50,15 @@ final class Router {
     /** Returns the name of the new client. */
     String openClient(Consumer<Message> receiver) {
         String name = "c" + clients.incrementAndGet();
-        receivers.put(name, receiver);
+        receivers.put(name, recorded(receiver));
         return name;
+    }
+
+    private Consumer<Message> recorded(Consumer<Message> receiver) {
+        return message -> {
+            journal.delivered(message, System.nanoTime());
+            receiver.accept(message);
+        };
     }
 
     /** Messages to it are dropped from now on. */
@@ -62,26 +66,28 @@ final class Router {
         receivers.remove(name);
     }
 
-    /** A message that the caller delivers itself, ahead of all others. */
+    /** A request that the caller delivers itself, ahead of all others. */
     Message direct(String client, String node, JsonNode body) {
-        Message message = message(client, node, body);
-        trace.sent(message);
-        trace.received(message);
+        return message(journal.origin(client), client, node, body);
+    }
+
+    private Message message(Message.Origin origin, String src, String dest, JsonNode body) {
+        (src.startsWith("c") || dest.startsWith("c") ? ofClients : ofServers).incrementAndGet();
+        Message message = Message.of(messages.getAndIncrement(), origin, src, dest, body);
+        journal.sent(message);
         return message;
     }
 
-    private Message message(String src, String dest, JsonNode body) {
-        (src.startsWith("c") || dest.startsWith("c") ? ofClients : ofServers).incrementAndGet();
-        return new Message(messages.getAndIncrement(), src, dest, body);
-    }
-
     void fromClient(String client, String node, JsonNode body) {
-        network.carryAtOnce(delivery(message(client, node, body)));
+        network.carryAtOnce(direct(client, node, body), this::deliver);
     }
 
-    /** Sends a line of a node's stdout. Returns null, or what completes "wrote" if the line is not a valid message. */
+    /**
+     * Sends a line of a node's stdout, which was read at {@code nanos}. Returns null, or what completes "wrote" if the line
+     * is not a valid message.
+     */
     @Nullable
-    String fromNode(String node, String line) {
+    String fromNode(String node, String line, long nanos) {
         ObjectNode json = Json.parse(line);
         if (json == null) {
             return "a line to stdout that is not a JSON object (logs belong on stderr)";
@@ -90,41 +96,53 @@ final class Router {
         if (dest == null || !json.has("body")) {
             return "a message without " + (dest == null ? "a string as its 'dest'" : "a 'body'");
         }
-        boolean toClient = CLIENT.matcher(dest).matches();
+        boolean toClient = isClient(dest);
         if (!toClient && !nodes.contains(dest) && !services.containsKey(dest)) {
             return "a message whose 'dest' is no node, client or service";
         }
         String src = json.path("src").asText("");
-        Runnable delivery = delivery(message(src.isEmpty() ? node : src, dest, json.path("body")));
+        Message message =
+                message(new Message.Origin(node, nanos, -1), src.isEmpty() ? node : src, dest, json.path("body"));
         if (toClient) {
-            network.carryAtOnce(delivery);
+            network.carryAtOnce(message, this::deliver);
         } else if (dest.equals(node) || services.containsKey(dest)) {
-            network.carry(delivery);
+            network.carry(message, this::deliver);
         } else {
-            network.carry(new Link(node, dest), line.length(), delivery);
+            network.carryOnLink(message, this::deliver, journal::dropped);
         }
         return null;
     }
 
+    /** Blocks while too many messages are in flight. */
+    void awaitRoom() {
+        network.awaitRoom();
+    }
+
+    private static boolean isClient(String name) {
+        return name.length() > 1
+                && name.charAt(0) == 'c'
+                && name.chars().skip(1).allMatch(c -> c >= '0' && c <= '9');
+    }
+
     private void serve(Service service, Message request) {
-        ObjectNode body = service.handle(request.src(), request.body());
-        body.set("in_reply_to", request.body().get("msg_id"));
-        Runnable delivery = delivery(message(/* src= */ request.dest(), /* dest= */ request.src(), body));
-        if (CLIENT.matcher(request.src()).matches()) {
-            network.carryAtOnce(delivery);
+        JsonNode asked = request.body();
+        Message.Origin origin = new Message.Origin(request.dest(), System.nanoTime(), -1);
+        ObjectNode body = service.handle(request.src(), asked);
+        body.set("in_reply_to", asked.get("msg_id"));
+        Message response = message(origin, /* src= */ request.dest(), /* dest= */ request.src(), body);
+        if (isClient(request.src())) {
+            network.carryAtOnce(response, this::deliver);
         } else if (!services.containsKey(request.src())) { // Services would respond to each other for ever.
-            network.carry(delivery);
+            network.carry(response, this::deliver);
         }
     }
 
-    private Runnable delivery(Message message) {
-        trace.sent(message);
-        return () -> {
-            Consumer<Message> receiver = receivers.get(message.dest());
-            if (receiver != null) {
-                trace.received(message);
-                receiver.accept(message);
-            }
-        };
+    private void deliver(Message message) {
+        Consumer<Message> receiver = receivers.get(message.dest());
+        if (receiver == null) {
+            journal.dropped(message, "no receiver");
+        } else {
+            receiver.accept(message);
+        }
     }
 }

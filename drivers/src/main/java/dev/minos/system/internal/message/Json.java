@@ -42,6 +42,15 @@ public final class Json {
         }
     }
 
+    /** Compact, in UTF-8. */
+    public static byte[] bytes(JsonNode json) {
+        try {
+            return MAPPER.writeValueAsBytes(json);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(e.getOriginalMessage(), e);
+        }
+    }
+
     /** Null unless it is a whole number. Languages with one type of number may write 3 as 3.0. */
     public static @Nullable Long whole(JsonNode json) {
         return json.isNumber() && json.canConvertToLong() && json.canConvertToExactIntegral() ? json.longValue() : null;

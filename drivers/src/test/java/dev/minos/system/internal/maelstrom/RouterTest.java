@@ -35,7 +35,8 @@ final class RouterTest {
 
     private final MessageNetwork network =
             new MessageNetwork(new Latency(Duration.ZERO, Latency.Distribution.CONSTANT), new SplittableRandom(1));
-    private final Router router = new Router(List.of("n0", "n1"), network, new SplittableRandom(2), Trace.NONE);
+    private final Router router =
+            new Router(List.of("n0", "n1"), network, new SplittableRandom(2), new Journal(Trace.NONE, 0));
     private final BlockingQueue<Message> atN1 = new LinkedBlockingQueue<>();
 
     RouterTest() {
@@ -48,7 +49,7 @@ final class RouterTest {
     }
 
     private @Nullable String send(String node, String line) {
-        return router.fromNode(node, line.replace('\'', '"'));
+        return router.fromNode(node, line.replace('\'', '"'), System.nanoTime());
     }
 
     private String next() {

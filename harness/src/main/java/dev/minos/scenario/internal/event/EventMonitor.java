@@ -11,6 +11,7 @@ import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.Trigger.Event;
 import dev.minos.scenario.internal.file.SampleFile;
+import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.SystemUnderTest;
@@ -27,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +46,10 @@ public final class EventMonitor implements Events, AutoCloseable {
 
     private final SystemUnderTest system;
     private final Path directory;
+    private final LongSupplier clock;
+    private final ToLongFunction<String> logStarts;
     private final SampleFile file;
+    private final SampleFile logTimes;
     private final Supplier<LongSupplier> writes;
     private final Runnable sampleNow;
     private final List<Pattern> snapshots;
@@ -60,45 +65,48 @@ public final class EventMonitor implements Events, AutoCloseable {
     /**
      * Starts to observe a cluster that is running.
      *
-     * @param directory that of the run
+     * @param logStarts how many bytes of a node's log belong to earlier runs on the cluster
      * @param writes starts a count of acknowledged writes
      * @param sampleNow asks for the statuses without delay
      */
     public static EventMonitor start(
             SystemUnderTest system,
-            Path directory,
-            LongSupplier clock,
+            RunFacts run,
+            ToLongFunction<String> logStarts,
             Supplier<LongSupplier> writes,
             Runnable sampleNow)
             throws IOException {
-        EventMonitor monitor = new EventMonitor(system, directory, clock, writes, sampleNow);
+        EventMonitor monitor = new EventMonitor(system, run, logStarts, writes, sampleNow);
         system.nodes().forEach(monitor::attach);
         return monitor;
     }
 
     private EventMonitor(
             SystemUnderTest system,
-            Path directory,
-            LongSupplier clock,
+            RunFacts run,
+            ToLongFunction<String> logStarts,
             Supplier<LongSupplier> writes,
             Runnable sampleNow)
             throws IOException {
         this.system = system;
-        this.directory = directory;
+        this.directory = run.directory().path();
+        this.clock = run.clock();
+        this.logStarts = logStarts;
         this.writes = writes;
         this.sampleNow = sampleNow;
         this.snapshots = system.logRules().snapshots();
         this.file = SampleFile.create(directory.resolve(RunEvents.FILE));
-        this.log = new EventLog(this::write, clock);
+        this.logTimes = SampleFile.create(directory.resolve(RunEvents.LOG_TIMES));
+        this.log = new EventLog(event -> write(file, event), clock);
         this.elections = new Elections(log);
         this.recoveries = new Recoveries(log, writes);
     }
 
-    private void write(ObjectNode event) {
+    private static void write(SampleFile file, ObjectNode line) {
         try {
-            file.write(event);
+            file.write(line);
         } catch (IOException diskFull) {
-            // No verdict depends on this file, and triggers fire without it.
+            // No verdict depends on these files, and triggers fire without them.
         }
     }
 
@@ -124,6 +132,7 @@ public final class EventMonitor implements Events, AutoCloseable {
     private void follow(String node, NodeProcess process, long firstPid, LogTail tail) {
         int factor = process.log().getFileSystem().equals(FileSystems.getDefault()) ? 1 : REMOTE_FACTOR;
         long known = firstPid;
+        long dated = -1;
         for (boolean isLast = false; !isLast; ) {
             isLast = isClosed;
             long pid = pid(process);
@@ -132,10 +141,20 @@ public final class EventMonitor implements Events, AutoCloseable {
                 elections.restarted(node);
                 recoveries.restarted(node);
             }
-            if (!tail.read(line -> logged(node, line)) && !isClosed) {
+            boolean hasMore = tail.read(line -> logged(node, line));
+            if (tail.seen() != dated || isLast) {
+                dated = tail.seen();
+                date(node, dated);
+            }
+            if (!hasMore && !isClosed) {
                 LockSupport.parkNanos(factor * (log.awaits(OF_PROCESS) ? ARMED_NANOS : IDLE_NANOS));
             }
         }
+    }
+
+    private void date(String node, long bytes) {
+        ObjectNode line = JsonNodeFactory.instance.objectNode().put("time", clock.getAsLong());
+        write(logTimes, line.put("node", node).put("bytes", Math.max(0, bytes - logStarts.applyAsLong(node))));
     }
 
     private static long pid(NodeProcess process) {
@@ -218,7 +237,8 @@ public final class EventMonitor implements Events, AutoCloseable {
         isClosed = true;
         disks.forEach(disk -> disk.observe(null));
         followers.forEach(LockSupport::unpark);
-        try (file) {
+        try (file;
+                logTimes) {
             for (Thread follower : followers) {
                 follower.join(1_000);
             }

@@ -18,15 +18,23 @@ final class LogTail {
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
     private long offset;
+    private long seen;
 
     LogTail(Path file) {
         this.file = file;
         this.offset = Math.max(0, size());
+        this.seen = offset;
+    }
+
+    /** The size of the file at the last look. */
+    long seen() {
+        return seen;
     }
 
     /** Passes on the new complete lines, each cut to 4 KiB. Returns whether more may be waiting. */
     boolean read(Consumer<String> lines) {
         long size = size();
+        seen = size < 0 ? seen : size;
         if (size < 0 || size == offset) {
             return false;
         }

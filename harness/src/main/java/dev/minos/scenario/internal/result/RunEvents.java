@@ -19,6 +19,8 @@ import java.util.TreeSet;
 public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> templates) {
     public static final String FILE = "events.jsonl";
     public static final String TEMPLATES = "log-templates.json";
+    /** When each node's log was seen to have grown, and to how many bytes. */
+    public static final String LOG_TIMES = "log-times.jsonl";
 
     /** How long an event without an observed end counts as in progress. */
     private static final long ASSUMED_NANOS = Duration.ofSeconds(1).toNanos();

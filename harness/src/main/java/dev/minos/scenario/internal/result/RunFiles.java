@@ -47,7 +47,7 @@ public final class RunFiles {
         return lines;
     }
 
-    static void lines(Path file, Consumer<JsonNode> consumer) throws IOException {
+    public static void lines(Path file, Consumer<JsonNode> consumer) throws IOException {
         if (!Files.exists(file)) {
             return;
         }

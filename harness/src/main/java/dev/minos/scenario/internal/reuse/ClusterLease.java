@@ -14,7 +14,9 @@ import dev.minos.system.internal.spi.ForwardingSystem;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,7 @@ public final class ClusterLease extends ForwardingSystem {
 
     private final SystemUnderTest whole;
     private final List<LogSplitter> logs;
+    private final Map<String, Long> logStarts = new HashMap<>();
     private final Scenario scenario;
     private final List<Scenario> earlier;
     private final KeySpace keys;
@@ -41,13 +44,14 @@ public final class ClusterLease extends ForwardingSystem {
 
     ClusterLease(
             SystemUnderTest system,
-            List<LogSplitter> logs,
+            Map<String, LogSplitter> logs,
             Scenario scenario,
             List<Scenario> earlier,
             @Nullable SettledKeys settled) {
         super(system);
         this.whole = system;
-        this.logs = logs;
+        this.logs = List.copyOf(logs.values());
+        logs.forEach((node, log) -> logStarts.put(node, log.assigned()));
         this.scenario = scenario;
         this.earlier = List.copyOf(earlier);
         this.keys = new KeySpace(earlier.size() + 1, ReusePolicy.hasNumericKeys(scenario));
@@ -63,6 +67,11 @@ public final class ClusterLease extends ForwardingSystem {
     /** The scenarios that ran on the cluster before, in order. */
     public List<Scenario> earlier() {
         return earlier;
+    }
+
+    /** Where this scenario's part begins in the file that the node writes. */
+    public long logStart(String node) {
+        return logStarts.getOrDefault(node, 0L);
     }
 
     @Override

@@ -90,7 +90,7 @@ public final class SharedCluster implements ScenarioRun.Systems, AutoCloseable {
         lastPassed = false;
         Running cluster = running == null ? create(scenario, directory) : running;
         running = cluster;
-        ClusterLease lease = new ClusterLease(cluster.system, List.copyOf(logs.values()), scenario, scenarios, settled);
+        ClusterLease lease = new ClusterLease(cluster.system, logs, scenario, scenarios, settled);
         scenarios.add(scenario);
         last = new Use(lease, directory);
         if (!directory.equals(cluster.home)) {

@@ -46,7 +46,7 @@ final class LogScan {
      */
     Map<Place, String> crashes(List<String> names, FaultVerbs faults) throws IOException {
         Map<Place, String> sentences = new LinkedHashMap<>();
-        for (String node : names) {
+        for (String node : rules.crashes().isEmpty() ? List.<String>of() : names) {
             scan(node, faults, sentences);
         }
         return sentences;

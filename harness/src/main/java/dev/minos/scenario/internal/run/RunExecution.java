@@ -32,6 +32,7 @@ import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.FailureSource;
 import dev.minos.system.internal.spi.ForwardingSystem;
+import dev.minos.system.internal.spi.MessageSource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -100,7 +101,9 @@ public final class RunExecution {
     public Observed observe() throws IOException, InterruptedException {
         try (FaultLog faults = FaultLog.create(run.directory().faults(), run.clock());
                 OnlineChecks checks = new OnlineChecks(run, state, displays.isWatched());
-                Recorder recorder = recorder(checks);
+                MessageSource.Recording messages =
+                        MessageSource.recordingOf(system, run.directory().path(), run.clock());
+                Recorder recorder = recorder(checks, messages);
                 StatusSampler sampler = StatusSampler.start(
                         system, run.directory().status(), run.clock(), () -> timeline.inForce() != null);
                 MachineLoad machine = MachineLoad.start(run.clock());
@@ -128,7 +131,11 @@ public final class RunExecution {
             begin(machine);
             End end;
             try (EventMonitor events = EventMonitor.start(
-                    system, run.directory().path(), run.clock(), writes::fromNow, sampler::expectChange)) {
+                    system,
+                    run,
+                    node -> lease == null ? 0 : lease.logStart(node),
+                    writes::fromNow,
+                    sampler::expectChange)) {
                 sampler.reportTo(events);
                 faults.onEntry(events::fault);
                 end = drive(faults, recorder, events);
@@ -176,9 +183,10 @@ public final class RunExecution {
                 .sum();
     }
 
-    private Recorder recorder(OnlineChecks checks) throws IOException {
+    private Recorder recorder(OnlineChecks checks, MessageSource.Recording messages) throws IOException {
         Recorder.Memory memory = scenario.timing().endless() ? Recorder.Memory.FORGET : Recorder.Memory.KEEP;
-        return Recorder.create(run.directory().history(), run.clock(), memory, checks.after(writes));
+        return Recorder.create(
+                run.directory().history(), run.clock(), memory, checks.after(writes.andThen(messages::follow)));
     }
 
     private void follow(FaultLog faults, StatusSampler sampler) {

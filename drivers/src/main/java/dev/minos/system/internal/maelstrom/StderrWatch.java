@@ -7,34 +7,39 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 
-/** Prints what the nodes write to stderr, each line after the node's name. */
-final class StderrEcho implements AutoCloseable {
+/** Limits the size of the nodes' logs and, if the trace asks for it, prints each line after the node's name. */
+final class StderrWatch implements AutoCloseable {
     private static final long INTERVAL_NANOS = Duration.ofMillis(50).toNanos();
+    /** All logs share it, and none gets more than an eighth. */
+    private static final long LOGS_BYTES = 1 << 30;
 
     private final Map<String, NodeLog> logs = new LinkedHashMap<>();
-    private final Consumer<String> out;
+    private final Trace trace;
     private volatile boolean isClosed;
 
-    StderrEcho(Map<String, Path> files, Consumer<String> out) {
+    StderrWatch(Map<String, Path> files, Trace trace) {
         files.forEach((node, file) -> logs.put(node, new NodeLog(file)));
-        this.out = out;
+        this.trace = trace;
         Lines.daemon("minos-stderr", () -> {
             while (!isClosed) {
-                echo();
+                look();
                 LockSupport.parkNanos(INTERVAL_NANOS);
             }
         });
     }
 
-    private synchronized void echo() {
+    private synchronized void look() {
+        long maxBytes = LOGS_BYTES / Math.max(8, logs.size());
         logs.entrySet().removeIf(log -> {
             try {
-                log.getValue().readNew(line -> out.accept(log.getKey() + " " + line));
+                if (trace.topics().contains(Trace.Topic.STDERR)) {
+                    log.getValue().readNew(line -> trace.out().accept(log.getKey() + " " + line));
+                }
+                log.getValue().limit(maxBytes);
                 return false;
             } catch (IOException e) {
-                out.accept("The stderr of " + log.getKey() + " cannot be read: " + e.getMessage());
+                trace.out().accept("The stderr of " + log.getKey() + " cannot be read: " + e.getMessage());
                 return true;
             }
         });
@@ -44,6 +49,6 @@ final class StderrEcho implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        echo();
+        look();
     }
 }
