@@ -77,6 +77,8 @@
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <!-- Compiled into the tests of every module: Await, @TakesLong, and the seeds and trials of jqwik properties. -->
     <test.support>${maven.multiModuleProjectDirectory}/test-support</test.support>
+    <!-- Browser needs Selenium. A module that has it sets this to "none". -->
+    <test.support.excluded>**/testing/Browser.java</test.support.excluded>
     <junit.version>5.14.4</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <archunit.version>1.5.0</archunit.version>
@@ -212,6 +214,7 @@
                   <root>${project.build.testSourceDirectory}</root>
                   <root>${test.support}/java</root>
                 </compileSourceRoots>
+                <testExcludes><testExclude>${test.support.excluded}</testExclude></testExcludes>
               </configuration>
             </execution>
           </executions>

@@ -18,6 +18,7 @@
     <it.forks>1</it.forks>
     <!-- Classes of integration tests at a time in that JVM. They mostly wait for elections and timeouts. -->
     <it.threads>6</it.threads>
+    <test.support.excluded>none</test.support.excluded>
   </properties>
 
   <dependencies>
@@ -40,6 +41,7 @@
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.swagger.parser.v3</groupId><artifactId>swagger-parser-v3</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

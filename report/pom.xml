@@ -13,6 +13,10 @@
   <name>report</name>
   <description>Turns the files of a run into HTML pages, and serves them.</description>
 
+  <properties>
+    <test.support.excluded>none</test.support.excluded>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.minos</groupId><artifactId>checker</artifactId></dependency>
     <dependency><groupId>dev.minos</groupId><artifactId>fault-injector</artifactId></dependency>

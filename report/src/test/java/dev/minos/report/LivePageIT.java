@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.testing.Browser;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;

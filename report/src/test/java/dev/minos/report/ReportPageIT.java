@@ -13,6 +13,7 @@ import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.testing.Browser;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;

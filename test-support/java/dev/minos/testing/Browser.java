@@ -1,20 +1,20 @@
-package dev.minos.report;
+package dev.minos.testing;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.minos.fault.Trees;
-import dev.minos.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.logging.Level;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -28,14 +28,14 @@ import org.openqa.selenium.logging.LoggingPreferences;
  * The Chromium of this machine without a window (Debian's packages chromium and chromium-driver). It keeps what the
  * console said and every address that was asked for. One thread.
  */
-final class Browser implements AutoCloseable {
+public final class Browser implements AutoCloseable {
     private static final List<Path> BROWSERS = List.of(
             Path.of("/usr/bin/chromium"), Path.of("/usr/bin/google-chrome"), Path.of("/usr/bin/chromium-browser"));
     private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
     private static final Pattern REQUEST = Pattern.compile(
             "\"method\":\"Network.requestWillBeSent\".*?\"request\":\\{.*?\"url\":\"([^\"]*)\"", Pattern.DOTALL);
 
-    final ChromeDriver driver;
+    public final ChromeDriver driver;
     private final Path scratch;
 
     private Browser(ChromeDriver driver, Path scratch) {
@@ -43,8 +43,8 @@ final class Browser implements AutoCloseable {
         this.scratch = scratch;
     }
 
-    /** Starts the browser, or skips the test where there is none. */
-    static Browser start() throws IOException {
+    /** Starts the browser with these further arguments, or skips the test where there is none. */
+    public static Browser start(String... arguments) throws IOException {
         Path browser = BROWSERS.stream().filter(Files::isExecutable).findFirst().orElse(null);
         assumeTrue(
                 browser != null && Files.isExecutable(DRIVER),
@@ -63,6 +63,7 @@ final class Browser implements AutoCloseable {
                 "--disable-dev-shm-usage",
                 "--hide-scrollbars",
                 "--window-size=1200,900");
+        options.addArguments(arguments);
         LoggingPreferences logs = new LoggingPreferences();
         logs.enable(LogType.BROWSER, Level.ALL);
         logs.enable(LogType.PERFORMANCE, Level.ALL);
@@ -79,31 +80,31 @@ final class Browser implements AutoCloseable {
         return new Browser(driver, scratch);
     }
 
-    Browser open(Path page) {
+    public Browser open(Path page) {
         return open(page.toUri().toString());
     }
 
-    Browser open(String address) {
+    public Browser open(String address) {
         driver.get(address);
         return this;
     }
 
-    Browser size(int width, int height) {
+    public Browser size(int width, int height) {
         driver.executeCdpCommand(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", width < 600));
         return this;
     }
 
-    Browser dark() {
+    public Browser dark() {
         return media(Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", "dark"))));
     }
 
-    Browser light() {
+    public Browser light() {
         return media(Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", "light"))));
     }
 
-    Browser print() {
+    public Browser print() {
         return media(Map.of("media", "print"));
     }
 
@@ -112,16 +113,16 @@ final class Browser implements AutoCloseable {
         return this;
     }
 
-    WebElement find(String selector) {
+    public WebElement find(String selector) {
         return driver.findElement(By.cssSelector(selector));
     }
 
-    List<WebElement> all(String selector) {
+    public List<WebElement> all(String selector) {
         return driver.findElements(By.cssSelector(selector));
     }
 
-    /** Draws every chart of the page, as a reader does who scrolls down. */
-    Browser scrollThrough() {
+    /** Draws every chart of a report, as a reader does who scrolls down. */
+    public Browser scrollThrough() {
         run(
                 "for (const c of document.querySelectorAll('.charts')) c.scrollIntoView({behavior: 'instant'});"
                         + "dispatchEvent(new Event('beforeprint')); dispatchEvent(new Event('afterprint')); scrollTo({top: 0, behavior: 'instant'});");
@@ -129,13 +130,13 @@ final class Browser implements AutoCloseable {
         return this;
     }
 
-    Object run(String script, Object... arguments) {
+    public Object run(String script, Object... arguments) {
         Object result = driver.executeScript(script, arguments);
         return result == null ? "" : result;
     }
 
     /** Waits until the expression is true in the page. */
-    void await(String expression) {
+    public void await(String expression) {
         Await.until(
                 () -> expression + " in the page; console: " + complaints(),
                 Duration.ofSeconds(30),
@@ -143,7 +144,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** The whole page as a picture, where {@code -Dminos.screenshots=DIR} names a directory. */
-    void picture(String name) throws IOException {
+    public void picture(String name) throws IOException {
         String screenshots = System.getProperty("minos.screenshots");
         if (screenshots != null) {
             Files.write(Files.createDirectories(Path.of(screenshots)).resolve(name + ".png"), screenshot());
@@ -167,7 +168,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** What the console said at the level of a warning or above, since the last call. */
-    List<String> complaints() {
+    public List<String> complaints() {
         return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
                 .filter(entry -> entry.getLevel().intValue() >= Level.WARNING.intValue())
                 .map(LogEntry::getMessage)
@@ -175,7 +176,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Every address that was asked for since the last call. */
-    List<String> requests() {
+    public List<String> requests() {
         List<String> requests = new ArrayList<>();
         for (LogEntry entry : driver.manage().logs().get(LogType.PERFORMANCE)) {
             Matcher request = REQUEST.matcher(entry.getMessage());
@@ -189,6 +190,10 @@ final class Browser implements AutoCloseable {
     @Override
     public void close() throws IOException {
         driver.quit();
-        Trees.remove(scratch);
+        try (Stream<Path> files = Files.walk(scratch)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(file);
+            }
+        }
     }
 }
