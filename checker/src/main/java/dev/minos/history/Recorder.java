@@ -64,7 +64,8 @@ public final class Recorder implements AutoCloseable {
             @Nullable Object key,
             @Nullable Object argument,
             @Nullable String mode,
-            @Nullable String node) {}
+            @Nullable String node,
+            boolean isFinal) {}
 
     /** Whether the history is kept in memory as well. */
     public enum Memory {
@@ -110,12 +111,26 @@ public final class Recorder implements AutoCloseable {
             @Nullable Object argument,
             @Nullable String mode,
             @Nullable String node) {
-        Open operation = new Open(process, f, key, argument, mode, node);
+        return invoke(new Open(process, f, key, argument, mode, node, false));
+    }
+
+    /** The same for a read of the test's {@linkplain History#isFinal final phase}. */
+    public int invokeFinalRead(int process, @Nullable Object key, @Nullable String mode, @Nullable String node) {
+        return invoke(new Open(process, Operation.READ, key, null, mode, node, true));
+    }
+
+    private int invoke(Open operation) {
+        Object argument = operation.argument;
         return locked(() -> {
             long now = nanos.getAsLong();
             int handle = handles++;
             if (builder != null) {
-                builder.at(now).in(mode).on(node).invoke(process, f, key, argument);
+                builder.at(now).in(operation.mode).on(operation.node);
+                if (operation.isFinal) {
+                    builder.invokeFinalRead(operation.process, operation.key);
+                } else {
+                    builder.invoke(operation.process, operation.f, operation.key, argument);
+                }
             }
             open.put(handle, operation);
             tell(RecordedEvent.Type.INVOKED, operation, argument);
@@ -123,7 +138,10 @@ public final class Recorder implements AutoCloseable {
             if (argument != null) {
                 encoder.field("value", argument);
             }
-            encoder.end(mode, node, -1);
+            if (operation.isFinal) {
+                encoder.field("final?", true);
+            }
+            encoder.end(operation.mode, operation.node, -1);
             return handle;
         });
     }

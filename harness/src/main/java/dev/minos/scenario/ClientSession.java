@@ -1,5 +1,6 @@
 package dev.minos.scenario;
 
+import dev.minos.history.Operation;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import java.time.Duration;
@@ -23,12 +24,30 @@ public interface ClientSession {
      * @param f the name of the operation
      * @param key null for an operation on several keys, which names them in its argument
      * @param mode the read mode; null for a write that has none
+     * @param isFinal whether the history marks it as a {@linkplain #finalRead final read}
      */
     record Invocation(
             String f,
             @Nullable String key,
             @Nullable Object argument,
-            @Nullable String mode) {
+            @Nullable String mode,
+            boolean isFinal) {
+        public Invocation {
+            if (isFinal && (!f.equals(Operation.READ) || argument != null)) {
+                throw new IllegalArgumentException("only a read without an argument can be final");
+            }
+        }
+
+        /** An operation that is not final. */
+        public Invocation(String f, @Nullable String key, @Nullable Object argument, @Nullable String mode) {
+            this(f, key, argument, mode, false);
+        }
+
+        /** A read after the faults and the writes, which models such as {@code counter-final} judge. */
+        public static Invocation finalRead(@Nullable String key, @Nullable String mode) {
+            return new Invocation(Operation.READ, key, null, mode, true);
+        }
+
         /** A request that is one operation. */
         public static Invocation of(Request request) {
             String key = request instanceof Request.MultiKey ? null : request.key();

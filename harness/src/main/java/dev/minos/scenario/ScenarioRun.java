@@ -8,7 +8,9 @@ import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.file.AtomicFiles;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
+import dev.minos.scenario.internal.result.Figures;
 import dev.minos.scenario.internal.result.Judge;
+import dev.minos.scenario.internal.result.Limits;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.result.Verdicts;
@@ -24,12 +26,16 @@ import dev.minos.scenario.internal.verdict.TrafficCount;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
 import dev.minos.system.Means;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.FigureSource;
+import dev.minos.system.internal.spi.ForwardingSystem;
+import dev.minos.system.internal.spi.MaelstromTasks;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -48,6 +54,7 @@ public final class ScenarioRun {
     private final RunState state = new RunState();
     private RunConditions conditions = RunConditions.NONE;
     private Liveness.@Nullable Rule liveness;
+    private @Nullable String latencyWarning;
     private @Nullable IOException unwritten;
 
     /** Makes the cluster that a scenario needs, not yet started. */
@@ -138,7 +145,15 @@ public final class ScenarioRun {
             RunJson.describe(facts, system, 0, 0, 0);
             RunExecution execution = new RunExecution(facts, system, state, new Displays());
             observed = execution.observe();
-            conditions = new RunConditions(execution.saturation(), earlier);
+            // The figures of a reused cluster include earlier scenarios.
+            Optional<FigureSource> source =
+                    ForwardingSystem.find(system, FigureSource.class).filter(one -> earlier.isEmpty());
+            int operations = observed.history().size();
+            latencyWarning = source.map(FigureSource::latencyWarning).orElse(null);
+            conditions = new RunConditions(
+                    execution.saturation(),
+                    earlier,
+                    source.map(one -> one.figures(operations)).orElse(Map.of()));
             written(() -> RunJson.describe(
                     facts,
                     system,
@@ -236,7 +251,19 @@ public final class ScenarioRun {
         Observations seen = observed.found()
                 .and(stalls(observed))
                 .and(new Observations(List.of(), List.of(), untested, state.interrupted(), remark));
-        return Verdicts.of(modes, recorded(observed, traffic, seen));
+        return Verdicts.of(modes, recorded(observed, traffic, seen.and(limits(modes, seen))));
+    }
+
+    /** The figures of a run that was cut short are not judged. */
+    private Observations limits(List<ModeResult> modes, Observations seen) {
+        WorkloadKind kind = facts.scenario().workload().kind();
+        String limits = kind.settings().get(Limits.SETTING);
+        return limits == null
+                        || !kind.word().equals(MaelstromTasks.WORKLOAD)
+                        || seen.interrupted()
+                        || !seen.storeFailures().isEmpty()
+                ? Observations.NONE
+                : Limits.parse(limits).judge(Figures.of(modes, conditions.figures()), latencyWarning);
     }
 
     /** An endless run keeps no history in memory: its modes have the results of the online check. */

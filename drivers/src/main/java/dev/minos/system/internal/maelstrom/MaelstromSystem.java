@@ -15,6 +15,7 @@ import dev.minos.system.UnexplainedResponses;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.spi.FailureSource;
+import dev.minos.system.internal.spi.FigureSource;
 import dev.minos.system.internal.spi.MessageSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster of Maelstrom node programs, all of whose messages pass through this process. No node reports a leader. */
-public final class MaelstromSystem implements SystemUnderTest, Cluster, FailureSource, MessageSource {
+public final class MaelstromSystem implements SystemUnderTest, Cluster, FailureSource, MessageSource, FigureSource {
     public static final Set<Capability> CAPABILITIES = Set.of(Capability.CAS, Capability.TRANSACTIONS);
 
     /** The file beside the nodes' directories that has the first failure with the end of the node's stderr. */
@@ -169,12 +170,27 @@ public final class MaelstromSystem implements SystemUnderTest, Cluster, FailureS
     @Override
     public SystemClient client(String node, Duration timeout) {
         return new MaelstromClient(
-                router,
-                node,
-                timeout,
-                unexplained,
-                () -> obstacle(node),
-                mistake -> failure.compareAndSet(null, node(node).failure(mistake)));
+                router, node, timeout, unexplained, () -> obstacle(node), mistake -> fail(node, mistake));
+    }
+
+    /** Ends the run. The mistake is in words that complete "Node n0". */
+    public void fail(String node, String mistake) {
+        failure.compareAndSet(null, node(node).failure(mistake));
+    }
+
+    @Override
+    public Map<String, Number> figures(long operations) {
+        Map<String, Number> figures = messageCounts().figures(operations);
+        AddedDelay delay = addedDelay();
+        figures.put("added-delay-p50-ms", delay.medianMillis());
+        figures.put("added-delay-p99-ms", delay.p99Millis());
+        figures.put("added-delay-max-ms", delay.maxMillis());
+        return figures;
+    }
+
+    @Override
+    public @Nullable String latencyWarning() {
+        return addedDelay().warning();
     }
 
     /** Why no request is sent to a node; null if one is. A restarted node gets none before it has responded to init. */

@@ -55,7 +55,9 @@ public final class ClientLog {
     public Reply record(
             Invocation entry, String node, Supplier<Reply> doing, Function<Reply, @Nullable Object> result) {
         RecordableValues.require(entry.argument());
-        int handle = recorder.invoke(process, entry.f(), entry.key(), entry.argument(), entry.mode(), node);
+        int handle = entry.isFinal()
+                ? recorder.invokeFinalRead(process, entry.key(), entry.mode(), node)
+                : recorder.invoke(process, entry.f(), entry.key(), entry.argument(), entry.mode(), node);
         long asked = System.nanoTime();
         Reply reply;
         Object returned;

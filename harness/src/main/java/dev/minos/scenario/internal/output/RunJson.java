@@ -22,13 +22,17 @@ import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.file.AtomicFiles;
 import dev.minos.scenario.internal.result.Availability;
+import dev.minos.scenario.internal.result.Figures;
 import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 
 /** The JSON files of a run and of a suite, as they are documented and read by the report. */
@@ -131,6 +135,12 @@ public final class RunJson {
                     .put("schedulingDelayMillis", saturation.schedulingDelayMillis());
         }
         conditions.earlierScenarios().forEach(root.putArray("earlierScenarios")::add);
+        figures(root, conditions.figures());
+    }
+
+    private static void figures(ObjectNode json, Map<String, ? extends Number> figures) {
+        figures.forEach(
+                (name, value) -> json.withObjectProperty("figures").put(name, new BigDecimal(value.toString())));
     }
 
     private static void lostWrites(ObjectNode json, LostWrites lost) {
@@ -170,7 +180,13 @@ public final class RunJson {
                 .put("millis", mode.size().millis())
                 .put("engine", mode.size().engine())
                 .put("reason", mode.reason());
-        AnomaliesJson.write(json, mode.validity(), mode.anomalies(), mode.details());
+        Map<String, List<String>> details = new LinkedHashMap<>(mode.details());
+        Map<String, BigDecimal> figures = Figures.of(mode);
+        if (!figures.isEmpty()) {
+            details.remove(Figures.DETAIL);
+        }
+        AnomaliesJson.write(json, mode.validity(), mode.anomalies(), details);
+        figures(json, figures);
         ArrayNode violations = json.putArray("counterexamples");
         mode.violations().forEach(violation -> violations.add(violation(violation)));
         ModeResult.StaleReads stale = mode.staleness();

@@ -72,7 +72,8 @@ public record Judge(
         CheckResult check =
                 WorkloadCheck.check(workload.kind(), history, WorkloadCheck.context(workload, mode, options));
         ModeResult.Size size = size(check, workload.keys(), workload.kind().word(), System.nanoTime() - started);
-        ModeResult result = result(mode, subject(workload, mode, check.details()), expectation, check, size);
+        ModeResult result =
+                result(mode, subject(workload, mode, check.details()), expectation, Figures.asDetail(check), size);
         Verdict verdict = check.verdict();
         String vacuous = check.validity() == Validity.UNKNOWN ? WorkloadCheck.vacuity(workload, history, mode) : null;
         if (verdict == null || !isOfRegisters()) {

@@ -118,6 +118,14 @@ record VerdictReader(Set<String> nodeLocal) {
         List<Anomaly> anomalies = each(json.path("anomalies"), VerdictReader::anomaly);
         Map<String, List<String>> details = new LinkedHashMap<>();
         json.path("details").properties().forEach(one -> details.put(one.getKey(), RunFiles.texts(one.getValue())));
+        if (json.has(Figures.DETAIL)) {
+            details.put(
+                    Figures.DETAIL,
+                    json.path(Figures.DETAIL)
+                            .propertyStream()
+                            .map(one -> one.getKey() + " " + one.getValue())
+                            .toList());
+        }
         boolean isOtherGuarantee = word == ModeResult.Word.KEPT
                 || expectation == Expectation.KEPT
                 || (violations.isEmpty() && !anomalies.isEmpty());

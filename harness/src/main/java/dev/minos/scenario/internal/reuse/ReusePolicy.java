@@ -7,6 +7,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.system.LogRules;
 import dev.minos.system.SystemFactory;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.MaelstromTasks;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -29,7 +30,7 @@ public final class ReusePolicy {
     private static final Set<String> ONE_WAY_OPTIONS = Set.of(SystemFactory.UPGRADE_OPTION, "spares");
 
     private static final String REGISTERS = "registers";
-    private static final String MAELSTROM = "maelstrom";
+    private static final String MAELSTROM = MaelstromTasks.WORKLOAD;
     /** Workloads whose requests {@link KeySpace} knows. */
     private static final Set<String> SEPARABLE_WORKLOADS = Set.of(
             REGISTERS, "counter", "set", "lock", "watch", "pages", "list-append", "rw-register", "bank", MAELSTROM);
@@ -63,6 +64,8 @@ public final class ReusePolicy {
                 && Collections.disjoint(next.nodeOptions().keySet(), ONE_WAY_OPTIONS)
                 && SEPARABLE_WORKLOADS.contains(workload(first))
                 && SEPARABLE_WORKLOADS.contains(workload(next))
+                && !MaelstromTasks.hasOwnMessages(
+                        workload(next), next.workload().kind().settings())
                 && protocol(first).equals(protocol(next))
                 && !next.timing().endless()
                 && next.evidence().isEmpty()

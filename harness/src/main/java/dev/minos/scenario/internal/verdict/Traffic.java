@@ -5,7 +5,9 @@ import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.WorkloadKind;
 import dev.minos.system.ReadMode;
+import dev.minos.system.internal.spi.MaelstromTasks;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -66,6 +68,13 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
         });
         if (scenario.breaks() && windows.isEmpty()) {
             gaps.add("no fault took effect");
+        }
+        WorkloadKind workload = scenario.workload().kind();
+        if (MaelstromTasks.hasOwnMessages(workload.word(), workload.settings())) {
+            if (!windows.isEmpty() && untried(windows).size() == whole.size()) {
+                gaps.add("while faults were active, no client sent a request");
+            }
+            return gaps;
         }
         if (scenario.plan().steps().isEmpty() && scenario.triggers().isEmpty()) {
             for (Window window : windows) {

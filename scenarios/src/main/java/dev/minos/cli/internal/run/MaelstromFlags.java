@@ -7,6 +7,7 @@ import dev.minos.scenario.internal.maelstrom.MaelstromOptions;
 import dev.minos.scenario.internal.maelstrom.Settings;
 import dev.minos.scenario.internal.maelstrom.Task;
 import dev.minos.scenario.internal.maelstrom.Topology;
+import dev.minos.scenario.internal.result.Limits;
 import dev.minos.system.internal.maelstrom.Latency;
 import dev.minos.system.internal.maelstrom.MaelstromSystem;
 import dev.minos.yaml.internal.Suggestion;
@@ -120,6 +121,20 @@ public final class MaelstromFlags {
     @Option(names = "--topology", hidden = true)
     private String topology = "grid";
 
+    @Option(
+            names = "--limit",
+            paramLabel = "NAME=VALUE",
+            split = ",",
+            description = "Fail unless a figure stays under this value: msgs-per-op, or median-latency, p95-latency,"
+                    + " p99-latency or max-latency, such as max-latency=600ms. Default: none.")
+    private List<String> limits = new ArrayList<>();
+
+    @Option(
+            names = "--challenge",
+            paramLabel = "3d|3e",
+            description = "The limits of this Gossip Glomers challenge; it sets no other option. Default: none.")
+    private @Nullable String challenge;
+
     /** @param told hears what is left out */
     public MaelstromOptions options(Consumer<String> told) {
         Task task = task();
@@ -138,19 +153,44 @@ public final class MaelstromFlags {
         within("--key-count", keyCount, 1, MAX_COUNT);
         return new MaelstromOptions(
                 new Settings(
-                        task,
-                        rate,
-                        availability(),
-                        levels(),
-                        maxSteps,
-                        writesPerKey,
-                        word("topology", topology, Topology.values(), Topology::text)),
+                                task,
+                                rate,
+                                availability(),
+                                levels(),
+                                maxSteps,
+                                writesPerKey,
+                                word("topology", topology, Topology.values(), Topology::text))
+                        .with(limits(task)),
                 nodes,
                 clients,
                 keyCount,
                 latency().mean(),
                 seconds(timeLimit),
                 new MaelstromOptions.Nemesis(faults(told), seconds(interval)));
+    }
+
+    private Limits limits(Task task) {
+        List<String> all = new ArrayList<>(limits);
+        if (challenge != null) {
+            all.add(
+                    0,
+                    switch (challenge) {
+                        case "3d" -> "msgs-per-op=30,median-latency=400ms,max-latency=600ms";
+                        case "3e" -> "msgs-per-op=20,median-latency=1s,max-latency=2s";
+                        default ->
+                            throw new UsageException(
+                                    "--challenge is '" + challenge + "', but only 3d and 3e have limits.");
+                    });
+        }
+        try {
+            Limits parsed = all.isEmpty() ? Limits.NONE : Limits.parse(String.join(",", all));
+            if (parsed.hasLatency() && !task.isOfASet()) {
+                throw new UsageException("Only broadcast and g-set have stable latencies to limit.");
+            }
+            return parsed;
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(String.valueOf(e.getMessage()));
+        }
     }
 
     private int nodes() {

@@ -2,8 +2,12 @@ package dev.minos.cli.internal.search;
 
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.run.MaelstromFlags;
+import dev.minos.scenario.internal.generate.Choices;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.WorkloadSource;
+import dev.minos.scenario.internal.maelstrom.MaelstromOptions;
+import dev.minos.scenario.internal.maelstrom.Settings;
+import dev.minos.scenario.internal.maelstrom.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,12 +21,17 @@ final class MaelstromSearch {
             FaultFamily.DUPLICATE, "a Maelstrom program need not survive it; name it with --faults");
 
     private final List<String> options;
+    private final Task task;
 
     /** @param options as {@code minos maelstrom} takes them */
     MaelstromSearch(List<String> options) {
         this.options = List.copyOf(options);
         // Finds wrong options before anything starts.
-        flags(List.of()).options(line -> {});
+        Settings settings = flags(List.of()).options(line -> {}).settings();
+        if (!settings.limits().bounds().isEmpty() || settings.rate() == 0) {
+            throw new UsageException("--limit, --challenge and --rate 0 are for 'minos maelstrom', not for a search.");
+        }
+        this.task = settings.task();
     }
 
     /** The user's options override these. */
@@ -39,12 +48,34 @@ final class MaelstromSearch {
     }
 
     WorkloadSource clients() {
-        return (nodes, failover, choices) -> flags(List.of(
-                        "--node-count=" + nodes,
-                        "--rate=" + choices.between(100, 300),
-                        "--concurrency=" + choices.any(List.of("2n", "4n")),
-                        "--key-count=" + choices.any(List.of(1, 2, 4, 8))))
-                .options(line -> {})
-                .scenario(choices.seed());
+        return (nodes, failover, choices) -> {
+            List<String> drawn = new ArrayList<>(List.of(
+                    "--node-count=" + nodes,
+                    "--rate=" + rate(choices),
+                    "--concurrency=" + choices.any(List.of("2n", "4n")),
+                    "--key-count=" + choices.any(List.of(1, 2, 4, 8))));
+            if (task == Task.BROADCAST) {
+                drawn.add("--topology=" + choices.any(List.of("grid", "line", "tree", "total")));
+            }
+            MaelstromOptions episode = flags(drawn).options(line -> {});
+            return (endsEarly(choices) ? episode.endingEarly() : episode).scenario(choices.seed());
+        };
+    }
+
+    /** Races need requests that overlap. A set grows with the rate, until a correct program cannot keep up. */
+    private long rate(Choices choices) {
+        return switch (task) {
+            case BROADCAST, G_SET -> choices.between(60, 150);
+            case G_COUNTER, PN_COUNTER -> choices.any(List.of(100, 300, 1000));
+            case UNIQUE_IDS -> choices.any(List.of(300, 2000, 10_000));
+            default -> choices.between(100, 300);
+        };
+    }
+
+    /** Each read of {@code seq-kv} makes the next one fresher, so a stale counter shows best after a silent wait. */
+    private boolean endsEarly(Choices choices) {
+        return task.isOfASet()
+                || ((task == Task.G_COUNTER || task == Task.PN_COUNTER)
+                        && choices.any(List.of(true, true, true, true, false)));
     }
 }

@@ -6,12 +6,15 @@ import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Trees;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Progress;
 import dev.minos.scenario.Reason;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.result.AnomalyText;
+import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.reuse.WarmCluster;
 import dev.minos.scenario.internal.search.Entry;
@@ -24,6 +27,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -32,6 +36,7 @@ import java.util.stream.Stream;
 /** Runs episodes until the time is over. {@link #run} belongs to one thread; {@link #interrupt} may come from any. */
 final class Search {
     private static final int MAX_FAILURES_IN_A_ROW = 3;
+    private static final int MAX_WARNINGS = 5;
     /** Replays are made even if the time is over, but for no longer than this. */
     private static final Duration CONFIRMATION = Duration.ofSeconds(90);
 
@@ -45,6 +50,7 @@ final class Search {
     private final Episodes episodes;
     private final Findings findings;
     private final WarmCluster warm;
+    private final Set<String> warned = new HashSet<>();
     private final long began = System.nanoTime();
     private Duration reproducing = Duration.ZERO;
     private boolean hasStarted;
@@ -145,6 +151,7 @@ final class Search {
         }
         RunEvents events = RunEvents.read(run);
         episodes.ended(next, result, events);
+        warn(number, result);
         // A signal to the process group may have hit the nodes too, which would look like a crash.
         boolean isSuspect = interrupted && result.cause() == Cause.SYSTEM_FAILURE;
         List<FailureKind> symptoms =
@@ -239,6 +246,17 @@ final class Search {
                 situations,
                 events.events().stream().map(RunEvents.Event::kind).distinct().toList(),
                 finding)));
+    }
+
+    /** The first few warnings that differ in more than their numbers. */
+    private void warn(long number, RunResult result) {
+        for (ModeResult mode : result.modes()) {
+            for (String warning : mode.details().getOrDefault(Judge.WARNINGS, List.of())) {
+                if (warned.size() < MAX_WARNINGS && warned.add(warning.replaceAll("-?\\d+", ""))) {
+                    terminal.line("warning  episode " + number + ": " + AnomalyText.plain(warning));
+                }
+            }
+        }
     }
 
     void interrupt() {

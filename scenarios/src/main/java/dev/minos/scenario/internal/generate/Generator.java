@@ -3,7 +3,9 @@ package dev.minos.scenario.internal.generate;
 import dev.minos.fault.Plan;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Timing;
+import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.system.internal.spi.MaelstromTasks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -148,9 +150,15 @@ public final class Generator {
                 failover.multipliedBy(5),
                 changesMembers ? MEMBERS_RECOVER_WITHIN : Duration.ZERO));
         Duration time = faults.lines().isEmpty() ? Duration.ofSeconds(3) : Timing.AS_PLANNED;
+        WorkloadKind kind = clients.workload().kind();
+        // Later writes would hide a program that repairs what a fault has lost only when it next has something to send.
+        boolean endsWithItsFaults = MaelstromTasks.hasOwnMessages(kind.word(), kind.settings())
+                && !kind.modalOperations().isEmpty()
+                && choices.chance(0.5);
+        Duration quiet = endsWithItsFaults ? Duration.ZERO : margin;
         Scenario scenario = ScenarioBuilder.of(clients, draft -> {
             draft.name = "episode-" + number;
-            draft.timing = new Timing(margin, time, margin, recoverWithin, false);
+            draft.timing = new Timing(margin, time, quiet, recoverWithin, false);
             draft.schedule = List.of();
             draft.plan = Plan.parse(faults.lines());
             draft.until = null;

@@ -56,7 +56,7 @@ public record MaelstromOptions(
                 "Maelstrom's workload " + task.text() + ".",
                 nodes,
                 workload,
-                new Timing(Duration.ZERO, length, Duration.ZERO, longer(RECOVER_WITHIN, timeFor(30)), false),
+                new Timing(Duration.ZERO, length, Duration.ZERO, recoverWithin(length), false),
                 schedule,
                 Plan.of(),
                 null,
@@ -65,6 +65,21 @@ public record MaelstromOptions(
                 Map.of(),
                 List.of(),
                 null);
+    }
+
+    /** For a search, which needs no figures. */
+    public MaelstromOptions endingEarly() {
+        return new MaelstromOptions(settings.endingEarly(), nodes, clients, keys, latency, time, nemesis);
+    }
+
+    /** Only a store must serve during a fault. */
+    private Duration recoverWithin(Duration length) {
+        Duration bound = longer(RECOVER_WITHIN, timeFor(30));
+        return isStore() ? bound : bound.plus(length);
+    }
+
+    private boolean isStore() {
+        return settings.task().protocol() == null;
     }
 
     /** Maelstrom's, but at most 10 s: clients must stop in time. */
@@ -116,11 +131,18 @@ public record MaelstromOptions(
             Duration hold = longer(shorter(around(interval, random), room), least);
             List<String> faults = kinds.get(steps.size() % kinds.size()).faults(nodes);
             String fault = faults.get(steps.isEmpty() ? 0 : random.nextInt(faults.size()));
-            steps.add(new Step(wait, List.of(fault), hold, null, steps.isEmpty() && nodes >= 3 ? enough(hold) : null));
+            boolean needsWrites = steps.isEmpty() && nodes >= 3 && isStore();
+            steps.add(new Step(wait, List.of(fault), hold, null, needsWrites ? enough(hold) : null));
             left = left.minus(wait).minus(hold);
         }
         Duration rest = longer(left, Duration.ofMillis(1));
-        if (nodes < 3) {
+        if (!isStore()) {
+            // The writes come first: after the faults they could repair what those have lost.
+            Step first = steps.get(0);
+            steps.set(0, new Step(Duration.ZERO, first.faults(), first.hold()));
+            steps.add(0, new Step(first.before(), List.of(), Duration.ZERO, null, enough(first.before())));
+        }
+        if (nodes < 3 && isStore()) {
             // Their faults leave no majority, so the writes may have to come afterwards.
             steps.add(new Step(rest, List.of(), Duration.ZERO, null, enough(rest)));
         } else if (rest.equals(left)) {

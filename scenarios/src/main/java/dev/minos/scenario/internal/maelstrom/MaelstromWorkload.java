@@ -15,6 +15,7 @@ import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Transaction;
+import dev.minos.system.internal.spi.MaelstromTasks;
 import dev.minos.yaml.YamlMap;
 import java.util.Arrays;
 import java.util.List;
@@ -27,7 +28,7 @@ import java.util.stream.IntStream;
  * on: one rate for all clients, integers as values, and no need for every node to serve.
  */
 public final class MaelstromWorkload implements WorkloadProvider {
-    public static final String WORD = "maelstrom";
+    public static final String WORD = MaelstromTasks.WORKLOAD;
 
     /** The only read mode. */
     static final String MODE = "client";

@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.maelstrom;
 
 import dev.minos.checker.txn.IsolationLevel;
+import dev.minos.scenario.internal.result.Limits;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
 import java.math.BigDecimal;
@@ -15,6 +16,8 @@ import java.util.function.Function;
  * @param rate requests a second, of all clients together; 0 for none
  * @param availability the share of requests that must be served
  * @param levels what transactions are checked against
+ * @param endsEarly whether the final reads of a set or a counter begin as soon as all nodes have converged. The reads that
+ *     find this out change the figures, and can hide a stale read
  */
 public record Settings(
         Task task,
@@ -23,7 +26,9 @@ public record Settings(
         List<IsolationLevel> levels,
         int maxSteps,
         int writesPerKey,
-        Topology topology) {
+        Topology topology,
+        Limits limits,
+        boolean endsEarly) {
     public static final int MAX_STEPS = 100;
     public static final double MIN_RATE = 0.01;
 
@@ -32,6 +37,26 @@ public record Settings(
 
     public Settings {
         levels = List.copyOf(levels);
+    }
+
+    /** Without limits, and with Maelstrom's wait before the final reads. */
+    public Settings(
+            Task task,
+            double rate,
+            double availability,
+            List<IsolationLevel> levels,
+            int maxSteps,
+            int writesPerKey,
+            Topology topology) {
+        this(task, rate, availability, levels, maxSteps, writesPerKey, topology, Limits.NONE, false);
+    }
+
+    public Settings with(Limits others) {
+        return new Settings(task, rate, availability, levels, maxSteps, writesPerKey, topology, others, endsEarly);
+    }
+
+    Settings endingEarly() {
+        return new Settings(task, rate, availability, levels, maxSteps, writesPerKey, topology, limits, true);
     }
 
     /** @throws IllegalArgumentException with a sentence, if one of the comma-separated names is not a level */
@@ -55,7 +80,17 @@ public record Settings(
                 levels(yaml),
                 maxSteps,
                 yaml.number("writes-per-key", 1, DEFAULT.writesPerKey),
-                word(yaml, "topology", DEFAULT.topology, Topology::text));
+                word(yaml, "topology", DEFAULT.topology, Topology::text),
+                limits(yaml),
+                yaml.truth("end-early"));
+    }
+
+    private static Limits limits(YamlMap yaml) {
+        try {
+            return yaml.has(Limits.SETTING) ? Limits.parse(String.join(",", yaml.texts(Limits.SETTING))) : Limits.NONE;
+        } catch (IllegalArgumentException e) {
+            throw yaml.mistake(Limits.SETTING, String.valueOf(e.getMessage()));
+        }
     }
 
     private static <T extends Enum<T>> T word(YamlMap yaml, String key, T usual, Function<T, String> text) {
@@ -113,7 +148,11 @@ public record Settings(
                 "writes-per-key",
                 String.valueOf(writesPerKey),
                 "topology",
-                topology.text());
+                topology.text(),
+                Limits.SETTING,
+                limits.text(),
+                "end-early",
+                String.valueOf(endsEarly));
     }
 
     static String text(double number) {

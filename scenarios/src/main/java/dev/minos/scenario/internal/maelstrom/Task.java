@@ -11,7 +11,13 @@ import org.jspecify.annotations.Nullable;
 public enum Task {
     LIN_KV(null, null),
     TXN_LIST_APPEND(TransactionModel.LIST_APPEND, null),
-    TXN_RW_REGISTER(TransactionModel.RW_REGISTER, null);
+    TXN_RW_REGISTER(TransactionModel.RW_REGISTER, null),
+    ECHO(null, new EchoWorkload()),
+    UNIQUE_IDS(null, new UniqueIdsWorkload()),
+    BROADCAST(null, Replicated.BROADCAST),
+    G_SET(null, Replicated.G_SET),
+    G_COUNTER(null, Replicated.G_COUNTER),
+    PN_COUNTER(null, Replicated.PN_COUNTER);
 
     private final @Nullable TransactionModel model;
 
@@ -33,6 +39,11 @@ public enum Task {
     @Nullable
     TransactionModel model() {
         return model;
+    }
+
+    /** Whether it reads a whole set, and so has stable latencies. */
+    public boolean isOfASet() {
+        return protocol instanceof Replicated object && object.isSet();
     }
 
     public String text() {

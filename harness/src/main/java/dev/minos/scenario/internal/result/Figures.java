@@ -1,0 +1,67 @@
+package dev.minos.scenario.internal.result;
+
+import dev.minos.checker.CheckResult;
+import dev.minos.scenario.ModeResult;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The named numbers of a check or of a run. A mode's result holds them as a detail, each as "name value". */
+public final class Figures {
+    public static final String DETAIL = "figures";
+
+    private static final Pattern FIGURE = Pattern.compile("(.+) (-?\\d+(\\.\\d+)?(E-?\\d{1,3})?)");
+    private static final Pattern IN_A_SERIES = Pattern.compile("(.+)-(min|p\\d+|max)-ms");
+    private static final Pattern WITH_A_UNIT = Pattern.compile("(.+?)-(msg-count|msgs-per-op|count)");
+
+    private Figures() {}
+
+    static CheckResult asDetail(CheckResult check) {
+        return check.figures().isEmpty()
+                ? check
+                : check.withDetail(
+                        DETAIL,
+                        check.figures().entrySet().stream()
+                                .map(figure -> figure.getKey() + " " + figure.getValue())
+                                .toList());
+    }
+
+    public static Map<String, BigDecimal> of(ModeResult mode) {
+        Map<String, BigDecimal> figures = new LinkedHashMap<>();
+        mode.details().getOrDefault(DETAIL, List.of()).stream()
+                .map(FIGURE::matcher)
+                .filter(Matcher::matches)
+                .forEach(figure -> figures.put(figure.group(1), new BigDecimal(figure.group(2))));
+        return figures;
+    }
+
+    /** Those of the modes, and then those of the system. */
+    public static Map<String, Number> of(List<ModeResult> modes, Map<String, Number> system) {
+        Map<String, Number> all = new LinkedHashMap<>();
+        modes.forEach(mode -> all.putAll(of(mode)));
+        all.putAll(system);
+        return all;
+    }
+
+    /** A line for each group, such as {@code stable-latency: min 0 ms, p50 3 ms}. */
+    public static List<String> lines(Map<String, Number> figures) {
+        Map<String, List<String>> groups = new LinkedHashMap<>();
+        figures.forEach((name, value) -> {
+            Matcher series = IN_A_SERIES.matcher(name);
+            Matcher unit = WITH_A_UNIT.matcher(name);
+            List<String> parts = series.matches()
+                    ? List.of(series.group(1), series.group(2) + " " + value + " ms")
+                    : unit.matches()
+                            ? List.of(unit.group(2), unit.group(1) + " " + value)
+                            : List.of(name, value.toString());
+            groups.computeIfAbsent(parts.get(0), unused -> new ArrayList<>()).add(parts.get(1));
+        });
+        return groups.entrySet().stream()
+                .map(group -> AnomalyText.plain(group.getKey() + ": " + String.join(", ", group.getValue())))
+                .toList();
+    }
+}

@@ -1,0 +1,61 @@
+package dev.minos.scenario.internal.maelstrom;
+
+import dev.minos.checker.Anomaly;
+import dev.minos.checker.CheckResult;
+import dev.minos.history.History;
+import dev.minos.history.Outcome;
+import dev.minos.history.Values;
+import dev.minos.scenario.ClientSession;
+import dev.minos.scenario.OperationKind;
+import dev.minos.scenario.WorkloadDefinition;
+import dev.minos.scenario.WorkloadRun;
+import dev.minos.system.Reply;
+import dev.minos.system.internal.maelstrom.Rpc;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** {@code echo}: every request gets its payload back. */
+final class EchoWorkload implements Protocol {
+    private static final String ECHO = "echo";
+
+    @Override
+    public Map<OperationKind, Integer> mix() {
+        return Map.of(OperationKind.of(ECHO), 1);
+    }
+
+    @Override
+    public WorkloadDefinition define(WorkloadDefinition workload, Settings settings) {
+        return workload.generator(List.of(ECHO), List.of())
+                .clients(run -> new PacedClients(run, settings, session -> operation -> echo(run, session)))
+                .guarantee(ECHO, "returns every payload", (history, context) -> check(history));
+    }
+
+    private static Reply echo(WorkloadRun run, ClientSession session) {
+        String payload = "Please echo " + session.random().nextInt(128);
+        return session.record(
+                new ClientSession.Invocation(ECHO, null, payload, null),
+                () -> Calls.send(run, session, new Rpc(ECHO, Map.of(ECHO, payload), true), Calls.Field.any(ECHO)),
+                reply -> Rpc.field(reply, ECHO));
+    }
+
+    private static CheckResult check(History history) {
+        List<Anomaly> mismatches = IntStream.range(0, history.size())
+                .filter(i -> Calls.couldBeServed(history, i))
+                .filter(i -> history.outcome(i) != Outcome.OK || history.result(i) != history.argument(i))
+                .mapToObj(i -> mismatch(history, i))
+                .toList();
+        return CheckResult.of(history.size(), mismatches).withFigure("mismatch-count", mismatches.size());
+    }
+
+    private static Anomaly mismatch(History history, int i) {
+        boolean isOk = history.outcome(i) == Outcome.OK;
+        String end = isOk
+                ? "returned " + Values.text(history.values().get(history.result(i)))
+                : "ended with '" + history.error(i) + "'";
+        return Anomaly.of(
+                isOk ? "wrong-echo" : "no-echo",
+                "The echo of " + Values.text(history.values().get(history.argument(i))) + " " + end + ".",
+                Anomaly.Evidence.of("sent to " + history.node(i), history.operation(i)));
+    }
+}
