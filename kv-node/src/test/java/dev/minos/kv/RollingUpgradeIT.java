@@ -96,7 +96,7 @@ final class RollingUpgradeIT {
             cluster.node("n3").runBuild(format1());
             cluster.launch("n3");
             assertEquals(65, cluster.awaitExit("n3"));
-            assertTrue(cluster.log("n3").contains("has format 2, this release knows format 1"), cluster.log("n3"));
+            assertTrue(cluster.log("n3").contains("has format 3, this release knows format 1"), cluster.log("n3"));
 
             cluster.add("n4").runBuild(format1());
             cluster.join("n4", "n1");

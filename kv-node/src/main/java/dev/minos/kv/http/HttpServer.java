@@ -4,6 +4,8 @@ import dev.minos.kv.http.internal.access.BodyReader;
 import dev.minos.kv.http.internal.access.Guard;
 import dev.minos.kv.http.internal.access.LeaderClient;
 import dev.minos.kv.http.internal.access.Metrics;
+import dev.minos.kv.http.internal.access.Reads;
+import dev.minos.kv.http.internal.consul.ConsulApi;
 import dev.minos.kv.http.internal.handler.Routes;
 import dev.minos.kv.http.internal.handler.StoppableHandler;
 import dev.minos.kv.http.internal.request.BadRequestException;
@@ -57,7 +59,8 @@ public final class HttpServer implements AutoCloseable {
     private volatile @Nullable Serving serving;
 
     /** What is served once the node has started, with what is served before. */
-    private record Serving(RaftNode raft, Replies replies, WatchHandler watches, List<Route> routes) {}
+    private record Serving(
+            RaftNode raft, Replies replies, WatchHandler watches, ConsulApi consul, List<Route> routes) {}
 
     private HttpServer(HttpSettings settings, IdentityHandler identity, PeerHttp peers, Executor executor)
             throws IOException {
@@ -92,16 +95,19 @@ public final class HttpServer implements AutoCloseable {
 
     /** Starts serving requests. */
     public void serve(RaftNode raft) {
-        Forwarder forwarder = settings.onFollower() == OnFollower.REDIRECT
-                ? null
-                : new Forwarder(raft.id(), peers, settings.writeTimeout().plusSeconds(3), executor);
-        Replies replies = new Replies(raft, peers, settings.limits(), forwarder);
+        Forwarder forwarder =
+                new Forwarder(raft.id(), peers, settings.writeTimeout().plusSeconds(3), executor);
+        Replies replies = new Replies(
+                raft, peers, settings.limits(), settings.onFollower() == OnFollower.REDIRECT ? null : forwarder);
         WatchHandler watches = new WatchHandler(raft, replies);
         LeaderClient leaders = new LeaderClient(raft, peers, peers.calls());
         List<Route> all = new ArrayList<>(
                 Routes.serving(raft, replies, settings.limits(), watches, metrics, peers, leaders, identity, executor));
         all.addAll(early);
-        serving = new Serving(raft, replies, watches, List.copyOf(all));
+        Replies forwarding = new Replies(raft, peers, settings.limits(), forwarder);
+        ConsulApi consul = new ConsulApi(raft, forwarding, new Reads(raft, forwarding, leaders, executor));
+        all.addAll(consul.routes());
+        serving = new Serving(raft, replies, watches, consul, List.copyOf(all));
     }
 
     /** Where it listens, with the real port where 0 was requested. */
@@ -144,6 +150,11 @@ public final class HttpServer implements AutoCloseable {
         if (now == null) {
             exchange.getResponseHeaders().put(Headers.RETRY_AFTER, "1");
             Replies.sendError(exchange, 503, "starting", "this node is starting", true);
+        } else if (here.isEmpty() && Route.isConsul(exchange)) {
+            // Not 404, which clients of Consul take for an empty result.
+            String message = target.path() + " is not supported: of Consul's API, Minos serves /v1/kv/, /v1/txn,"
+                    + " /v1/session/, /v1/status/ and /v1/agent/self";
+            Replies.bad(exchange, new BadRequestException(501, message));
         } else if (here.isEmpty()) {
             Replies.sendError(exchange, 404, "no_such_path", "no such path: " + target.path(), true);
         } else {
@@ -198,7 +209,7 @@ public final class HttpServer implements AutoCloseable {
 
     /** A raw value is copied into its command. JSON also becomes characters, strings, bytes and an object for each key. */
     private long parsingBytes(Route route, byte[] body) {
-        return route.method().equals("PUT")
+        return route.method().equals("PUT") && route.path().endsWith("{key}")
                 ? 4L * body.length
                 : 8L * body.length
                         + 256L * Math.min(body.length / 8, settings.limits().batchKeys());
@@ -211,6 +222,7 @@ public final class HttpServer implements AutoCloseable {
         Serving now = serving;
         if (now != null) {
             now.watches().close();
+            now.consul().close();
         }
         try {
             handler.awaitEnd(GRACE);

@@ -286,7 +286,7 @@ public final class RaftNode implements AutoCloseable {
 
     /** The newest log format that every member is known to support. It never decreases. */
     public int format() {
-        return supportsFormat2() ? 2 : 1;
+        return identity.format();
     }
 
     /** The identity of this node's cluster; null while {@link #supportsFormat2} is false. */
@@ -294,7 +294,7 @@ public final class RaftNode implements AutoCloseable {
         return identity.id();
     }
 
-    /** On the leader of group 0: the members that are not known to support format 2. Empty on other nodes. */
+    /** On the leader of group 0: the members that are not known to support the next format. Empty on other nodes. */
     public List<String> awaitedUpgrades() {
         return agreement.awaited();
     }

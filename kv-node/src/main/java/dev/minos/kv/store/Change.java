@@ -1,5 +1,6 @@
 package dev.minos.kv.store;
 
+import dev.minos.kv.store.internal.consul.Attributes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,9 +9,15 @@ import org.jspecify.annotations.Nullable;
  * @param expiresMillis when the key expires, in milliseconds since 1970 by the clock of the leader that proposed the
  *     change; {@link #NEVER} if it does not expire
  * @param lease the lease that the key is attached to, or {@link #NO_LEASE}
+ * @param attributes null to keep those that the key has
  */
 @SuppressWarnings("ArrayRecordComponent")
-public record Change(byte[] key, byte @Nullable [] value, long expiresMillis, long lease) {
+public record Change(
+        byte[] key,
+        byte @Nullable [] value,
+        long expiresMillis,
+        long lease,
+        @Nullable Attributes attributes) {
     public static final long NEVER = 0;
     public static final long NO_LEASE = 0;
 
@@ -18,6 +25,10 @@ public record Change(byte[] key, byte @Nullable [] value, long expiresMillis, lo
         if (lease != NO_LEASE && (lease < 0 || expiresMillis != NEVER)) {
             throw new IllegalArgumentException("a key can have a time to live or a lease with a positive id, not both");
         }
+    }
+
+    public Change(byte[] key, byte @Nullable [] value, long expiresMillis, long lease) {
+        this(key, value, expiresMillis, lease, null);
     }
 
     public Change(byte[] key, byte @Nullable [] value, long expiresMillis) {

@@ -1,5 +1,6 @@
 package dev.minos.kv.store;
 
+import dev.minos.kv.store.internal.consul.Request;
 import dev.minos.kv.store.internal.txn.Transaction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,9 @@ public sealed interface Command {
 
     /** Removes a lease and the keys that are attached to it. */
     record RevokeLease(long lease, @Nullable Session session) implements Command {}
+
+    /** A write of Consul's API. */
+    record Consul(Request request) implements Command {}
 
     /** Sets the most that keys, values and leases may take together from here on; 0 for no limit. */
     record SetQuota(long bytes) implements Command {}

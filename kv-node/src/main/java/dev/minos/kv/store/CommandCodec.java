@@ -11,6 +11,7 @@ import static dev.minos.kv.store.internal.Fields.writeCondition;
 import static dev.minos.kv.store.internal.Fields.writeSession;
 import static dev.minos.kv.store.internal.Fields.writeTransaction;
 
+import dev.minos.kv.store.internal.ConsulFields;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -26,7 +27,7 @@ import java.util.List;
  * and stop at what does.
  */
 public final class CommandCodec {
-    private static final int FORMAT = 2;
+    private static final int FORMAT = 3;
     private static final int WRITE = 1;
     private static final int BARRIER = 2;
     private static final int EXPIRE = 3;
@@ -38,6 +39,7 @@ public final class CommandCodec {
     private static final int KEEP_ALIVE = 9;
     private static final int REVOKE_LEASE = 10;
     private static final int SET_QUOTA = 11;
+    private static final int CONSUL = 12;
     private static final int GRACE_SUFFIX = 1;
 
     private CommandCodec() {}
@@ -45,12 +47,16 @@ public final class CommandCodec {
     /** The oldest format that can express a command. */
     public static int formatOf(Command command) {
         if (command instanceof Command.Write write) {
+            int format = 1;
             for (Change change : write.changes()) {
-                if (change.lease() != Change.NO_LEASE) {
-                    return 2;
-                }
+                format = Math.max(format, change.attributes() != null ? 3 : change.lease() != Change.NO_LEASE ? 2 : 1);
             }
-            return 1;
+            return format;
+        }
+        if (command instanceof Command.Consul
+                || (command instanceof Command.Txn txn
+                        && txn.transaction().changes().stream().anyMatch(change -> change.attributes() != null))) {
+            return 3;
         }
         if (command instanceof Command.Together together) {
             return together.writes().stream()
@@ -87,6 +93,9 @@ public final class CommandCodec {
             out.writeLong(expire.nowMillis());
         } else if (command instanceof Command.Barrier) {
             out.writeByte(BARRIER);
+        } else if (command instanceof Command.Consul consul) {
+            out.writeByte(CONSUL);
+            ConsulFields.write(consul.request(), out);
         } else {
             encodeFormat2(command, out);
         }
@@ -155,6 +164,7 @@ public final class CommandCodec {
                 case KEEP_ALIVE -> decodeKeepAlive(in);
                 case REVOKE_LEASE -> new Command.RevokeLease(in.readLong(), readSession(in));
                 case SET_QUOTA -> new Command.SetQuota(in.readLong());
+                case CONSUL -> new Command.Consul(ConsulFields.read(in));
                 default -> throw new IOException("a log entry of unknown kind " + kind);
             };
         }

@@ -1,5 +1,8 @@
 package dev.minos.kv.store;
 
+import dev.minos.kv.store.internal.consul.Attributes;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The value of a key.
  *
@@ -7,13 +10,23 @@ package dev.minos.kv.store;
  * @param version the log index of the key's last change
  * @param expiresMillis as in {@link Change}
  * @param lease as in {@link Change}
+ * @param attributes null unless the key was given flags or written through Consul's API
  */
 @SuppressWarnings("ArrayRecordComponent") // identity is never asked of an entry
-public record Entry(byte[] value, long version, long expiresMillis, long lease) {
+public record Entry(
+        byte[] value,
+        long version,
+        long expiresMillis,
+        long lease,
+        @Nullable Attributes attributes) {
     /** Compared by identity. */
     private static final byte[] OMITTED = new byte[0];
 
-    /** @deprecated Use the canonical constructor, with {@link Change#NO_LEASE} for a key without a lease. */
+    public Entry(byte[] value, long version, long expiresMillis, long lease) {
+        this(value, version, expiresMillis, lease, null);
+    }
+
+    /** @deprecated Use the constructor with a lease, with {@link Change#NO_LEASE} for a key without a lease. */
     @Deprecated(since = "0.3.0")
     public Entry(byte[] value, long version, long expiresMillis) {
         this(value, version, expiresMillis, Change.NO_LEASE);
@@ -21,7 +34,7 @@ public record Entry(byte[] value, long version, long expiresMillis, long lease) 
 
     /** The same without its value, to save memory; a caller that needs the value reads the key again. */
     public Entry withoutValue() {
-        return new Entry(OMITTED, version, expiresMillis, lease);
+        return new Entry(OMITTED, version, expiresMillis, lease, attributes);
     }
 
     /** False after {@link #withoutValue}. */

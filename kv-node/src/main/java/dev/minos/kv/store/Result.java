@@ -1,5 +1,6 @@
 package dev.minos.kv.store;
 
+import dev.minos.kv.store.internal.consul.Answer;
 import dev.minos.kv.store.internal.txn.OperationResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,9 @@ public sealed interface Result {
      * @param keys how many; -1 for a repetition so late that the number has been dropped
      */
     record Deleted(long index, long keys, boolean repeated) implements Result {}
+
+    /** The answer to a {@link Command.Consul}. */
+    record Consul(long index, Answer answer) implements Result {}
 
     /** A lease was extended. */
     record KeptAlive(long index, long ttlMillis) implements Result {}

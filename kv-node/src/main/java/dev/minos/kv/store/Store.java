@@ -7,12 +7,14 @@ import dev.minos.kv.store.internal.EventLog;
 import dev.minos.kv.store.internal.Heads;
 import dev.minos.kv.store.internal.Keys;
 import dev.minos.kv.store.internal.Leases;
+import dev.minos.kv.store.internal.Locks;
 import dev.minos.kv.store.internal.Quota;
 import dev.minos.kv.store.internal.Receipts;
 import dev.minos.kv.store.internal.Records;
 import dev.minos.kv.store.internal.Sessions;
 import dev.minos.kv.store.internal.Spaces;
 import dev.minos.kv.store.internal.Survey;
+import dev.minos.kv.store.internal.View;
 import dev.minos.kv.store.internal.txn.OperationResult;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,6 +25,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
@@ -67,6 +71,7 @@ public final class Store implements AutoCloseable {
     private final Quota quota;
     private final Receipts receipts;
     private final Keys keys;
+    private final Locks locks;
     private final Commands commands;
     private final Heads heads;
     private final Costs costs;
@@ -94,7 +99,8 @@ public final class Store implements AutoCloseable {
         this.costs = new Costs(heads, leases);
         this.receipts = new Receipts(db);
         this.keys = new Keys(db, this::get, events, leases, quota);
-        this.commands = new Commands(db, keys, new Sessions(db, limits.sessions()), leases, quota, receipts);
+        this.locks = new Locks(db, keys, leases, quota);
+        this.commands = new Commands(db, keys, new Sessions(db, limits.sessions()), leases, quota, receipts, locks);
     }
 
     /** Opens the store in a directory, which is created if it is missing. */
@@ -236,6 +242,39 @@ public final class Store implements AutoCloseable {
         }
     }
 
+    /** Reads one state of the store, for Consul's API. The view is only valid within the call. */
+    public <T> T view(Function<View, T> reader) {
+        try (View view = new View(db)) {
+            return reader.apply(view);
+        }
+    }
+
+    /**
+     * The same, with an index that is at least that of the last deletion of a key, or of any key with a prefix, in that
+     * state. The index never decreases, and replicas in the same state have the same.
+     */
+    public <T> T view(byte[] key, boolean isPrefix, BiFunction<View, Long, T> reader) {
+        try (View view = new View(db)) {
+            long deleted = events.lastDeletion(key, isPrefix, applying);
+            if (deleted <= view.applied()) {
+                return reader.apply(view, deleted);
+            }
+        }
+        // A deletion is being applied: a client that got its index without its effect would not wait for it.
+        View between;
+        long deleted;
+        applying.lock();
+        try {
+            deleted = events.lastDeletion(key, isPrefix, applying);
+            between = new View(db);
+        } finally {
+            applying.unlock();
+        }
+        try (between) {
+            return reader.apply(between, deleted);
+        }
+    }
+
     /** Before the first write nothing is behind entry 0, which is Ratis' own. */
     private static long index(byte @Nullable [] applied) {
         return Math.max(0, position(applied).index());
@@ -264,10 +303,10 @@ public final class Store implements AutoCloseable {
         return events.forgottenUpTo();
     }
 
-    /** When the next key or lease expires, {@link Change#NEVER} when none does. */
+    /** When the next key, lease or lock delay expires, {@link Change#NEVER} when none does. */
     public long nextExpiryMillis() {
         try {
-            return keys.nextExpiryMillis();
+            return Keys.earlier(keys.nextExpiryMillis(), locks.nextExpiryMillis());
         } catch (RocksDBException e) {
             throw new StoreException("finding the next key to expire failed", e);
         }
@@ -349,6 +388,7 @@ public final class Store implements AutoCloseable {
             db.write(withoutLog, batch);
             applied = position;
             keys.written();
+            locks.written();
             return result;
         } catch (RocksDBException e) {
             throw new StoreException("applying " + position + " failed", e);

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * verified the checksum. Bad input is an {@link InvalidBackupException}. One thread.
  */
 public final class BackupReader {
+    /** The first with backups. Later formats only add kinds of records. */
+    private static final int OLDEST_FORMAT = 2;
+
     private static final int MAX_GROUPS = 64;
 
     /** Far above the largest record, so that a damaged length cannot exhaust the heap. */
@@ -54,9 +57,9 @@ public final class BackupReader {
         digest.update(magic);
         offset = magic.length;
         int format = readInt();
-        if (format != BuildVersion.FORMAT) {
-            throw new InvalidBackupException("has format " + format + ", and this release reads format "
-                    + BuildVersion.FORMAT + ": it is damaged or from a later release");
+        if (format < OLDEST_FORMAT || format > BuildVersion.FORMAT) {
+            throw new InvalidBackupException("has format " + format + ", and this release reads formats "
+                    + OLDEST_FORMAT + " to " + BuildVersion.FORMAT + ": it is damaged or from a later release");
         }
         this.created = Instant.ofEpochMilli(readLong());
         this.groups = (int) within(readInt(), 1, MAX_GROUPS);

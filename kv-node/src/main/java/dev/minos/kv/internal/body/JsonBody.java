@@ -5,9 +5,11 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Writes maps, lists and scalars as a JSON {@link Body}. Large stored values are referenced and not copied. */
@@ -28,12 +30,22 @@ public final class JsonBody {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Stored(byte[] bytes, Encoding encoding) {}
 
+    /** An array that is produced while it is written, so that its elements are not all on the heap as objects. */
+    public interface Elements {
+        void produce(Consumer<Object> each);
+    }
+
     private JsonBody() throws IOException {
         json = FACTORY.createGenerator(text);
     }
 
     /** @param object its values are maps, lists, whole numbers, booleans, null, {@link Stored} or written as strings */
     public static Body of(Map<String, ?> object) {
+        return ofValue(object);
+    }
+
+    /** As {@link #of}, for any of those values, or {@link Elements}. */
+    public static Body ofValue(Object object) {
         try {
             JsonBody body = new JsonBody();
             body.write(object);
@@ -59,6 +71,18 @@ public final class JsonBody {
                 write(element);
             }
             json.writeEndArray();
+        } else if (value instanceof Elements elements) {
+            json.writeStartArray();
+            elements.produce(element -> {
+                try {
+                    write(element);
+                } catch (IOException impossible) {
+                    throw new UncheckedIOException(impossible);
+                }
+            });
+            json.writeEndArray();
+        } else if (value instanceof BigInteger number) {
+            json.writeNumber(number);
         } else if (value instanceof Stored stored) {
             write(stored.bytes(), stored.encoding());
         } else if (value instanceof Number number) {

@@ -64,8 +64,8 @@ public final class ClusterCheck implements ServerInterceptor {
         return new Checked<>(confirming, next.startCall(confirming, headers));
     }
 
-    /** Tells a leader that has no identity yet that this node runs format 2. */
-    private static final class ConfirmingCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
+    /** Tells a leader whose cluster is still at an older format which one this node supports. */
+    private final class ConfirmingCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         private volatile boolean confirms;
 
         ConfirmingCall(ServerCall<Q, A> call) {
@@ -76,7 +76,9 @@ public final class ClusterCheck implements ServerInterceptor {
         @SuppressWarnings("unchecked") // The reply keeps its class.
         public void sendMessage(A message) {
             super.sendMessage(
-                    confirms && message instanceof AppendEntriesReplyProto reply ? (A) Stamp.confirm(reply) : message);
+                    confirms && message instanceof AppendEntriesReplyProto reply
+                            ? (A) Stamp.confirm(reply, identity.usesFormat3())
+                            : message);
         }
     }
 
@@ -85,7 +87,7 @@ public final class ClusterCheck implements ServerInterceptor {
         private final ConfirmingCall<Q, ?> call;
         private boolean refused;
 
-        /** The last stamp with an identity that was accepted. An identity never changes, so neither does the verdict. */
+        /** The last stamp of this format and with an identity that was accepted. Its verdict cannot change. */
         private @Nullable ByteString accepted;
 
         private @Nullable Stamp stamp;
@@ -108,7 +110,7 @@ public final class ClusterCheck implements ServerInterceptor {
             String refusal = refusal(message, header);
             if (refusal != null) {
                 refuse(refusal);
-            } else if (stamp == null || stamp.cluster() == null) {
+            } else if (stamp == null) {
                 super.onMessage(message);
             } else {
                 RaftRpcRequestProto plain = header.toBuilder()
@@ -136,8 +138,8 @@ public final class ClusterCheck implements ServerInterceptor {
                 Stamp decoded = Stamp.decode(encoded);
                 stamp = decoded;
                 String refusal = identity.refusal(sender, decoded);
-                call.confirms |= decoded.cluster() == null;
-                accepted = refusal == null && decoded.cluster() != null ? encoded : null;
+                call.confirms = decoded.cluster() == null || !decoded.usesFormat3();
+                accepted = refusal == null && decoded.cluster() != null && decoded.format() >= 3 ? encoded : null;
                 return refusal;
             } catch (IllegalArgumentException | UncheckedIOException e) {
                 return String.valueOf(e.getMessage());

@@ -12,6 +12,13 @@ public interface ClusterRecord {
 
     void recordCluster(UUID cluster) throws IOException;
 
+    /** Whether the cluster has begun to use format 3. */
+    default boolean usesFormat3() {
+        return false;
+    }
+
+    default void recordFormat3() throws IOException {}
+
     /** Whether this build created the directory, and the node has met no older build and no migrated data since. */
     boolean isFounding();
 

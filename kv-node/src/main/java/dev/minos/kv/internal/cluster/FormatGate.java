@@ -7,61 +7,67 @@ import java.util.Map;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 
 /**
- * Decides, on the leader of group 0, when the cluster may commit its identity and so begin to use format 2. Any thread.
+ * Decides, on the leader of group 0, when the cluster may begin to use a newer format: format 2 by committing its identity,
+ * format 3 by saying so in its stamps. Any thread.
  *
- * <p>A member confirms format 2 in its replies to appends. Its directory has that format by then, which a format 1 build
- * refuses, so the confirmation holds while the member is down. A cluster that is being founded does not wait for members
- * that have never replied: if one turns out to run format 1, it is shut out by the {@link Stamp} until it is upgraded.
+ * <p>A member confirms its format in its replies to appends. Its directory has that format by then, which older builds
+ * refuse, so the confirmation holds while the member is down. A cluster that is being founded does not wait for members
+ * that have never replied: if one turns out to run an older build, it is shut out by the {@link Stamp} until it is upgraded.
  */
 public final class FormatGate {
     private final ClusterIdentity identity;
-
-    /** The leader's term in which each member confirmed. Under another leader the id may have passed to another disk. */
-    private final Map<String, Long> confirmed = new HashMap<>();
+    private final Map<String, Confirmation> confirmed = new HashMap<>();
 
     private int oldJoins;
-    private boolean closed;
+    /** Builds of older formats are not added any more. */
+    private int required = 1;
+
+    /** @param term of the leader. Under another leader the member's id may have passed to another disk. */
+    private record Confirmation(int format, long term) {}
 
     public FormatGate(ClusterIdentity identity) {
         this.identity = identity;
     }
 
     public void replied(String member, long term, AppendEntriesReplyProto reply) {
-        if (identity.id() != null) {
+        if (identity.format() == BuildVersion.FORMAT) {
             return;
         }
-        if (Stamp.isConfirmed(reply)) {
-            synchronized (this) {
-                confirmed.put(member, term);
-            }
-        } else {
+        int format = Stamp.confirmedFormat(reply);
+        if (Stamp.confirmsUse(reply)) {
+            identity.useFormat3();
+        } else if (format == 1 && identity.id() == null) {
             identity.endFounding();
-            synchronized (this) {
-                confirmed.remove(member);
-            }
+        }
+        synchronized (this) {
+            confirmed.put(member, new Confirmation(format, term));
         }
     }
 
-    /** The members that are not known to run format 2. */
-    public synchronized List<String> awaited(Collection<String> others, long term) {
-        return identity.record().isFounding()
-                ? List.of()
-                : others.stream()
-                        .filter(member -> confirmed.getOrDefault(member, -1L) != term)
-                        .sorted()
-                        .toList();
+    /** The members that are not known to support a format. */
+    public synchronized List<String> awaited(int format, Collection<String> others, long term) {
+        boolean isFounding = identity.id() == null && identity.record().isFounding();
+        return others.stream()
+                .filter(member -> {
+                    Confirmation last = confirmed.get(member);
+                    return last == null ? !isFounding : last.format() < format || (last.term() != term && !isFounding);
+                })
+                .sorted()
+                .toList();
     }
 
-    /** Whether the identity may be proposed now. Once it may, no format 1 build is added here any more. */
-    public synchronized boolean tryClose(Collection<String> others, long term) {
-        boolean isReady = oldJoins == 0 && awaited(others, term).isEmpty();
-        closed |= isReady;
+    /** Whether the cluster may begin to use a format now. Once it may, no older build is added here any more. */
+    public synchronized boolean tryClose(int format, Collection<String> others, long term) {
+        boolean isReady = oldJoins == 0 && awaited(format, others, term).isEmpty();
+        if (isReady) {
+            required = Math.max(required, format);
+        }
         return isReady;
     }
 
-    /** Whether a format 1 build may be added; if so, the gate stays open until {@link #endOldJoin}. */
-    public synchronized boolean beginOldJoin(String member) {
-        if (closed || identity.id() != null) {
+    /** Whether a build of an older format may be added; if so, the gate stays open until {@link #endOldJoin}. */
+    public synchronized boolean beginOldJoin(String member, int format) {
+        if (format < Math.max(required, identity.usesFormat3() ? 3 : identity.format())) {
             return false;
         }
         confirmed.remove(member);

@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param http empty when it has no HTTP address
  * @param incarnations the disks that it knows
+ * @param format the newest that its build supports
  */
 public record NodeDescription(
-        String id, @Nullable UUID cluster, String http, boolean holdsData, Set<String> incarnations) {
+        String id, @Nullable UUID cluster, String http, boolean holdsData, Set<String> incarnations, int format) {
     public NodeDescription {
         incarnations = Set.copyOf(incarnations);
     }
@@ -25,7 +26,8 @@ public record NodeDescription(
                 cluster == null ? "" : cluster.toString(),
                 http,
                 String.valueOf(holdsData),
-                String.join(",", incarnations));
+                String.join(",", incarnations),
+                String.valueOf(format));
     }
 
     /** @throws IllegalArgumentException when it is malformed */
@@ -39,6 +41,7 @@ public record NodeDescription(
                 lines[1].isEmpty() ? null : UUID.fromString(lines[1]),
                 lines[2],
                 Boolean.parseBoolean(lines[3]),
-                Set.copyOf(List.of(lines[4].split(",", -1))));
+                Set.copyOf(List.of(lines[4].split(",", -1))),
+                lines.length > 5 ? Integer.parseInt(lines[5]) : 2);
     }
 }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Collection;
+import java.util.List;
 import java.util.Properties;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -25,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * The directory of one node. It says whose it is, and one process holds it: a node that finds somebody else's data, or
  * data of a later release, refuses to start instead of beginning anew.
  *
- * <p>A directory of format 1 is marked as format 2 when it is opened, so that a build that knows only format 1 refuses it
- * from then on. Any thread.
+ * <p>A directory of an older format is marked with this build's when it is opened, so that older builds refuse it from
+ * then on. Any thread.
  */
 public final class DataDirectory implements AutoCloseable, ClusterRecord {
     private static final String FORMAT = String.valueOf(BuildVersion.FORMAT);
@@ -40,6 +41,7 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
     private static final String JOINED = "joined";
     private static final String FOUNDERS = "founders";
     private static final String CLUSTER = "cluster";
+    private static final String CLUSTER_FORMAT = "clusterFormat";
     private static final String FOUNDING = "founding";
     private static final String BACKUP = "backup";
     private static final String RESTORE_INDEX = "restoreIndex";
@@ -132,6 +134,16 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
     @Override
     public void recordCluster(UUID cluster) throws IOException {
         update(CLUSTER, cluster.toString());
+    }
+
+    @Override
+    public boolean usesFormat3() {
+        return "3".equals(mark.getProperty(CLUSTER_FORMAT));
+    }
+
+    @Override
+    public void recordFormat3() throws IOException {
+        update(CLUSTER_FORMAT, "3");
     }
 
     @Override
@@ -268,7 +280,7 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
         properties.load(new StringReader(Files.readString(file, StandardCharsets.UTF_8)));
         String format = properties.getProperty("format", "?");
         String owner = properties.getProperty("id", "?");
-        if (!format.equals(FORMAT) && !format.equals("1")) {
+        if (!List.of("1", "2", FORMAT).contains(format)) {
             throw new UnusableException("the data directory " + root + " has format " + format
                     + ", and this release supports format " + FORMAT);
         }
@@ -306,6 +318,7 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
         }
         if (!format.equals(FORMAT)) {
             properties.setProperty("format", FORMAT);
+            properties.setProperty(FOUNDING, "false");
             write(file, properties);
         }
         return properties;

@@ -29,10 +29,13 @@ public final class Commands {
     private final Leases leases;
     private final Quota quota;
     private final Receipts receipts;
+    private final Locks locks;
     /** The size of the values that refused writes of the entry being applied have met. */
     private long refusedBytes;
 
-    public Commands(RocksDB db, Keys keys, Sessions sessions, Leases leases, Quota quota, Receipts receipts) {
+    public Commands(
+            RocksDB db, Keys keys, Sessions sessions, Leases leases, Quota quota, Receipts receipts, Locks locks) {
+        this.locks = locks;
         this.db = db;
         this.keys = keys;
         this.sessions = sessions;
@@ -97,8 +100,10 @@ public final class Commands {
             return setMeta(index, meta, batch);
         } else if (command instanceof Command.SetQuota limit) {
             quota.set(limit.bytes());
-        } else if (command instanceof Command.Expire expire) {
-            keys.expire(index, expire.nowMillis(), batch);
+        } else if (command instanceof Command.Consul consul) {
+            return locks.apply(index, consul.request(), batch);
+        } else if (command instanceof Command.Expire expire && !keys.expire(index, expire.nowMillis(), batch)) {
+            locks.expire(index, expire.nowMillis(), batch);
         }
         return new Result.Done(index, false, false);
     }
@@ -142,10 +147,7 @@ public final class Commands {
         if (obstacle != null) {
             return new Result.Rejected(index, obstacle, false);
         }
-        int ordinal = 0;
-        for (Change change : changes) {
-            keys.change(new Event.Cursor(index, ordinal++), change, keys.head(change.key()), Event.Kind.DELETE, batch);
-        }
+        keys.changeAll(index, changes, batch);
         boolean inline = evaluation.readBytes() <= INLINE_BYTES;
         if (!inline || txn.session() != null) {
             receipts.keepResults(index, evaluation.results(), batch);

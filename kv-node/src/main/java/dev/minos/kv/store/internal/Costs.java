@@ -4,6 +4,9 @@ import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Command;
 import dev.minos.kv.store.Condition;
 import dev.minos.kv.store.LeaseState;
+import dev.minos.kv.store.internal.consul.LockSession;
+import dev.minos.kv.store.internal.consul.Operation;
+import dev.minos.kv.store.internal.consul.Request;
 import dev.minos.kv.store.internal.txn.Transaction;
 import java.util.List;
 import org.rocksdb.RocksDBException;
@@ -33,14 +36,44 @@ public final class Costs {
                             .sum()
                     + Math.max(of(transaction.success(), limit), of(transaction.failure(), limit));
         } else if (command instanceof Command.RevokeLease revoke) {
-            LeaseState lease = leases.stored(revoke.lease());
-            cost += lease == null ? 0 : lease.keys();
+            cost += keysOf(revoke.lease());
         } else if (command instanceof Command.DeletePrefix delete) {
-            long[] keys = {0};
-            heads.scan(delete.prefix(), (key, head) -> ++keys[0] < limit);
-            cost += keys[0];
+            cost += ofTree(delete.prefix(), false, limit);
+        } else if (command instanceof Command.Consul consul) {
+            cost += of(consul.request(), limit);
         }
         return (int) Math.min(cost, limit);
+    }
+
+    private long keysOf(long id) throws RocksDBException {
+        LeaseState lease = leases.stored(id);
+        return lease == null ? 0 : lease.keys();
+    }
+
+    private long ofTree(byte[] prefix, boolean loads, long limit) throws RocksDBException {
+        long[] cost = {0};
+        heads.scan(prefix, (key, head) -> {
+            cost[0] += 1 + (loads ? head.valueBytes() / BYTES_PER_UNIT : 0);
+            return cost[0] < limit;
+        });
+        return cost[0];
+    }
+
+    private long of(Request request, int limit) throws RocksDBException {
+        if (!(request instanceof Request.Transact transaction)) {
+            return request instanceof Request.Destroy destroy ? keysOf(LockSession.lease(destroy.id())) : 0;
+        }
+        long cost = 0;
+        for (Operation operation : transaction.operations()) {
+            boolean loads = !operation.verb().writes();
+            cost += of(Change.put(operation.key(), operation.value()));
+            if (operation.verb().isOnTree()) {
+                cost += ofTree(operation.key(), loads, limit - cost);
+            } else if (loads) {
+                cost += heads.recordBytes(operation.key()) / BYTES_PER_UNIT;
+            }
+        }
+        return cost;
     }
 
     private long of(List<Transaction.Operation> branch, int limit) {

@@ -2,9 +2,12 @@ package dev.minos.kv.store.internal;
 
 import dev.minos.kv.store.Event;
 import dev.minos.kv.store.StoreException;
+import dev.minos.kv.store.internal.consul.Deletions;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -35,6 +38,10 @@ public final class EventLog {
     private volatile long forgottenUpTo = -1;
     /** No event has a higher index. */
     private volatile long newest;
+    /** Null until it is first asked for, so that a node whose clients do not use Consul's API does not pay for it. */
+    private volatile @Nullable Deletions deletions;
+
+    private boolean areDeletionsLoaded;
 
     public EventLog(RocksDB db, long maxEvents, long maxBytes, long applied) throws RocksDBException {
         this.db = db;
@@ -64,9 +71,54 @@ public final class EventLog {
         changed = true;
         newest = event.cursor().index();
         recent.changed(event.key());
+        noteDeletion(event.cursor(), record);
         batch.put(key(event.cursor()), record);
         events++;
         bytes += record.length;
+    }
+
+    private void noteDeletion(Event.Cursor cursor, byte[] record) {
+        Deletions known = deletions;
+        if (known == null || record[0] == Event.Kind.PUT.ordinal()) {
+            return;
+        }
+        if (record[0] == PREFIX_DELETED) {
+            known.addUnknown(cursor.index());
+        } else {
+            known.add(decode(cursor, record).key(), cursor.index());
+        }
+    }
+
+    /**
+     * An index that is at least that of the last deletion of a key, or of any key with a prefix, and never decreases. It
+     * may be that of the entry that is being applied. The first call reads the whole log.
+     *
+     * @param applying held while an entry is applied
+     */
+    public long lastDeletion(byte[] key, boolean isPrefix, Lock applying) {
+        // The floor is read last: what is forgotten meanwhile may be missing from the rest.
+        return Math.max(deletions(applying).last(key, isPrefix), forgottenUpTo);
+    }
+
+    private synchronized Deletions deletions(Lock applying) {
+        if (!areDeletionsLoaded) {
+            applying.lock();
+            try {
+                deletions = new Deletions();
+            } finally {
+                applying.unlock();
+            }
+            try {
+                Spaces.scanFrom(db, key(new Event.Cursor(forgottenUpTo, 0)), (at, record) -> {
+                    noteDeletion(cursor(at), record);
+                    return true;
+                });
+            } catch (RocksDBException e) {
+                throw new StoreException("reading changes failed", e);
+            }
+            areDeletionsLoaded = true;
+        }
+        return Objects.requireNonNull(deletions);
     }
 
     /** Whether this many changes, with keys of this size in all, fit into the log. */

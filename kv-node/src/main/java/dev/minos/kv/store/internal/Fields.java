@@ -3,10 +3,12 @@ package dev.minos.kv.store.internal;
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Condition;
 import dev.minos.kv.store.Session;
+import dev.minos.kv.store.internal.consul.Attributes;
 import dev.minos.kv.store.internal.txn.Transaction;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The binary form of the parts that commands consist of. */
 public final class Fields {
+    /** In place of a change's lifetime: its attributes come first. No lease has this id. */
+    private static final long ATTRIBUTES_FOLLOW = Long.MIN_VALUE;
+
     private Fields() {}
 
     public static void writeTransaction(Transaction transaction, DataOutputStream out) throws IOException {
@@ -57,6 +62,11 @@ public final class Fields {
     public static void writeChange(Change change, DataOutputStream out) throws IOException {
         writeBytes(change.key(), out);
         writeBytes(change.value(), out);
+        Attributes attributes = change.attributes();
+        if (attributes != null) {
+            out.writeLong(ATTRIBUTES_FOLLOW);
+            writeBytes(Records.encode(attributes), out);
+        }
         out.writeLong(Records.lifetime(change.expiresMillis(), change.lease()));
     }
 
@@ -64,7 +74,12 @@ public final class Fields {
         byte[] key = requiredBytes(in);
         byte[] value = readBytes(in);
         long lifetime = in.readLong();
-        return new Change(key, value, Records.expiresMillis(lifetime), Records.leaseId(lifetime));
+        Attributes attributes = null;
+        if (lifetime == ATTRIBUTES_FOLLOW) {
+            attributes = Records.attributes(ByteBuffer.wrap(requiredBytes(in)));
+            lifetime = in.readLong();
+        }
+        return new Change(key, value, Records.expiresMillis(lifetime), Records.leaseId(lifetime), attributes);
     }
 
     public static void writeSession(@Nullable Session session, DataOutputStream out) throws IOException {

@@ -6,6 +6,8 @@ import dev.minos.kv.store.Entry;
 import dev.minos.kv.store.Event;
 import dev.minos.kv.store.LeaseState;
 import dev.minos.kv.store.Result.Rejected.Reason;
+import dev.minos.kv.store.internal.consul.Attributes;
+import dev.minos.kv.store.internal.consul.LockSession;
 import dev.minos.kv.store.internal.txn.State;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -29,6 +31,12 @@ public final class Keys implements State {
     private static final int DELETED_SINGLY = 1000;
     /** Writing events for more takes too long for one log entry. */
     private static final int MAX_EVENT_KEY_BYTES = 16 << 20;
+
+    /**
+     * Releasing a lock rewrites its key, so a locked key counts once more towards its session's limit for each of these in
+     * its value. Part of the log's meaning: it must not change.
+     */
+    private static final int LOCKED_BYTES = 4 << 10;
 
     private final RocksDB db;
     private final Function<byte[], @Nullable Entry> stored;
@@ -93,6 +101,13 @@ public final class Keys implements State {
             }
             attached.merge(change.lease(), 1, Integer::sum);
             attached.merge(before == null ? Change.NO_LEASE : before.lease(), -1, Integer::sum);
+            byte[] value = change.value();
+            if (value != null) {
+                attached.merge(Attributes.lockLease(attributes(change, before, 0)), weight(value.length), Integer::sum);
+            }
+            if (before != null) {
+                attached.merge(before.lockLease(), -weight(before.valueBytes()), Integer::sum);
+            }
         }
         attached.remove(Change.NO_LEASE);
         for (Map.Entry<Long, Integer> more : attached.entrySet()) {
@@ -103,19 +118,48 @@ public final class Keys implements State {
         return quota.allows(growth) ? null : Reason.QUOTA_EXCEEDED;
     }
 
+    /** Whether a lease or a session may gain weight. */
     private static boolean attachesKeys(List<Change> changes) {
         for (Change change : changes) {
-            if (change.lease() != Change.NO_LEASE) {
+            byte[] value = change.value();
+            if (change.lease() != Change.NO_LEASE
+                    || change.attributes() != null
+                    || (value != null && weight(value.length) > 1)) {
                 return true;
             }
         }
         return false;
     }
 
+    private static int weight(int lockedValueBytes) {
+        return 1 + lockedValueBytes / LOCKED_BYTES;
+    }
+
+    /** Those of a key after a put at a log index. */
+    private static @Nullable Attributes attributes(Change put, @Nullable Head before, long index) {
+        Attributes given = put.attributes();
+        if (given == null) {
+            return before == null ? null : before.attributes();
+        }
+        if (given.createIndex() != 0) {
+            return given;
+        }
+        return (before == null ? new Attributes(index, 0, 0, null) : Attributes.of(before.withoutValue()))
+                .withFlags(given.flags());
+    }
+
     private static long growth(Change change, @Nullable Head before) {
         byte[] value = change.value();
         return (value == null ? 0L : change.key().length + value.length)
                 - (before == null ? 0 : change.key().length + before.valueBytes());
+    }
+
+    /** Makes the only changes of a log entry, of different keys. */
+    void changeAll(long index, List<Change> changes, WriteBatch batch) throws RocksDBException {
+        int ordinal = 0;
+        for (Change change : changes) {
+            change(new Event.Cursor(index, ordinal++), change, head(change.key()), Event.Kind.DELETE, batch);
+        }
     }
 
     /** @param gone what watchers are told when the key goes */
@@ -127,7 +171,8 @@ public final class Keys implements State {
         }
         byte[] value = change.value();
         if (value != null) {
-            Entry entry = new Entry(value, cursor.index(), change.expiresMillis(), change.lease());
+            Attributes attributes = attributes(change, before, cursor.index());
+            Entry entry = new Entry(value, cursor.index(), change.expiresMillis(), change.lease(), attributes);
             heads.put(key, entry, batch);
             if (survey != null) {
                 survey.added(key, Head.of(entry));
@@ -136,7 +181,10 @@ public final class Keys implements State {
             if (change.expiresMillis() != Change.NEVER) {
                 expiries.add(change.expiresMillis(), key, batch);
             } else if (change.lease() != Change.NO_LEASE) {
-                leases.attach(change.lease(), key, batch);
+                leases.attach(change.lease(), key, 1, batch);
+            }
+            if (Attributes.lockLease(attributes) != Change.NO_LEASE) {
+                leases.attach(Attributes.lockLease(attributes), key, weight(value.length), batch);
             }
             events.append(new Event(cursor, Event.Kind.PUT, key, value), batch);
         } else if (before != null) {
@@ -158,7 +206,10 @@ public final class Keys implements State {
         if (head.expiresMillis() != Change.NEVER) {
             expiries.remove(head.expiresMillis(), key, batch);
         } else if (head.lease() != Change.NO_LEASE) {
-            leases.detach(head.lease(), key, batch);
+            leases.detach(head.lease(), key, 1, batch);
+        }
+        if (head.lockLease() != Change.NO_LEASE) {
+            leases.detach(head.lockLease(), key, weight(head.valueBytes()), batch);
         }
     }
 
@@ -246,24 +297,31 @@ public final class Keys implements State {
         return new Event.Cursor(first.index(), ordinal[0]);
     }
 
-    void expire(long index, long nowMillis, WriteBatch batch) throws RocksDBException {
+    /** Leaves the sessions to {@link Locks}. Returns whether a key was removed. */
+    boolean expire(long index, long nowMillis, WriteBatch batch) throws RocksDBException {
         int ordinal = 0;
         for (byte[] key : expiries.due(nowMillis, EXPIRED_AT_ONCE)) {
             change(new Event.Cursor(index, ordinal++), Change.delete(key), head(key), Event.Kind.EXPIRE, batch);
         }
         Event.Cursor next = new Event.Cursor(index, ordinal);
         for (LeaseState lease : leases.due(nowMillis, EXPIRED_AT_ONCE)) {
-            next = endLease(next, lease, Event.Kind.EXPIRE, batch);
+            if (!LockSession.isSessionLease(lease.id())) {
+                next = endLease(next, lease, Event.Kind.EXPIRE, batch);
+            }
             if (next.ordinal() - ordinal >= EXPIRED_AT_ONCE) {
                 break;
             }
         }
+        return next.ordinal() > 0;
     }
 
     public long nextExpiryMillis() throws RocksDBException {
-        long key = expiries.next();
-        long lease = leases.nextExpiryMillis();
-        return key == Change.NEVER || (lease != Change.NEVER && lease < key) ? lease : key;
+        return earlier(expiries.next(), leases.nextExpiryMillis());
+    }
+
+    /** Of two deadlines, each of which may be {@link Change#NEVER}. */
+    public static long earlier(long one, long other) {
+        return one == Change.NEVER || (other != Change.NEVER && other < one) ? other : one;
     }
 
     /** After the commands of one log entry. */

@@ -85,14 +85,15 @@ public final class Leases {
         return deadline != null && ByteBuffer.wrap(deadline).getLong() >= lease.expiresMillis();
     }
 
-    void attach(long id, byte[] key, WriteBatch batch) throws RocksDBException {
+    /** @param weight what the key counts as towards {@link LeaseState#MAX_KEYS} */
+    void attach(long id, byte[] key, int weight, WriteBatch batch) throws RocksDBException {
         batch.put(Spaces.numbered(Spaces.LEASE_KEY, id, key), new byte[0]);
-        count(id, 1);
+        count(id, weight);
     }
 
-    void detach(long id, byte[] key, WriteBatch batch) throws RocksDBException {
+    void detach(long id, byte[] key, int weight, WriteBatch batch) throws RocksDBException {
         batch.delete(Spaces.numbered(Spaces.LEASE_KEY, id, key));
-        count(id, -1);
+        count(id, -weight);
     }
 
     private void count(long id, int more) throws RocksDBException {

@@ -167,7 +167,7 @@ public final class Sessions {
     }
 
     private static Change timeless(Change change) {
-        return new Change(change.key(), change.value(), Change.NEVER, change.lease());
+        return new Change(change.key(), change.value(), Change.NEVER, change.lease(), change.attributes());
     }
 
     private static byte[] encode(NavigableMap<Long, Memory> known) {

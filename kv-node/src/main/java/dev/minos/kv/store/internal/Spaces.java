@@ -3,11 +3,13 @@ package dev.minos.kv.store.internal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
+import org.rocksdb.Snapshot;
 
 /** The parts that RocksDB's one key space is divided into: the first byte of a key says which. */
 public final class Spaces {
@@ -28,6 +30,9 @@ public final class Spaces {
     public static final byte HEAD = 11;
 
     static final byte LEASE_GRACE = 12;
+    static final byte LOCK_SESSION = 13;
+    static final byte LOCK_DELAY = 14;
+    static final byte LOCK_DELAY_EXPIRY = 15;
 
     private Spaces() {}
 
@@ -93,9 +98,14 @@ public final class Spaces {
         private final RocksIterator stored;
 
         Range(RocksDB db, byte[] prefix) {
+            this(db, prefix, null);
+        }
+
+        /** @param moment an earlier one than now */
+        Range(RocksDB db, byte[] prefix, @Nullable Snapshot moment) {
             this.prefix = prefix;
             this.end = new Slice(after(prefix));
-            this.options = new ReadOptions().setIterateUpperBound(end);
+            this.options = new ReadOptions().setIterateUpperBound(end).setSnapshot(moment);
             this.stored = db.newIterator(options);
         }
 

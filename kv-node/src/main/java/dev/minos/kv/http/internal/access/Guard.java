@@ -11,10 +11,15 @@ import dev.minos.kv.security.Tokens;
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Command;
 import dev.minos.kv.store.LeaseState;
+import dev.minos.kv.store.internal.consul.LockSession;
+import dev.minos.kv.store.internal.consul.Operation;
+import dev.minos.kv.store.internal.consul.Request;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.AttachmentKey;
 import io.undertow.util.HeaderValues;
 import io.undertow.util.Headers;
+import io.undertow.util.HttpString;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,10 +37,11 @@ import org.xnio.IoUtils;
 public final class Guard {
     private static final AttachmentKey<Grant> GRANT = AttachmentKey.create(Grant.class);
     private static final String BEARER = "Bearer ";
+    private static final HttpString CONSUL_TOKEN = new HttpString("X-Consul-Token");
     private static final int TOKEN_LENGTH = 1024;
 
     private final @Nullable Tokens tokens;
-    /** Watches go on for hours: they end when their token does. */
+    /** Watches go on for hours, blocking queries for minutes: they end when their token does. */
     private final Map<HttpServerExchange, String> watches = new ConcurrentHashMap<>();
 
     public Guard(@Nullable Tokens tokens) {
@@ -50,19 +56,23 @@ public final class Guard {
         if (tokens == null || route.access() == Route.Access.EVERYBODY) {
             return;
         }
-        String token = token(exchange);
+        boolean isConsul = Route.isConsul(exchange);
+        String token = isConsul ? consulToken(exchange, target) : token(exchange);
         Grant grant = tokens.find(token);
         if (grant == null) {
             throw unauthorized(exchange, "unknown token");
         }
         Scope needed = route.access().scope();
-        if (needed != null && !grant.allows(needed)) {
-            throw new BadRequestException(
-                    403, "the token of " + grant.name() + " lacks the required scope '" + word(needed) + "'");
+        if (needed != null) {
+            requireScope(grant, needed);
         }
         if (route.path().equals("/key/{key}")) {
             requireCovered(grant, target.pathAfter("/key/"), "this key");
-        } else if (route.access() == Route.Access.READ && !route.path().equals("/lease/{id}")) {
+        } else if (route.path().equals(Route.CONSUL_KEY)) {
+            requireCovered(grant, target.pathAfter("/v1/kv/"), "this key or prefix");
+        } else if (route.access() == Route.Access.READ
+                && !isConsul
+                && !route.path().equals("/lease/{id}")) {
             // Without a prefix a read needs every key. A lease has its owner checked and its keys filtered instead.
             // A prefix counts only where the route takes one.
             target.allow(route.parameters());
@@ -70,7 +80,8 @@ public final class Guard {
             requireCovered(grant, prefix == null ? new byte[0] : prefix, "this prefix");
         }
         exchange.putAttachment(GRANT, grant);
-        if (route.path().equals("/watch")) {
+        if (route.path().equals("/watch")
+                || (isConsul && route.method().equals("GET") && target.bytes("index") != null)) {
             watches.put(exchange, token);
             exchange.addExchangeCompleteListener((done, next) -> {
                 watches.remove(done);
@@ -78,6 +89,21 @@ public final class Guard {
             });
             // The file may have been reloaded since the lookup above.
             endIfRevoked(exchange, token);
+        }
+    }
+
+    private static void requireScope(Grant grant, Scope needed) {
+        if (!grant.allows(needed)) {
+            throw new BadRequestException(
+                    403, "the token of " + grant.name() + " lacks the required scope '" + word(needed) + "'");
+        }
+    }
+
+    /** For a route that may read or write. */
+    static void requireWriting(HttpServerExchange exchange) {
+        Grant grant = exchange.getAttachment(GRANT);
+        if (grant != null) {
+            requireScope(grant, Scope.WRITE);
         }
     }
 
@@ -102,7 +128,7 @@ public final class Guard {
      *
      * @throws BadRequestException 403
      */
-    static void requireKeys(HttpServerExchange exchange, Command command) {
+    public static void requireKeys(HttpServerExchange exchange, Command command) {
         Grant grant = exchange.getAttachment(GRANT);
         if (grant == null || grant.prefixes().isEmpty()) {
             return;
@@ -113,10 +139,18 @@ public final class Guard {
             txn.transaction().keys().forEach(key -> requireCovered(grant, key, "every key of the transaction"));
         } else if (command instanceof Command.DeletePrefix delete) {
             requireCovered(grant, delete.prefix(), "this prefix");
+        } else if (command instanceof Command.Consul) {
+            operationsOf(command).forEach(each -> requireCovered(grant, each.key(), "every key of the transaction"));
         } else if (!(command instanceof Command.GrantLease) && leaseOf(command) == Change.NO_LEASE) {
             // A kind of command that is not listed here may touch any key.
             requireCovered(grant, new byte[0], "this request");
         }
+    }
+
+    static List<Operation> operationsOf(Command command) {
+        return command instanceof Command.Consul consul && consul.request() instanceof Request.Transact transaction
+                ? transaction.operations()
+                : List.of();
     }
 
     /** The lease whose keys a command prolongs or deletes, or {@link Change#NO_LEASE}. */
@@ -124,10 +158,16 @@ public final class Guard {
         if (command instanceof Command.KeepAlive keepAlive) {
             return keepAlive.lease();
         }
+        if (command instanceof Command.Consul consul && consul.request() instanceof Request.Renew renew) {
+            return LockSession.lease(renew.id());
+        }
+        if (command instanceof Command.Consul consul && consul.request() instanceof Request.Destroy destroy) {
+            return LockSession.lease(destroy.id());
+        }
         return command instanceof Command.RevokeLease revoke ? revoke.lease() : Change.NO_LEASE;
     }
 
-    /** The changes of a command, of a transaction those of both branches. Only these attach keys to leases. */
+    /** The changes of a command, of a transaction those of both branches. Only these attach keys to leases; a lock counts as one. */
     static List<Change> changesOf(Command command) {
         if (command instanceof Command.Together together) {
             return together.writes().stream()
@@ -137,6 +177,11 @@ public final class Guard {
         if (command instanceof Command.Txn txn) {
             return txn.transaction().changes();
         }
+        if (command instanceof Command.Consul) {
+            return operationsOf(command).stream()
+                    .map(each -> new Change(each.key(), each.value(), Change.NEVER, each.lease()))
+                    .toList();
+        }
         return command instanceof Command.Write write ? write.changes() : List.of();
     }
 
@@ -145,7 +190,7 @@ public final class Guard {
         Grant grant = exchange.getAttachment(GRANT);
         if (grant != null && !grant.prefixes().isEmpty()) {
             Objects.requireNonNull(group.read(store -> store.keysOfLease(lease, key -> !grant.covers(key), 1)))
-                    .forEach(key -> requireCovered(grant, key, "every key of lease " + lease));
+                    .forEach(key -> requireCovered(grant, key, "every key of " + name(lease)));
         }
     }
 
@@ -158,9 +203,18 @@ public final class Guard {
 
     /** A token that is limited to prefixes may use only the leases that were granted to its name. */
     public static void requireOwner(HttpServerExchange exchange, LeaseState lease) {
-        if (isLimitedToPrefixes(exchange) && !lease.owner().equals(owner(exchange))) {
-            throw new BadRequestException(403, "lease " + lease.id() + " was granted to another token");
+        if (!mayUse(exchange, lease.owner())) {
+            throw new BadRequestException(403, name(lease.id()) + " was granted to another token");
         }
+    }
+
+    /** Whether the request may use a lease or session of this owner. */
+    public static boolean mayUse(HttpServerExchange exchange, String owner) {
+        return !isLimitedToPrefixes(exchange) || owner.equals(owner(exchange));
+    }
+
+    private static String name(long lease) {
+        return LockSession.isSessionLease(lease) ? "the session" : "lease " + lease;
     }
 
     private static void requireCovered(Grant grant, byte[] keyOrPrefix, String what) {
@@ -177,6 +231,17 @@ public final class Guard {
     private static String text(byte[] prefix) {
         String text = ServerJson.text(prefix);
         return text == null ? "non-text bytes" : "'" + text + "'";
+    }
+
+    /** In Consul's order of precedence. */
+    private static String consulToken(HttpServerExchange exchange, Target target) {
+        for (String given :
+                Arrays.asList(target.text("token"), exchange.getRequestHeaders().getFirst(CONSUL_TOKEN))) {
+            if (given != null && !given.isEmpty()) {
+                return given;
+            }
+        }
+        return token(exchange);
     }
 
     private static String token(HttpServerExchange exchange) {

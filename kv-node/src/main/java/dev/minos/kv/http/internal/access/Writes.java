@@ -16,6 +16,10 @@ import dev.minos.kv.store.LeaseState;
 import dev.minos.kv.store.Result;
 import dev.minos.kv.store.Session;
 import dev.minos.kv.store.Store;
+import dev.minos.kv.store.internal.consul.LockSession;
+import dev.minos.kv.store.internal.consul.Operation;
+import dev.minos.kv.store.internal.consul.Request;
+import dev.minos.kv.store.internal.consul.Trial;
 import dev.minos.kv.store.internal.txn.Evaluation;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.Headers;
@@ -33,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Writes {
     public static final String LEASE_ENDED = "the lease has expired, was revoked, or never existed";
+
+    public static final String CONSUL_TOO_LARGE = "a transaction may read at most " + Evaluation.MAX_BYTES
+            + " bytes, and its trees may have at most " + Trial.MAX_TREE_KEYS + " keys";
 
     private static final HttpString IDEMPOTENCY_KEY = new HttpString("Idempotency-Key");
     private static final HttpString REPEATED = new HttpString("Minos-Repeated");
@@ -64,6 +71,7 @@ public final class Writes {
 
     /** @throws BadRequestException if the token does not cover the command's keys, or they are not in one group */
     public Admitted admit(HttpServerExchange exchange, Command command) {
+        Guard.requireWriting(exchange);
         Guard.requireKeys(exchange, command);
         return new Admitted(command, groupOf(command));
     }
@@ -81,6 +89,10 @@ public final class Writes {
         }
         if (!mayUseLeases(exchange, group, command)) {
             return;
+        }
+        if (group.appliedIndex() < 1) {
+            // Consul's API gives an empty store the index 1, so no key may get that version.
+            group.write(new Command.Barrier());
         }
         imposeQuota(group);
         propose(exchange, group, command)
@@ -134,7 +146,8 @@ public final class Writes {
             return group.write(command);
         }
         Runnable check = () -> Guard.requireKeysOfLease(exchange, group, lease);
-        if (command instanceof Command.KeepAlive) {
+        if (command instanceof Command.KeepAlive
+                || (command instanceof Command.Consul consul && consul.request() instanceof Request.Renew)) {
             check.run();
             return group.write(command);
         }
@@ -192,7 +205,8 @@ public final class Writes {
         LeaseState lease = group.read(store -> store.lease(id));
         if (lease != null) {
             Guard.requireOwner(exchange, lease);
-        } else if (id > LeaseState.id(applied, group.number(), raft.groups().size())) {
+        } else if (LockSession.ordinaryLease(id)
+                > LeaseState.id(applied, group.number(), raft.groups().size())) {
             Replies.sendError(exchange, 503, "not_ready", "this node does not know lease " + id + " yet", true);
             return false;
         }
@@ -203,7 +217,18 @@ public final class Writes {
         return raft.groups().get((int) (id % raft.groups().size()));
     }
 
-    private KvGroup groupOf(Command command) {
+    /** A session and its locks must be in one log, and a session does not say which keys it will lock. */
+    public void requireOneGroup() {
+        if (raft.groups().size() > 1) {
+            throw new BadRequestException(501, "sessions and locks need a cluster with one Raft group");
+        }
+    }
+
+    /** @throws BadRequestException if the command's keys are not in one group */
+    public KvGroup groupOf(Command command) {
+        if (command instanceof Command.Consul) {
+            return groupOfOperations(Guard.operationsOf(command));
+        }
         if (command instanceof Command.Write write) {
             return groupOf(write.changes().stream().map(Change::key).toList());
         }
@@ -211,15 +236,35 @@ public final class Writes {
             return groupOf(txn.transaction().keys());
         }
         if (command instanceof Command.DeletePrefix delete) {
-            if (raft.groups().size() > 1 && !KeyGroups.hasTag(delete.prefix())) {
-                throw new BadRequestException("keys with this prefix belong to different Raft groups and cannot be"
-                        + " deleted in one step; the prefix must contain a whole {tag}");
-            }
+            requireTag(delete.prefix(), "deleted");
             return raft.groupOf(delete.prefix());
         }
         return command instanceof Command.GrantLease grant
                 ? raft.groups().get(grant.group())
                 : groupOfLease(Guard.leaseOf(command));
+    }
+
+    private void requireTag(byte[] prefix, String action) {
+        if (raft.groups().size() > 1 && !KeyGroups.hasTag(prefix)) {
+            throw new BadRequestException("keys with this prefix belong to different Raft groups and cannot be "
+                    + action + " in one step; the prefix must contain a whole {tag}");
+        }
+    }
+
+    /** @param operations none for a request about a session */
+    private KvGroup groupOfOperations(List<Operation> operations) {
+        if (operations.isEmpty()) {
+            requireOneGroup();
+            return raft.groups().get(0);
+        }
+        for (Operation operation : operations) {
+            if (operation.verb().isOnTree()) {
+                requireTag(operation.key(), operation.verb().writes() ? "deleted" : "read");
+            } else if (operation.verb() == Operation.Verb.LOCK || operation.verb() == Operation.Verb.UNLOCK) {
+                requireOneGroup();
+            }
+        }
+        return groupOf(operations.stream().map(Operation::key).toList());
     }
 
     /** Only one log can make several changes happen together. */
@@ -265,12 +310,17 @@ public final class Writes {
         String message = switch (reason) {
             case QUOTA_EXCEEDED -> "the write would exceed the storage quota; delete keys or raise --quota";
             case LEASE_NOT_FOUND -> LEASE_ENDED;
-            case LEASE_FULL -> "a lease can have at most " + LeaseState.MAX_KEYS + " keys";
+            case LEASE_FULL ->
+                "a lease can have at most " + LeaseState.MAX_KEYS
+                        + " keys; a key that a session has locked counts once more for each 4 KiB of its value";
             case VALUE_TOO_LARGE -> "an append would make a value larger than " + limits.valueBytes() + " bytes";
             case TRANSACTION_TOO_LARGE ->
                 command instanceof Command.DeletePrefix
                         ? "too many keys with this prefix have a TTL or lease; delete longer prefixes one by one"
-                        : "a transaction may read and write at most " + Evaluation.MAX_BYTES + " bytes of values each";
+                        : command instanceof Command.Consul
+                                ? CONSUL_TOO_LARGE
+                                : "a transaction may read and write at most " + Evaluation.MAX_BYTES
+                                        + " bytes of values each";
         };
         // A keep-alive asks for the lease itself, as a GET does.
         boolean isTarget = status == 404 && command instanceof Command.KeepAlive;

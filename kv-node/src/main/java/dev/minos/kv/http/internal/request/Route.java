@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param body whether it reads a body
  */
 public record Route(String method, String path, Access access, List<String> parameters, boolean body, Action action) {
+    /** The path of a key or prefix in Consul's API. */
+    public static final String CONSUL_KEY = "/v1/kv/{key}";
+
     /** Who may ask it, where tokens are configured. */
     public enum Access {
         EVERYBODY(null),
@@ -50,6 +53,11 @@ public record Route(String method, String path, Access access, List<String> para
     public boolean matches(String requested) {
         int parameter = path.indexOf('{');
         return parameter < 0 ? requested.equals(path) : requested.regionMatches(0, path, 0, parameter);
+    }
+
+    /** Whether a request is one of Consul's API, which has all paths under /v1/. */
+    public static boolean isConsul(HttpServerExchange exchange) {
+        return exchange.getRequestPath().startsWith("/v1/");
     }
 
     /** A HEAD is done like the GET whose body it leaves out (RFC 9110, section 9.3.2). */

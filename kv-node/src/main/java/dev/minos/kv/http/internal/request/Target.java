@@ -20,6 +20,9 @@ public final class Target {
      */
     private static final String PLAIN = "-._~:/?[]@!$&'()*+,;=%";
 
+    /** In place of a route's parameters: it ignores those that it does not know. */
+    public static final String ANY = "*";
+
     private final String path;
     private final Map<String, byte[]> query;
 
@@ -113,7 +116,7 @@ public final class Target {
 
     public void allow(List<String> parameters) {
         for (String given : query.keySet()) {
-            if (!parameters.contains(given)) {
+            if (!parameters.contains(given) && !parameters.contains(ANY)) {
                 String shown = Names.shortened(given);
                 throw new BadRequestException("unknown parameter '" + shown + "'."
                         + (parameters.isEmpty()

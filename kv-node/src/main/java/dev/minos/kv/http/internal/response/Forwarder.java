@@ -35,7 +35,7 @@ import java.util.concurrent.TimeoutException;
  * Any thread.
  */
 public final class Forwarder {
-    static final HttpString FORWARDED_BY = new HttpString("Minos-Forwarded-By");
+    public static final HttpString FORWARDED_BY = new HttpString("Minos-Forwarded-By");
     private static final AttachmentKey<byte[]> BODY = AttachmentKey.create(byte[].class);
     private static final int AT_ONCE = 512;
 

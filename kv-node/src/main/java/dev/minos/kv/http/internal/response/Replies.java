@@ -4,6 +4,7 @@ import dev.minos.kv.http.Limits;
 import dev.minos.kv.http.PeerHttp;
 import dev.minos.kv.http.internal.request.BadRequestException;
 import dev.minos.kv.http.internal.request.Names;
+import dev.minos.kv.http.internal.request.Route;
 import dev.minos.kv.http.internal.request.Target;
 import dev.minos.kv.internal.body.Body;
 import dev.minos.kv.raft.Failure;
@@ -13,6 +14,7 @@ import dev.minos.kv.raft.WriteFailedException;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.Headers;
 import io.undertow.util.HttpString;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes answers. Every error body says whether the request certainly had no effect. Any thread, once per request. */
 public final class Replies {
+    public static final String PLAIN_TEXT = "text/plain; charset=utf-8";
+
     /** A message may quote the request. At this length an error is always small enough to be sent at once. */
     private static final int MESSAGE_CHARS = 600;
 
@@ -30,6 +34,9 @@ public final class Replies {
     private static final HttpString TERM = new HttpString("Minos-Term");
     private static final HttpString INDEX = new HttpString("Minos-Index");
     private static final HttpString GROUP = new HttpString("Minos-Group");
+
+    private static final HttpString ERROR = new HttpString("Minos-Error");
+    private static final HttpString DEFINITE = new HttpString("Minos-Definite");
 
     private final RaftNode raft;
     private final PeerHttp peers;
@@ -84,11 +91,33 @@ public final class Replies {
     /** An error that says nothing of the group. */
     public static void sendError(
             HttpServerExchange exchange, int status, String error, String message, boolean definite) {
-        if (status == 503 && EventStream.isRequested(exchange)) {
+        if (Route.isConsul(exchange)) {
+            sendConsulError(exchange, status, error, message, definite);
+        } else if (status == 503 && EventStream.isRequested(exchange)) {
             EventStream.decline(exchange, error);
         } else {
             sendJson(exchange, status, errorBody(error, message, definite));
         }
+    }
+
+    /** Consul's errors are text. Its clients retry after 500, and know a missing permission by 403 and its first words. */
+    private static void sendConsulError(
+            HttpServerExchange exchange, int status, String error, String message, boolean definite) {
+        String words = switch (error) {
+            case "unauthorized" -> "ACL not found: ";
+            case "forbidden" -> "Permission denied: ";
+            case "no_leader" -> "No cluster leader: ";
+            default -> "";
+        };
+        exchange.getResponseHeaders()
+                .put(ERROR, error)
+                .put(DEFINITE, String.valueOf(definite))
+                .put(Headers.X_CONTENT_TYPE_OPTIONS, "nosniff");
+        sendBytes(
+                exchange,
+                status == 401 ? 403 : status >= 502 && status <= 504 ? 500 : status,
+                PLAIN_TEXT,
+                (words + Names.shortened(message, MESSAGE_CHARS)).getBytes(StandardCharsets.UTF_8));
     }
 
     public static Map<String, Object> errorBody(String error, String message, boolean definite) {
@@ -105,6 +134,7 @@ public final class Replies {
             case 403 -> "forbidden";
             case 408 -> "timeout";
             case 413 -> "too_large";
+            case 501 -> "not_supported";
             case 503 -> "overloaded";
             default -> "bad_request";
         };

@@ -43,7 +43,7 @@ public final class Responses {
      * neither was {@linkplain #reserve reserved} nor fits, the client gets 503, which is definite only if the request had
      * no effect.
      */
-    static void send(HttpServerExchange exchange, Response response) {
+    public static void send(HttpServerExchange exchange, Response response) {
         if (!trySend(exchange, response)) {
             dropped(exchange, response.status());
         }

@@ -1,5 +1,6 @@
 package dev.minos.kv.raft.internal.group;
 
+import dev.minos.kv.internal.cluster.BuildVersion;
 import dev.minos.kv.internal.cluster.ChangeRejectedException;
 import dev.minos.kv.internal.cluster.ClusterIdentity;
 import dev.minos.kv.internal.cluster.FormatGate;
@@ -112,20 +113,22 @@ public final class Join {
     private void run(Function<Peer, CompletableFuture<Void>> change, BooleanSupplier isInLog)
             throws ExecutionException, InterruptedException {
         Optional<NodeDescription> description = contact();
-        if (description.isPresent()) {
-            replicate(change, admitted(description.get()), isInLog);
+        Peer complete = description.map(this::admitted).orElse(peer);
+        int format = description.map(NodeDescription::format).orElse(1);
+        if (format >= BuildVersion.FORMAT) {
+            replicate(change, complete, isInLog);
             return;
         }
-        if (!context.gate().beginOldJoin(peer.id())) {
+        if (!context.gate().beginOldJoin(peer.id(), format)) {
             throw new Membership.RefusedException(peer.id() + " runs an older build, which cannot read this cluster's"
                     + " log; upgrade it, then join it");
         }
         try {
-            if (peer.http() == null) {
+            if (format == 1 && peer.http() == null) {
                 throw new Membership.RefusedException(peer.id() + " runs an older build, which does not report its"
                         + " HTTP address; add \"http\" to the request");
             }
-            replicate(change, peer, isInLog);
+            replicate(change, complete, isInLog);
         } finally {
             context.gate().endOldJoin();
         }

@@ -2,6 +2,7 @@ package dev.minos.kv.raft.internal.task;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.minos.kv.internal.cluster.BuildVersion;
 import dev.minos.kv.internal.cluster.ClusterIdentity;
 import dev.minos.kv.internal.cluster.FormatGate;
 import dev.minos.kv.raft.Chore;
@@ -20,7 +21,8 @@ import java.util.stream.Collectors;
 
 /**
  * Commits the cluster's identity to group 0 when the {@link FormatGate} allows it, and adopts the committed one. The
- * first proposal to be applied wins. The task ends itself once this node's store holds the identity.
+ * first proposal to be applied wins. It also moves the cluster to format 3. The task ends itself once this node's
+ * store holds the identity and the cluster has that format.
  */
 public final class IdentityAgreement extends Chore {
     private static final String NAME = "cluster";
@@ -32,6 +34,7 @@ public final class IdentityAgreement extends Chore {
     private final ClusterIdentity identity;
     private final FormatGate gate;
     private final Ending ending;
+    private boolean isAdopted;
     private CompletableFuture<?> proposal = CompletableFuture.completedFuture(null);
 
     public IdentityAgreement(List<KvGroup> groups, ClusterIdentity identity, FormatGate gate, Ending ending) {
@@ -51,18 +54,33 @@ public final class IdentityAgreement extends Chore {
         } catch (GroupClosedException e) {
             return; // The node is stopping.
         }
+        // Before the identity, so that a new cluster has this format as soon as it serves.
+        if (!identity.usesFormat3() && first.isReadyLeader() && gate.tryClose(3, others(), first.term())) {
+            identity.useFormat3();
+            groups.forEach(KvGroup::sendHeartbeats);
+        }
         if (committed != null) {
             adopt(UUID.fromString(new String(committed, UTF_8)));
         } else if (identity.id() == null
                 && proposal.isDone()
                 && first.isReadyLeader()
-                && gate.tryClose(others(), first.term())) {
+                && gate.tryClose(2, others(), first.term())) {
             byte[] random = UUID.randomUUID().toString().getBytes(UTF_8);
             proposal = first.write(new Command.SetMeta(NAME, random));
         }
     }
 
     private void adopt(UUID committed) {
+        if (!isAdopted) {
+            isAdopted = true;
+            record(committed);
+        }
+        if (identity.usesFormat3()) {
+            close();
+        }
+    }
+
+    private void record(UUID committed) {
         try {
             if (!identity.adopt(committed)) {
                 ending.broken(
@@ -73,13 +91,14 @@ public final class IdentityAgreement extends Chore {
         }
         // Followers learn the identity from the next message, and are not ready before.
         groups.forEach(KvGroup::sendHeartbeats);
-        close();
     }
 
-    /** On the leader of group 0: the members that keep the cluster at format 1. Any thread. */
+    /** On the leader of group 0: the members that keep the cluster from its next format. Any thread. */
     public List<String> awaited() {
         KvGroup first = groups.get(0);
-        return identity.id() == null && first.isReadyLeader() ? gate.awaited(others(), first.term()) : List.of();
+        return identity.format() < BuildVersion.FORMAT && first.isReadyLeader()
+                ? gate.awaited(identity.format() + 1, others(), first.term())
+                : List.of();
     }
 
     private Set<String> others() {

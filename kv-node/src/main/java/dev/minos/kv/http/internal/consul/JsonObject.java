@@ -1,0 +1,92 @@
+package dev.minos.kv.http.internal.consul;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import dev.minos.kv.http.internal.request.BadRequestException;
+import dev.minos.kv.http.internal.request.ServerJson;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An object in a request body, read as Consul reads it: names in any case, null like an absent field, unknown fields
+ * ignored. A value of the wrong type is a {@link BadRequestException}.
+ */
+final class JsonObject {
+    /** A tiny value takes many times its size on the heap. */
+    private static final int MOST_VALUES = 4000;
+
+    private final Map<String, Object> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+    /** A JsonObject, List, String, BigDecimal or Boolean; null for an empty body too. */
+    static @Nullable Object parse(byte[] body) {
+        return ServerJson.read(body, json -> json.nextToken() == null ? null : value(json, new int[1]));
+    }
+
+    private static @Nullable Object value(JsonParser json, int[] count) throws IOException {
+        if (++count[0] > MOST_VALUES) {
+            throw new BadRequestException(413, "the body has more than " + MOST_VALUES + " JSON values");
+        }
+        JsonToken token = json.currentToken();
+        if (token == JsonToken.START_OBJECT) {
+            JsonObject object = new JsonObject();
+            while (json.nextToken() == JsonToken.FIELD_NAME) {
+                String name = json.currentName();
+                json.nextToken();
+                Object value = value(json, count);
+                if (value != null) {
+                    object.fields.put(name, value);
+                }
+            }
+            return object;
+        }
+        if (token == JsonToken.START_ARRAY) {
+            List<@Nullable Object> array = new ArrayList<>();
+            while (json.nextToken() != JsonToken.END_ARRAY) {
+                array.add(value(json, count));
+            }
+            return array;
+        }
+        if (token.isNumeric()) {
+            return json.getDecimalValue();
+        }
+        return token == JsonToken.VALUE_NULL ? null : token.isBoolean() ? json.getBooleanValue() : json.getText();
+    }
+
+    static JsonObject of(@Nullable Object value, String what) {
+        return as(JsonObject.class, value, new JsonObject(), what + " must be a JSON object");
+    }
+
+    static List<?> list(@Nullable Object value, String what) {
+        return as(List.class, value, List.of(), what + " must be a JSON array");
+    }
+
+    private static <T> T as(Class<T> type, @Nullable Object value, T absent, String message) {
+        if (value != null && !type.isInstance(value)) {
+            throw new BadRequestException(message);
+        }
+        return value == null ? absent : type.cast(value);
+    }
+
+    @Nullable
+    Object get(String name) {
+        return fields.get(name);
+    }
+
+    /** Empty if it is absent. */
+    String text(String name) {
+        return as(String.class, get(name), "", name + " must be a string");
+    }
+
+    /** 0 if it is absent. */
+    long unsigned(String name) {
+        return Parameters.unsigned(
+                as(BigDecimal.class, get(name), BigDecimal.ZERO, name + " must be a number")
+                        .toString(),
+                name);
+    }
+}

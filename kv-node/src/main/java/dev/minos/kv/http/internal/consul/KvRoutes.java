@@ -1,0 +1,215 @@
+package dev.minos.kv.http.internal.consul;
+
+import dev.minos.kv.http.Limits;
+import dev.minos.kv.http.internal.access.Writes;
+import dev.minos.kv.http.internal.request.BadRequestException;
+import dev.minos.kv.http.internal.request.SizeCheck;
+import dev.minos.kv.http.internal.request.Target;
+import dev.minos.kv.http.internal.response.Replies;
+import dev.minos.kv.http.internal.response.Responses.Response;
+import dev.minos.kv.internal.body.Body;
+import dev.minos.kv.internal.body.JsonBody;
+import dev.minos.kv.store.Command;
+import dev.minos.kv.store.Entry;
+import dev.minos.kv.store.Result;
+import dev.minos.kv.store.internal.Head;
+import dev.minos.kv.store.internal.View;
+import dev.minos.kv.store.internal.consul.Answer;
+import dev.minos.kv.store.internal.consul.Operation;
+import dev.minos.kv.store.internal.consul.Request;
+import io.undertow.server.HttpServerExchange;
+import io.undertow.util.Headers;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.ToLongBiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** {@code /v1/kv/}. Called on worker threads. */
+final class KvRoutes {
+    private static final int KEY_BYTES = 8;
+
+    private final Queries queries;
+    private final Writes writes;
+    private final Limits limits;
+    private final InstantSource clock;
+
+    KvRoutes(Queries queries, Writes writes, Limits limits, InstantSource clock) {
+        this.queries = queries;
+        this.writes = writes;
+        this.limits = limits;
+        this.clock = clock;
+    }
+
+    void get(HttpServerExchange exchange, Target target) {
+        Query query;
+        if (Parameters.has(target, "keys")) {
+            // Consul once spelled it so, and still accepts it.
+            byte[] separator = target.bytes(Parameters.has(target, "separator") ? "separator" : "seperator");
+            query = keys(prefix(target), separator == null ? new byte[0] : separator);
+        } else if (Parameters.has(target, "recurse")) {
+            query = tree(prefix(target));
+        } else {
+            query = one(exchange, key(target), Parameters.has(target, "raw"));
+        }
+        queries.answer(exchange, target, query);
+    }
+
+    private Query one(HttpServerExchange exchange, byte[] key, boolean raw) {
+        BiFunction<View, Long, Query.Measure> measure = (view, deleted) -> {
+            Head head = view.head(key);
+            return head == null ? new Query.Measure(deleted, 0) : new Query.Measure(head.version(), bytes(key, head));
+        };
+        return new Query(queries.groupOf(key, false), key, false, measure, view -> {
+            Entry entry = view.get(key);
+            if (entry == null) {
+                return Answers.notFound();
+            }
+            if (!raw) {
+                return Answers.json(200, List.of(Answers.entry(key, entry)));
+            }
+            // A value must never run as a page of this origin.
+            exchange.getResponseHeaders()
+                    .put(Headers.X_CONTENT_TYPE_OPTIONS, "nosniff")
+                    .put(Headers.CONTENT_SECURITY_POLICY, "sandbox");
+            return new Response(200, Replies.PLAIN_TEXT, Body.of(entry.value()));
+        });
+    }
+
+    private static long bytes(byte[] key, Head head) {
+        return Answers.ENTRY_BYTES + key.length + head.valueBytes() * 4L / 3;
+    }
+
+    private Query tree(byte[] prefix) {
+        return ofPrefix(prefix, () -> KvRoutes::bytes, view -> {
+            JsonBody.Elements entries =
+                    each -> view.entries(prefix, (key, entry) -> each.accept(Answers.entry(key, entry)));
+            return view.keys(prefix, 1).isEmpty() ? Answers.notFound() : Answers.json(200, entries);
+        });
+    }
+
+    private Query keys(byte[] prefix, byte[] separator) {
+        Supplier<ToLongBiFunction<byte[], Head>> sizes = () -> {
+            Folders names = new Folders(prefix.length, separator);
+            return (key, head) -> {
+                byte[] name = names.next(key);
+                return name == null ? 0 : KEY_BYTES + name.length;
+            };
+        };
+        return ofPrefix(prefix, sizes, view -> {
+            Folders names = new Folders(prefix.length, separator);
+            JsonBody.Elements listed = each -> view.heads(prefix, (key, head) -> {
+                byte[] name = names.next(key);
+                if (name != null) {
+                    each.accept(Answers.name(name));
+                }
+                return true;
+            });
+            return prefix.length > 0 && view.keys(prefix, 1).isEmpty() ? Answers.notFound() : Answers.json(200, listed);
+        });
+    }
+
+    /** Cuts keys, given in their order, after the first separator behind the prefix. */
+    private static final class Folders {
+        private final int start;
+        private final byte[] separator;
+        private byte[] last = new byte[0];
+
+        Folders(int start, byte[] separator) {
+            this.start = start;
+            this.separator = separator;
+        }
+
+        /** Null if the previous key had the same name. */
+        byte @Nullable [] next(byte[] key) {
+            byte[] name = key;
+            for (int end = start + separator.length; separator.length > 0 && end < name.length; end++) {
+                if (Arrays.equals(key, end - separator.length, end, separator, 0, separator.length)) {
+                    name = Arrays.copyOf(key, end);
+                }
+            }
+            boolean isNew = !Arrays.equals(name, last);
+            last = name;
+            return isNew ? name : null;
+        }
+    }
+
+    /** @param sizes for each scan, what a key adds to the response */
+    private Query ofPrefix(
+            byte[] prefix, Supplier<ToLongBiFunction<byte[], Head>> sizes, Function<View, Response> respond) {
+        BiFunction<View, Long, Query.Measure> measure = (view, deleted) -> {
+            ToLongBiFunction<byte[], Head> size = sizes.get();
+            long[] index = {deleted};
+            long[] bytes = {0};
+            view.heads(prefix, (key, head) -> {
+                index[0] = Math.max(index[0], head.version());
+                bytes[0] += size.applyAsLong(key, head);
+                return true;
+            });
+            return new Query.Measure(index[0], bytes[0]);
+        };
+        return new Query(queries.groupOf(prefix, true), prefix, true, measure, respond);
+    }
+
+    void put(HttpServerExchange exchange, Target target, byte[] body) {
+        SizeCheck.value(body, limits);
+        Parameters.requireAtMostOne(target, "cas", "acquire", "release");
+        Operation.Verb verb = Parameters.has(target, "cas") ? Operation.Verb.CAS : Operation.Verb.SET;
+        String session = "";
+        if (Parameters.has(target, "acquire")) {
+            verb = Operation.Verb.LOCK;
+            session = Parameters.text(target, "acquire");
+        } else if (Parameters.has(target, "release")) {
+            verb = Operation.Verb.UNLOCK;
+            session = Parameters.text(target, "release");
+        }
+        long flags = Parameters.number(target, "flags");
+        write(exchange, new Operation(verb, key(target), body, flags, Parameters.number(target, "cas"), session));
+    }
+
+    void delete(HttpServerExchange exchange, Target target) {
+        Parameters.requireAtMostOne(target, "cas", "recurse");
+        if (Parameters.has(target, "recurse")) {
+            Command delete = new Command.DeletePrefix(prefix(target), null);
+            // An older leader would not know the path.
+            Writes.Admitted admitted = writes.admit(exchange, delete);
+            if (writes.supports(exchange, admitted.group(), 3)) {
+                writes.submit(exchange, admitted, result -> Answers.send(exchange, true));
+            }
+            return;
+        }
+        Operation.Verb verb = Parameters.has(target, "cas") ? Operation.Verb.DELETE_CAS : Operation.Verb.DELETE;
+        write(exchange, new Operation(verb, key(target), new byte[0], 0, Parameters.number(target, "cas"), ""));
+    }
+
+    private void write(HttpServerExchange exchange, Operation operation) {
+        TxnRoute.requireShortSession(operation);
+        Command command = new Command.Consul(new Request.Transact(List.of(operation), clock.millis()));
+        writes.submit(exchange, writes.admit(exchange, command), result -> {
+            List<Answer.Failure> failures = ((Result.Consul) result).answer().failures();
+            if (!failures.isEmpty() && failures.get(0).isInvalid()) {
+                // Client libraries recognize a lost session by this status and these words.
+                Replies.sendError(
+                        exchange, 500, "invalid_session", failures.get(0).message(), true);
+            } else {
+                Answers.send(exchange, failures.isEmpty());
+            }
+        });
+    }
+
+    private static byte[] prefix(Target target) {
+        return target.pathAfter("/v1/kv/");
+    }
+
+    private byte[] key(Target target) {
+        byte[] key = prefix(target);
+        if (key.length == 0) {
+            throw new BadRequestException("Missing key name");
+        }
+        SizeCheck.key(key, limits);
+        return key;
+    }
+}

@@ -1,0 +1,97 @@
+package dev.minos.kv.http.internal.consul;
+
+import dev.minos.kv.http.internal.request.BadRequestException;
+import dev.minos.kv.http.internal.request.Level;
+import dev.minos.kv.http.internal.request.Target;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads the query parameters and durations of Consul's API; bad ones are a {@link BadRequestException}. */
+final class Parameters {
+    static final String DATACENTER = "dc1";
+
+    private static final Pattern PART = Pattern.compile("(\\d{1,19}(?:\\.\\d{0,19})?|\\.\\d{1,19})(ns|us|µs|ms|s|m|h)");
+    private static final int LONGEST_DURATION_CHARS = 64;
+
+    private Parameters() {}
+
+    /** A switch counts by its presence, whatever its value. */
+    static boolean has(Target target, String name) {
+        return target.bytes(name) != null;
+    }
+
+    /** Empty if it is absent. */
+    static String text(Target target, String name) {
+        return Objects.requireNonNullElse(target.text(name), "");
+    }
+
+    /** An unsigned number of 64 bits; 0 if it is absent. */
+    static long number(Target target, String name) {
+        return has(target, name) ? unsigned(text(target, name), name) : 0;
+    }
+
+    static long unsigned(String text, String name) {
+        try {
+            return Long.parseUnsignedLong(text);
+        } catch (NumberFormatException e) {
+            throw new BadRequestException("Invalid " + name + ": '" + text + "' is not a number from 0 to 2^64-1");
+        }
+    }
+
+    static void requireAtMostOne(Target target, String... names) {
+        List<String> given = Stream.of(names).filter(name -> has(target, name)).toList();
+        if (given.size() > 1) {
+            throw new BadRequestException("Conflicting flags: " + String.join(" and ", given));
+        }
+    }
+
+    static Level level(Target target) {
+        requireAtMostOne(target, "stale", "consistent");
+        return has(target, "stale") ? Level.STALE : has(target, "consistent") ? Level.CONSISTENT : Level.DEFAULT;
+    }
+
+    /** A request for other keys than this cluster's must not change these. */
+    static void requireOwnDatacenter(Target target) {
+        if (!List.of("", DATACENTER).contains(text(target, "dc"))) {
+            throw new BadRequestException(500, "No path to datacenter: this cluster is " + DATACENTER);
+        }
+        requireDefault(text(target, "ns"));
+        requireDefault(text(target, "partition"));
+    }
+
+    static void requireDefault(String namespace) {
+        if (!List.of("", "default").contains(namespace)) {
+            throw new BadRequestException("namespaces and partitions are not supported");
+        }
+    }
+
+    /** In the notation of Go, such as 1m30s. */
+    static Duration duration(String text, String name) {
+        BigDecimal nanos = BigDecimal.ZERO;
+        Matcher part = PART.matcher(text);
+        int end = 0;
+        while (end < LONGEST_DURATION_CHARS && part.region(end, text.length()).lookingAt()) {
+            long unit = switch (part.group(2)) {
+                case "h" -> 3_600_000_000_000L;
+                case "m" -> 60_000_000_000L;
+                case "s" -> 1_000_000_000;
+                case "ms" -> 1_000_000;
+                case "ns" -> 1;
+                default -> 1_000;
+            };
+            nanos = nanos.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit)));
+            end = part.end();
+        }
+        if (!text.equals("0")
+                && (end == 0 || end < text.length() || nanos.toBigInteger().bitLength() >= Long.SIZE)) {
+            throw new BadRequestException(
+                    "Invalid " + name + ": '" + text + "' is not a duration such as 500ms, 10s or 1m30s");
+        }
+        return Duration.ofNanos(nanos.longValue());
+    }
+}

@@ -1,0 +1,268 @@
+package dev.minos.kv.http.internal.consul;
+
+import dev.minos.kv.http.internal.access.Reads;
+import dev.minos.kv.http.internal.request.BadRequestException;
+import dev.minos.kv.http.internal.request.Level;
+import dev.minos.kv.http.internal.request.Target;
+import dev.minos.kv.http.internal.response.ReadCost;
+import dev.minos.kv.http.internal.response.ReadThreads;
+import dev.minos.kv.http.internal.response.Replies;
+import dev.minos.kv.http.internal.response.Responses;
+import dev.minos.kv.http.internal.response.Responses.Response;
+import dev.minos.kv.http.internal.watch.LeaderContact;
+import dev.minos.kv.internal.memory.Heap;
+import dev.minos.kv.internal.memory.Workspace;
+import dev.minos.kv.raft.Chore;
+import dev.minos.kv.raft.KeyGroups;
+import dev.minos.kv.raft.KvGroup;
+import dev.minos.kv.raft.RaftNode;
+import io.undertow.server.AbstractServerConnection;
+import io.undertow.server.HttpServerExchange;
+import io.undertow.util.HttpString;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Answers the reads of Consul's API, and holds blocking ones until their result changes. Every node holds its own
+ * clients, without a thread for any. Any thread.
+ */
+final class Queries implements AutoCloseable {
+    private static final HttpString INDEX = new HttpString("X-Consul-Index");
+    private static final HttpString KNOWN_LEADER = new HttpString("X-Consul-KnownLeader");
+    private static final HttpString LAST_CONTACT = new HttpString("X-Consul-LastContact");
+    private static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
+    private static final long HEAP = Runtime.getRuntime().maxMemory();
+    /** Half of the connections that a node accepts. */
+    private static final long MOST_WAITING = HEAP / (64 << 10);
+    /** Consul has no pages, and a response must show one state. */
+    private static final long MOST_BYTES = HEAP / 10;
+
+    private static final int SMALL_BYTES = 64 << 10;
+
+    private final RaftNode raft;
+    private final Replies replies;
+    private final Reads reads;
+    private final Executor executor = ReadThreads.pool("minos-queries", 2);
+    private final List<Wakeups> wakeups;
+    private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
+    private final Chore upkeep;
+    private volatile boolean isClosed;
+
+    Queries(RaftNode raft, Replies replies, Reads reads) {
+        this.raft = raft;
+        this.replies = replies;
+        this.reads = reads;
+        this.wakeups = raft.groups().stream()
+                .map(group -> new Wakeups(group, executor))
+                .toList();
+        LeaderContact contact = new LeaderContact(
+                () -> raft.groups().stream().allMatch(group -> group.leader() != null), System::nanoTime);
+        this.upkeep = new Chore("minos-blocking-queries", Duration.ofSeconds(1)) {
+            @Override
+            protected void look() {
+                boolean isCutOff = contact.isLost();
+                waiters.forEach(waiter -> waiter.inspect(isCutOff));
+            }
+        };
+        upkeep.start();
+    }
+
+    /** The group that has a key, or all keys with a prefix. */
+    KvGroup groupOf(byte[] key, boolean isPrefix) {
+        if (isPrefix && raft.groups().size() > 1 && !KeyGroups.hasTag(key)) {
+            throw new BadRequestException("keys with this prefix belong to different Raft groups and have no common"
+                    + " index; the prefix must contain a whole {tag}");
+        }
+        return raft.groupOf(key);
+    }
+
+    void answer(HttpServerExchange exchange, Target target, Query query) {
+        Level level = Parameters.level(target);
+        long index = Parameters.text(target, "index").isEmpty() ? 0 : Parameters.number(target, "index");
+        String text = Parameters.text(target, "wait");
+        long wait = text.isEmpty() ? 0 : Parameters.duration(text, "wait time").toNanos();
+        if (index == 0) {
+            at(level, query.group(), exchange, () -> send(exchange, query, SMALL_BYTES));
+            return;
+        }
+        if (waiters.size() >= MOST_WAITING) {
+            throw new BadRequestException(503, MOST_WAITING + " blocking queries are waiting, which is the limit");
+        }
+        long nanos = wait == 0 ? DEFAULT_WAIT.toNanos() : Math.min(wait, LONGEST_WAIT.toNanos());
+        Waiter waiter = new Waiter(exchange, query, level, index, System.nanoTime() + nanos);
+        waiters.add(waiter);
+        waiter.await();
+    }
+
+    /** A follower has a default read confirmed and serves it itself, which makes it fresher than it must be. */
+    void at(Level level, KvGroup group, HttpServerExchange exchange, Runnable answer) {
+        if (level == Level.DEFAULT && group.leads()) {
+            answer.run();
+        } else {
+            reads.at(level == Level.STALE ? level : Level.CONSISTENT, group, exchange, answer);
+        }
+    }
+
+    /** Reads again with more memory if the result turns out to be larger than expected. */
+    private void send(HttpServerExchange exchange, Query query, long expectedBytes) {
+        Supplier<Response> read = () -> query.read((view, measure) -> {
+            if (measure.bytes() > expectedBytes) {
+                throw new Larger(measure.bytes());
+            }
+            exchange.getResponseHeaders().put(INDEX, measure.index());
+            return query.respond().apply(view);
+        });
+        Workspace workspace = expectedBytes > SMALL_BYTES ? Heap.SCANS : Heap.VALUES;
+        load(exchange, query.group(), read, new ReadCost(workspace, 2 * expectedBytes), failure -> {
+            if (!(failure instanceof Larger larger)) {
+                failed(exchange, query.group(), failure);
+            } else if (larger.bytes <= MOST_BYTES) {
+                Responses.WAITED.execute(() -> send(exchange, query, larger.bytes + larger.bytes / 8));
+            } else {
+                String message = "the result has about " + larger.bytes + " bytes, and this node sends at most "
+                        + MOST_BYTES + ", a tenth of its heap; read longer prefixes, or pages with GET /key";
+                Replies.bad(exchange, new BadRequestException(413, message));
+            }
+        });
+    }
+
+    private static final class Larger extends RuntimeException {
+        private static final long serialVersionUID = 1;
+        final long bytes;
+
+        Larger(long bytes) {
+            super(null, null, false, false);
+            this.bytes = bytes;
+        }
+    }
+
+    /** As {@link Responses#load}, with the headers of a read. */
+    void load(
+            HttpServerExchange exchange,
+            KvGroup group,
+            Supplier<Response> read,
+            ReadCost cost,
+            Consumer<Throwable> failed) {
+        Supplier<Response> marked = () -> {
+            replies.mark(exchange, group, group.appliedIndex());
+            exchange.getResponseHeaders()
+                    .put(KNOWN_LEADER, String.valueOf(group.leader() != null))
+                    .put(LAST_CONTACT, lastContactMillis(group));
+            return read.get();
+        };
+        Responses.load(exchange, marked, cost, failed);
+    }
+
+    private static long lastContactMillis(KvGroup group) {
+        if (group.leads()) {
+            return 0;
+        }
+        var role = group.division().getInfo().getRoleInfoProto();
+        return role.hasCandidateInfo()
+                ? role.getCandidateInfo().getLastLeaderElapsedTimeMs()
+                : role.getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs();
+    }
+
+    void failed(HttpServerExchange exchange, KvGroup group, Throwable failure) {
+        if (failure instanceof BadRequestException refused) {
+            Replies.bad(exchange, refused);
+        } else {
+            replies.readFailed(exchange, group, failure);
+        }
+    }
+
+    /** Waits on this node's own state. The read mode applies to the answer, which is read afterwards. */
+    private final class Waiter {
+        private final HttpServerExchange exchange;
+        private final Query query;
+        private final Level level;
+        private final long index;
+        private final long deadlineNanos;
+        private volatile CompletableFuture<Void> woken = CompletableFuture.completedFuture(null);
+        private volatile boolean isEnded;
+
+        Waiter(HttpServerExchange exchange, Query query, Level level, long index, long deadlineNanos) {
+            this.exchange = exchange;
+            this.query = query;
+            this.level = level;
+            this.index = index;
+            this.deadlineNanos = deadlineNanos;
+        }
+
+        void await() {
+            // Before the read, so that no change falls between the two.
+            CompletableFuture<Void> next = wakeups.get(query.group().number()).next(query);
+            woken = next;
+            try {
+                long left = deadlineNanos - System.nanoTime();
+                if (left > 0 && !isEnded && !isClosed && !hasChanged()) {
+                    next.completeOnTimeout(null, left, TimeUnit.NANOSECONDS).thenRunAsync(this::await, executor);
+                    return;
+                }
+                at(level, query.group(), exchange, () -> send(exchange, query, SMALL_BYTES));
+            } catch (RuntimeException e) {
+                failed(exchange, query.group(), e);
+            }
+            next.complete(null);
+            waiters.remove(this);
+        }
+
+        private boolean hasChanged() {
+            return Long.compareUnsigned(query.read((view, measure) -> measure.index()), index) > 0;
+        }
+
+        /** A node that is cut off hears of no changes, and its client may believe that it still holds a lock. */
+        void inspect(boolean isCutOff) {
+            if (isCutOff && level != Level.STALE) {
+                end();
+            } else {
+                exchange.getIoThread().execute(() -> {
+                    if (waiters.contains(this) && hasClientLeft()) {
+                        end();
+                    }
+                });
+            }
+        }
+
+        private void end() {
+            isEnded = true;
+            woken.complete(null);
+        }
+
+        /** Undertow reads nothing while a request is open, so it would notice only when it responds. On the I/O thread. */
+        private boolean hasClientLeft() {
+            if (exchange.isResponseStarted()) {
+                return false;
+            }
+            try {
+                int read = ((AbstractServerConnection) exchange.getConnection())
+                        .getOriginalSourceConduit()
+                        .read(ByteBuffer.allocate(1));
+                if (read > 0) {
+                    // The start of a pipelined request is lost; its client sends it again on another connection.
+                    exchange.setPersistent(false);
+                }
+                return read < 0;
+            } catch (IOException e) {
+                return true;
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        upkeep.close();
+        wakeups.forEach(Wakeups::wakeAll);
+    }
+}

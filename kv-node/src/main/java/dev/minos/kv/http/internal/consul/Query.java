@@ -1,0 +1,42 @@
+package dev.minos.kv.http.internal.consul;
+
+import dev.minos.kv.http.internal.response.Responses.Response;
+import dev.minos.kv.raft.KvGroup;
+import dev.minos.kv.store.internal.View;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A read that a client may wait on.
+ *
+ * @param key the key or prefix whose changes concern it; null for the sessions
+ * @param measure looks at the state without loading values; its argument is the index of the last deletion that may concern it
+ * @param respond makes the response from the same state
+ */
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+record Query(
+        KvGroup group,
+        byte @Nullable [] key,
+        boolean isPrefix,
+        BiFunction<View, Long, Measure> measure,
+        Function<View, Response> respond) {
+    /**
+     * @param index Consul's index of the result: it grows when the result changes, and never decreases
+     * @param bytes of the response, roughly
+     */
+    record Measure(long index, long bytes) {
+        Measure {
+            index = Math.max(1, index);
+        }
+    }
+
+    <T> T read(BiFunction<View, Measure, T> reader) {
+        byte[] watched = key;
+        BiFunction<View, Long, T> measured = (view, deleted) -> reader.apply(view, measure.apply(view, deleted));
+        return Objects.requireNonNull(group.read(store -> watched == null
+                ? store.view(view -> measured.apply(view, 0L))
+                : store.view(watched, isPrefix, measured)));
+    }
+}

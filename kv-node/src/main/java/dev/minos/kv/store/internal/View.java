@@ -1,0 +1,126 @@
+package dev.minos.kv.store.internal;
+
+import dev.minos.kv.store.Entry;
+import dev.minos.kv.store.StoreException;
+import dev.minos.kv.store.internal.consul.LockSession;
+import dev.minos.kv.store.internal.consul.Source;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Snapshot;
+
+/** The store at one moment, as Consul's API reads it. One thread, which must close it. */
+public final class View implements Source, AutoCloseable {
+    private final RocksDB db;
+    private final Snapshot moment;
+    private final ReadOptions options;
+
+    public View(RocksDB db) {
+        this.db = db;
+        this.moment = db.getSnapshot();
+        this.options = new ReadOptions().setSnapshot(moment);
+    }
+
+    /** The log index whose state this is. */
+    public long applied() {
+        byte[] position = record(new byte[] {Spaces.META, 'a'});
+        return position == null ? 0 : ByteBuffer.wrap(position).getLong(Long.BYTES);
+    }
+
+    @Override
+    public @Nullable Entry get(byte[] key) {
+        byte[] record = record(Spaces.data(key));
+        return record == null ? null : Records.entry(record);
+    }
+
+    public @Nullable Head head(byte[] key) {
+        byte[] record = record(Spaces.prefixed(Spaces.HEAD, key));
+        return record == null ? null : Head.decode(record);
+    }
+
+    @Override
+    public @Nullable Entry peek(byte[] key, int valueBytes) {
+        Head head = head(key);
+        return head == null ? null : head.valueBytes() == valueBytes ? get(key) : head.withoutValue();
+    }
+
+    /** Visits the keys with a prefix in their order, until the visitor returns false. */
+    public void heads(byte[] prefix, BiPredicate<byte[], Head> visitor) {
+        scan(Spaces.HEAD, prefix, (key, record) -> visitor.test(key, Head.decode(record)));
+    }
+
+    public void entries(byte[] prefix, BiConsumer<byte[], Entry> visitor) {
+        scan(Spaces.DATA, prefix, (key, record) -> {
+            visitor.accept(key, Records.entry(record));
+            return true;
+        });
+    }
+
+    @Override
+    public List<byte[]> keys(byte[] prefix, int limit) {
+        List<byte[]> keys = new ArrayList<>();
+        heads(prefix, (key, head) -> keys.add(key) && keys.size() < limit);
+        return keys;
+    }
+
+    @Override
+    public @Nullable LockSession session(UUID id) {
+        byte[] record = record(Spaces.numbered(Spaces.LOCK_SESSION, LockSession.lease(id)));
+        LockSession session = record == null ? null : ConsulFields.session(record);
+        return session != null && session.id().equals(id) ? session : null;
+    }
+
+    /** Visits all sessions, the oldest first. */
+    public void sessions(Consumer<LockSession> visitor) {
+        scan(Spaces.LOCK_SESSION, new byte[0], (lease, record) -> {
+            visitor.accept(ConsulFields.session(record));
+            return true;
+        });
+    }
+
+    /** The log index at which a session last began or ended; 0 if none has. */
+    public long sessionIndex() {
+        return number(Locks.INDEX);
+    }
+
+    @Override
+    public long delayedUntilMillis(byte[] key) {
+        return number(Spaces.prefixed(Spaces.LOCK_DELAY, key));
+    }
+
+    private long number(byte[] at) {
+        byte[] record = record(at);
+        return record == null ? 0 : ByteBuffer.wrap(record).getLong();
+    }
+
+    private byte @Nullable [] record(byte[] at) {
+        try {
+            return db.get(options, at);
+        } catch (RocksDBException e) {
+            throw new StoreException("reading a key failed", e);
+        }
+    }
+
+    private void scan(byte space, byte[] prefix, Spaces.Visitor visitor) {
+        try (Spaces.Range range = new Spaces.Range(db, Spaces.prefixed(space, prefix), moment)) {
+            range.scan((at, record) -> visitor.visit(Arrays.copyOfRange(at, 1, at.length), record));
+        } catch (RocksDBException e) {
+            throw new StoreException("a range scan failed", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        options.close();
+        db.releaseSnapshot(moment);
+    }
+}

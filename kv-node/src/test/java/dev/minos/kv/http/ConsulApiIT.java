@@ -1,0 +1,277 @@
+package dev.minos.kv.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.kv.fixture.TestCluster;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Consul's API on three nodes that redirect the requests of our own. */
+final class ConsulApiIT {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static TestCluster cluster;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws Exception {
+        cluster = TestCluster.embedded(directory, 3, "--on-follower", "redirect");
+    }
+
+    @AfterAll
+    static void stop() throws InterruptedException {
+        cluster.close();
+    }
+
+    private static HttpResponse<String> send(String method, String path, String body) throws IOException {
+        return cluster.send(cluster.follower(), method, "/v1/" + path, body);
+    }
+
+    private static String put(String path, String body) throws IOException {
+        HttpResponse<String> response = send("PUT", path, body);
+        assertEquals(200, response.statusCode(), response.body());
+        return response.body();
+    }
+
+    private static HttpResponse<String> get(String path) throws IOException {
+        return send("GET", path, "");
+    }
+
+    private static JsonNode entry(String key) throws IOException {
+        return JSON.readTree(get("kv/" + key).body()).path(0);
+    }
+
+    private static long index(String path) throws IOException {
+        return get(path).headers().firstValueAsLong("X-Consul-Index").orElseThrow();
+    }
+
+    private static String session(String body) throws IOException {
+        return JSON.readTree(put("session/create", body)).get("ID").asText();
+    }
+
+    @Test
+    void bothApisShareTheKeysAndOursKeepsFlagsAndLocks() throws Exception {
+        String session = session("");
+        assertEquals("true", put("kv/shared?flags=18446744073709551615&acquire=" + session, "1"));
+        long created = entry("shared").get("CreateIndex").asLong();
+        assertEquals("{\"shared\":\"1\"}", cluster.read("n1", "/key/shared").body());
+
+        String version = JSON.readTree(
+                        cluster.acknowledged("PUT", "/key/shared", "2").body())
+                .get("version")
+                .asText();
+
+        assertEquals(
+                "[{\"LockIndex\":1,\"Key\":\"shared\",\"Flags\":18446744073709551615,\"Value\":\"Mg==\",\"Session\":\""
+                        + session + "\",\"CreateIndex\":" + created + ",\"ModifyIndex\":" + version + "}]",
+                get("kv/shared").body());
+        HttpResponse<String> raw = get("kv/shared?raw");
+        assertEquals("2", raw.body());
+        assertEquals(List.of("sandbox"), raw.headers().allValues("Content-Security-Policy"));
+    }
+
+    @Test
+    void listsCutKeysAtTheSeparator() throws Exception {
+        for (String key : List.of("list/", "list/a", "list/b/", "list/b/1", "list/b/2", "list/c::d", "listed")) {
+            put("kv/" + key, "");
+        }
+
+        assertEquals(
+                "[\"list/\",\"list/a\",\"list/b/\",\"list/c::d\"]",
+                get("kv/list/?keys&separator=/").body());
+        assertEquals("[\"list/c::\"]", get("kv/list/c?keys&separator=::").body());
+        assertEquals(6, JSON.readTree(get("kv/list%2F?recurse").body()).size());
+        assertEquals("true", send("DELETE", "kv/list/?recurse", "").body());
+        assertEquals(404, get("kv/list/?recurse").statusCode());
+        assertEquals("[\"listed\"]", get("kv/list?keys").body());
+    }
+
+    @Test
+    void aLargeTreeIsSentWhole() throws Exception {
+        String value = "x".repeat(300_000);
+        for (int i = 0; i < 5; i++) {
+            put("kv/large/" + i, value);
+        }
+
+        JsonNode tree = JSON.readTree(get("kv/large/?recurse").body());
+
+        assertEquals(5, tree.size());
+        assertEquals(value, new String(tree.get(4).get("Value").binaryValue(), UTF_8));
+    }
+
+    @Test
+    void aTransactionHappensWholeOrReportsEveryFailure() throws Exception {
+        String set = "{\"kv\":{\"verb\":\"set\",\"Key\":\"txn/a\",\"Value\":\"MQ==\"},\"Node\":null}";
+        String missing = "{\"KV\":{\"Verb\":\"get\",\"Key\":\"txn/none\"}}";
+
+        HttpResponse<String> failed = send("PUT", "txn", "[" + missing + "," + set + "," + missing + "]");
+        assertEquals(409, failed.statusCode());
+        assertEquals(List.of("0", "2"), JSON.readTree(failed.body()).findValuesAsText("OpIndex"));
+        assertEquals(404, get("kv/txn/a").statusCode());
+
+        String done = put("txn", "[" + set + ",{\"KV\":{\"Verb\":\"get-tree\",\"Key\":\"txn/\"}}]");
+        assertEquals(List.of("null", "MQ=="), JSON.readTree(done).findValuesAsText("Value"));
+    }
+
+    @Test
+    void aBlockingQueryWakesForItsOwnChangesOnly() throws Exception {
+        put("kv/wake/a", "1");
+        put("kv/wake/b", "1");
+        long before = index("kv/wake/?recurse");
+        try (Socket tree = ask("kv/wake/?recurse&index=" + before)) {
+            put("kv/wakeful", "1");
+            assertEquals(before, index("kv/wake/?recurse&wait=100ms&index=" + before));
+            assertEquals(0, tree.getInputStream().available());
+
+            send("DELETE", "kv/wake/b", "");
+
+            String response = response(tree);
+            assertTrue(response.contains("wake/a") && !response.contains("wake/b"), response);
+        }
+        assertTrue(index("kv/wake/?recurse") > before);
+    }
+
+    @Test
+    void theEndOfASessionWakesThoseWhoWaitAndDelaysItsLocks() throws Exception {
+        String holder = session("{\"ttl\":\"15s\",\"Checks\":[\"serfHealth\"]}");
+        String other = session("{}");
+        assertEquals("true", put("kv/lock?acquire=" + holder, "held"));
+        assertEquals("false", put("kv/lock?acquire=" + other, ""));
+        assertEquals(
+                "15s",
+                JSON.readTree(put("session/renew/" + holder, ""))
+                        .get(0)
+                        .get("TTL")
+                        .asText());
+
+        try (Socket key = ask("kv/lock?consistent&index=" + index("kv/lock"));
+                Socket info = ask("session/info/" + holder + "?index=" + index("session/list"))) {
+            put("session/destroy/" + holder, "");
+
+            String released = response(key);
+            assertTrue(released.contains("\"Value\":\"aGVsZA==\",\"CreateIndex\""), released);
+            assertTrue(response(info).endsWith("[]"));
+        }
+        assertEquals("false", put("kv/lock?acquire=" + other, ""));
+        assertEquals(404, send("PUT", "session/renew/" + holder, "").statusCode());
+        assertEquals(
+                "invalid session \"" + holder + "\"",
+                send("PUT", "kv/free?acquire=" + holder, "").body());
+    }
+
+    @Test
+    void aThousandWaitingClientsHoldNoThreadsAndAreAllWoken() throws Exception {
+        put("kv/many/key", "old");
+        long index = index("kv/many/key");
+        String leader = cluster.leader();
+        List<Socket> clients = new ArrayList<>();
+        try {
+            for (int i = 0; i < 1000; i++) {
+                clients.add(ask(leader, (i % 2 == 0 ? "kv/many/key?" : "kv/many/?recurse&") + "index=" + index));
+            }
+            // The node has 16 workers, so these would wait for ever if each client held one.
+            for (int i = 0; i < 50; i++) {
+                cluster.put("beside/" + i, "1");
+            }
+            for (Socket client : clients) {
+                assertEquals(0, client.getInputStream().available());
+            }
+
+            put("kv/many/key", "new");
+
+            for (Socket client : clients) {
+                assertTrue(response(client).contains("\"Value\":\"bmV3\""));
+            }
+        } finally {
+            for (Socket client : clients) {
+                client.close();
+            }
+        }
+    }
+
+    @Test
+    void aClientThatHasLeftIsNotWaitedFor() throws Exception {
+        try (Socket client = ask("kv/never?index=999999999&wait=10m")) {
+            client.shutdownOutput();
+
+            assertTrue(response(client).startsWith("HTTP/1.1 404"));
+        }
+    }
+
+    @Test
+    void whatIsNotSupportedIsRefused() throws Exception {
+        assertEquals(501, get("catalog/services").statusCode());
+        assertEquals(405, send("POST", "kv/refused", "1").statusCode());
+        assertEquals(500, send("PUT", "kv/refused?dc=other", "1").statusCode());
+        assertEquals(400, send("PUT", "kv/refused?cas=x", "1").statusCode());
+        assertEquals(
+                400, send("PUT", "session/create", "{\"Checks\":[\"web\"]}").statusCode());
+        assertEquals(400, send("PUT", "txn", "[{\"Node\":{\"Verb\":\"get\"}}]").statusCode());
+        assertEquals(400, send("PUT", "txn", "[{\"KV\":").statusCode());
+        assertEquals(400, get("kv/refused?index=1&wait=5").statusCode());
+        assertEquals(
+                403,
+                cluster.send("n1", "PUT", "/v1/kv/refused", "1", "Origin", "http://other.example")
+                        .statusCode());
+        assertEquals(404, get("kv/refused").statusCode());
+    }
+
+    @Test
+    void severalGroupsRefuseWhatWouldSpanThem(@TempDir Path directory) throws Exception {
+        try (TestCluster groups = TestCluster.embedded(directory, 1, "--groups", "2")) {
+            for (String key : List.of("a", "b", "c", "d", "%7Bt%7D/1")) {
+                assertEquals(
+                        1,
+                        groups.get("n1", "/v1/kv/none")
+                                .headers()
+                                .firstValueAsLong("X-Consul-Index")
+                                .orElseThrow());
+                groups.acknowledged("PUT", "/v1/kv/" + key, "1");
+                assertTrue(JSON.readTree(groups.get("n1", "/v1/kv/" + key).body())
+                                .get(0)
+                                .get("ModifyIndex")
+                                .asLong()
+                        > 1);
+            }
+
+            assertEquals("[\"{t}/1\"]", groups.get("n1", "/v1/kv/%7Bt%7D?keys").body());
+            assertEquals(400, groups.get("n1", "/v1/kv/?recurse").statusCode());
+            assertEquals(400, groups.send("n1", "DELETE", "/v1/kv/?recurse", "").statusCode());
+            assertEquals(
+                    400,
+                    groups.send("n1", "PUT", "/v1/txn", "[{\"KV\":{\"Verb\":\"get-tree\",\"Key\":\"a\"}}]")
+                            .statusCode());
+            assertEquals(501, groups.send("n1", "PUT", "/v1/session/create", "").statusCode());
+            assertEquals(501, groups.send("n1", "PUT", "/v1/kv/a?acquire=x", "").statusCode());
+        }
+    }
+
+    private static Socket ask(String path) throws IOException {
+        return ask(cluster.follower(), path);
+    }
+
+    private static Socket ask(String id, String path) throws IOException {
+        URI node = cluster.uri(id, "/");
+        Socket socket = new Socket(node.getHost(), node.getPort());
+        socket.setSoTimeout(60_000);
+        socket.getOutputStream()
+                .write(("GET /v1/" + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
+                        .getBytes(UTF_8));
+        return socket;
+    }
+
+    private static String response(Socket socket) throws IOException {
+        return new String(socket.getInputStream().readAllBytes(), UTF_8);
+    }
+}
