@@ -8,6 +8,9 @@ const { realpathSync } = require("node:fs");
 const { builtinRules } = createRequire(realpathSync(process.argv[1]))("eslint/use-at-your-own-risk");
 const recommended = [...builtinRules].filter(([, rule]) => rule.meta.docs.recommended).map(([name]) => [name, "error"]);
 
+const browser = `AbortController AbortSignal Blob TextDecoder TextDecoderStream TextEncoder URL atob btoa confirm crypto fetch
+  history location performance sessionStorage setTimeout`.split(/\s+/);
+
 module.exports = [
   // Do not add a source file to this list.
   {
@@ -19,5 +22,9 @@ module.exports = [
   },
   { rules: Object.fromEntries(recommended) },
   { files: ["**/*.js"], languageOptions: { sourceType: "script", globals: { document: "readonly", window: "readonly" } } },
+  {
+    files: ["kv-node/src/main/resources/dev/minos/kv/http/ui/*.js"],
+    languageOptions: { sourceType: "module", globals: Object.fromEntries(browser.map((name) => [name, "readonly"])) },
+  },
   { files: [".ci/*.js"], languageOptions: { sourceType: "commonjs", globals: { process: "readonly" } } },
 ];

@@ -125,7 +125,9 @@ final class PlaygroundIT {
     /** {@link KvCommandIT} has the rest of {@code minos kv}. */
     @Test
     void commandsFindTheClusterByThemselves() throws Exception {
-        assertEquals("", failure(shell.run("./minos cluster up --background --nodes 1")));
+        Shell.Said up = shell.run("./minos cluster up --background --nodes 1");
+        assertEquals("", failure(up));
+        assertTrue(up.text().matches("(?s)n1  (http://\\S+)\nweb page: \\1/ui\n.*"), up.text());
         assertEquals(
                 PosixFilePermissions.fromString("rw-------"),
                 Files.getPosixFilePermissions(shell.home().resolve("cluster.json")));

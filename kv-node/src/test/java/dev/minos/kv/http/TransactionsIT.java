@@ -160,6 +160,9 @@ final class TransactionsIT {
             {'success':[{'op':'put','key':'a'}]}                      | put needs a
             {'success':[{'op':'put','key':'a','value':1}]}            | must be a string
             {'success':[{'op':'get','key':'a','ttl':'1s'}]}           | only put takes
+            {'success':[{'op':'append','key':'a','value':'','expires':'2030-01-01T00:00:00Z'}]} | only a put without
+            {'success':[{'op':'put','key':'a','value':'','expires':'soon'}]} | must be a time
+            {'success':[{'op':'put','key':'a','value':'','expires':'9999-01-01T00:00:00Z'}]} | ten years
             {'success':[{'op':'get','keyBase64':'!'}]}                | is not Base64
             {'compare':[{'key':'a'}]}                                 | exactly one of
             {'compare':[{'key':'a','version':0}]}                     | absent

@@ -148,12 +148,19 @@ public final class UpCommand implements Callable<Integer> {
         for (String node : cluster.nodes()) {
             out.println(node + "  " + cluster.address(node));
         }
+        describePage(cluster.address(cluster.nodes().get(0)));
         out.println((data == null ? "data and logs (deleted when the cluster stops) in " : "data and logs in ")
                 + cluster.directory());
         out.println(
                 "ready; in another terminal: " + (system.equals(SystemChoice.MINOS) ? "minos kv put KEY VALUE, " : "")
                         + "minos fault isolate leader, minos cluster down");
         out.flush();
+    }
+
+    private void describePage(String address) {
+        if (system.equals(SystemChoice.MINOS)) {
+            spec.commandLine().getOut().println("web page: " + address + "/ui");
+        }
     }
 
     /** The same command again without this option, with a session of its own, so that no terminal's end reaches it. */
@@ -188,6 +195,7 @@ public final class UpCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         file.read().ifPresent(state -> {
             state.http().forEach((node, address) -> out.println(node + "  " + address));
+            state.http().values().stream().findFirst().ifPresent(this::describePage);
             out.println("ready, process " + state.pid() + "; events are logged in " + file.log());
         });
         return ExitCode.AS_EXPECTED;

@@ -6,6 +6,7 @@ import dev.minos.kv.store.Entry;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.format.DateTimeParseException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,21 @@ public final class Lifetimes {
                 value,
                 ttl == null ? Change.NEVER : clock.millis() + ttl(ttl).toMillis(),
                 lease == null ? Change.NO_LEASE : leaseId(lease));
+    }
+
+    /** A put that ends at a time as {@link #describe} gives it, so that a client keeps an expiry without a clock of its own. */
+    static Change putUntil(byte[] key, byte[] value, String expires, InstantSource clock) {
+        Instant now = clock.instant();
+        Instant end;
+        try {
+            end = Instant.parse(expires);
+        } catch (DateTimeParseException e) {
+            throw new BadRequestException("\"expires\" must be a time such as 2030-01-31T12:00:00Z");
+        }
+        if (end.isAfter(now.plus(LONGEST))) {
+            throw new BadRequestException("\"expires\" is more than ten years from now");
+        }
+        return new Change(key, value, (end.isBefore(now) ? now : end).toEpochMilli(), Change.NO_LEASE);
     }
 
     public static Duration ttl(String text) {

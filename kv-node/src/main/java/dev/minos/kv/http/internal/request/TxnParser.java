@@ -26,7 +26,7 @@ public final class TxnParser {
     private static final List<String> COMPARE_FIELDS =
             List.of("key", "keyBase64", "value", "valueBase64", "version", "absent");
     private static final List<String> OPERATION_FIELDS =
-            List.of("op", "key", "keyBase64", "value", "valueBase64", "ttl", "lease");
+            List.of("op", "key", "keyBase64", "value", "valueBase64", "ttl", "lease", "expires");
     private static final List<String> OPERATIONS = List.of("get", "put", "delete", "append");
 
     private final JsonParser json;
@@ -171,6 +171,16 @@ public final class TxnParser {
         }
         if (kind != Transaction.Kind.PUT && (fields.containsKey("ttl") || fields.containsKey("lease"))) {
             throw new BadRequestException("only put takes \"ttl\" or \"lease\"");
+        }
+        String expires = fields.get("expires");
+        if (expires != null) {
+            if (value == null
+                    || kind != Transaction.Kind.PUT
+                    || fields.containsKey("ttl")
+                    || fields.containsKey("lease")) {
+                throw new BadRequestException("only a put without \"ttl\" and \"lease\" takes \"expires\"");
+            }
+            return new Transaction.Operation(kind, Lifetimes.putUntil(key, value, expires, clock));
         }
         return new Transaction.Operation(
                 kind,
