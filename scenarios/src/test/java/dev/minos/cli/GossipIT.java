@@ -84,7 +84,8 @@ final class GossipIT {
     }
 
     private void test(int code, String options, String... expected) {
-        minos(code, "maelstrom test --rate 100 --time-limit 1" + bin + options, expected);
+        String time = options.contains("--nemesis") ? "6" : "1";
+        minos(code, "maelstrom test --rate 100 --time-limit " + time + bin + options, expected);
     }
 
     /** Each in a directory of its own, so that none resumes another. */
