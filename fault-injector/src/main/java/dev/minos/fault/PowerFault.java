@@ -22,7 +22,7 @@ public record PowerFault(
 
     /** How the power fails. */
     public enum Verb {
-        /** The disks block for at most a second, and no unsynced data reaches them. */
+        /** The disks block for up to about a second, and no unsynced data reaches them. */
         UNSYNC_DROP,
         /** During an fsync: some unsynced pages reach the disk, and one page of the file is half written. */
         TORN_WRITE;

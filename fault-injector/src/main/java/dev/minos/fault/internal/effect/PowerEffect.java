@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Power failures, proven by reading the files again through the kernel: nothing is seen but what was durable. A power
@@ -25,6 +26,9 @@ public final class PowerEffect extends NodeEffect {
     private static final Duration FSYNC_PATIENCE = Duration.ofSeconds(15);
     /** So long at most the disks stand still before the power fails. */
     private static final Duration STANDSTILL = Duration.ofSeconds(1);
+
+    /** And for so long after the first fsync. Whatever a store acknowledges meanwhile is not durable. */
+    private static final Duration WITHOUT_FSYNCS = Duration.ofMillis(150);
 
     private final PowerFault fault;
     private final KilledNodes killed;
@@ -79,6 +83,8 @@ public final class PowerEffect extends NodeEffect {
             Disk disk = cluster.disk(node);
             if (disk != null && !disk.holdFsync(fault.glob(), wanted ? FSYNC_PATIENCE : STANDSTILL)) {
                 idle.add(node);
+            } else if (!wanted) {
+                LockSupport.parkNanos(WITHOUT_FSYNCS.toNanos());
             }
         });
         if (wanted && !idle.isEmpty()) {
