@@ -23,6 +23,10 @@ public final class Choices {
         names.forEach(name -> counts.merge(name, times, Long::sum));
     }
 
+    long timesMade(String name) {
+        return counts.getOrDefault(name, 0L);
+    }
+
     void reseed(long seed) {
         random = new SplittableRandom(seed);
     }

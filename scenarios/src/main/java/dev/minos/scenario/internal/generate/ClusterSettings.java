@@ -25,12 +25,17 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
         List<Integer> sizes = repertoire.sizes().stream()
                 .filter(size -> repertoire.faults().stream().anyMatch(fault -> fault.leastNodes() <= size))
                 .toList();
+        Set<Need> needs = needs(repertoire, choices);
+        boolean hasDisks = needs.contains(Need.DISK);
+        String subject = hasDisks ? "nodes with disks" : "nodes";
+        // A single node restarts quickly, and no replica makes up for what its disk has lost. But it has few
+        // situations.
+        double single = !hasDisks ? 0.15 : choices.timesMade(subject + " 1") == 0 ? 10 : 0.3;
         int nodes = choices.leastTried(
-                "nodes",
+                subject,
                 sizes.isEmpty() ? repertoire.sizes() : sizes,
                 String::valueOf,
-                size -> size.equals(repertoire.sizes().get(0)) ? 1 : 0.2);
-        Set<Need> needs = needs(repertoire, choices);
+                size -> size == 1 ? single : size.equals(repertoire.sizes().get(0)) ? 1 : 0.25);
         Map<String, String> options = new TreeMap<>();
         if (repertoire.options().contains("election-timeout")) {
             options.put(

@@ -94,13 +94,16 @@ public final class Generator {
         Scenario clients = source(workload).draw(cluster.nodes(), failover.toMillis(), choices);
         List<String> lines = new ArrayList<>();
         List<FaultTemplate> faults = new ArrayList<>();
+        // The other workloads are there for their operations, registers for the combinations of faults.
+        boolean isMain = workload.equals(mainWorkload());
+        boolean isFirstLook =
+                !isMain && rounds == 1 && cluster.nodes() > 1 && choices.timesMade("workload " + workload) == 1;
+        Repertoire allowed = isFirstLook ? quickFaults(cluster) : repertoire;
         for (int round = 0; round < rounds; round++) {
-            // The other workloads are there for their operations, registers for the combinations of faults.
-            boolean isMain = workload.equals(mainWorkload());
             int steps = choices.leastTried(
                     "steps " + isMain, isMain ? List.of(2, 1, 3) : List.of(1, 2), isMain ? 0.75 : 0.4);
             PlanGenerator plan = new PlanGenerator(
-                    repertoire, cluster, failover.toMillis(), choices, fault -> logLines.getOrDefault(fault, Set.of()));
+                    allowed, cluster, failover.toMillis(), choices, fault -> logLines.getOrDefault(fault, Set.of()));
             String start = lines.isEmpty() ? "0s" : "then " + margin.toMillis() + "ms";
             plan.lines(steps).forEach(line -> lines.add(line.replaceFirst("^0s", start)));
             faults.addAll(plan.drawn());
@@ -131,6 +134,15 @@ public final class Generator {
                 + fault.line(target, target, usual, choices);
         Faults faults = new Faults(List.of(line), List.of(fault));
         return episode(number, cluster, mainWorkload(), clients, faults, USUAL_FAILOVER, Duration.ofMillis(500));
+    }
+
+    /** Restarts take most of a search's time, so every workload first gets an episode without them. */
+    private Repertoire quickFaults(ClusterSettings cluster) {
+        List<FaultTemplate> quick = repertoire.faults().stream()
+                .filter(fault -> !fault.effect().restarts() && FaultFamily.of(fault) != FaultFamily.MEMBERSHIP)
+                .filter(cluster::supports)
+                .toList();
+        return quick.isEmpty() ? repertoire : repertoire.withFaults(quick);
     }
 
     private record Faults(List<String> lines, List<FaultTemplate> templates) {}

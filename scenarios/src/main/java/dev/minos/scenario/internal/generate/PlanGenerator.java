@@ -145,7 +145,13 @@ final class PlanGenerator {
     private Step follow(Step before, Relation relation, @Nullable Relation next) {
         // Some episodes keep to one family, in the manner of swarm testing: faults of other kinds can hide its bugs.
         FaultFamily family = choices.chance(0.25) ? FaultFamily.of(before.fault()) : null;
-        FaultTemplate fault = fault(one -> causesEvents(one) && (family == null || FaultFamily.of(one) == family));
+        // Nodes that are down already cannot crash.
+        Effect effect = before.fault().effect();
+        boolean areDown = (effect == Effect.CRASHES_QUORUM || (effect.restarts() && nodes.size() == 1))
+                && (relation == Relation.HANDOVER || relation == Relation.OVERLAPPING);
+        FaultTemplate fault = fault(one -> causesEvents(one)
+                && (family == null || FaultFamily.of(one) == family)
+                && !(areDown && one.effect().restarts()));
         String event = relation == Relation.TRIGGERED ? event(before) : null;
         if (event != null) {
             long delay = choices.chance(0.5) ? 0 : choices.between(10, failover * 0.5);
