@@ -77,7 +77,9 @@ final class ProcessClient implements DriverClient {
         if (program == null) {
             program = programs.take(node, 0);
         }
-        return program.call(body, timeout);
+        ObjectNode response = program.call(body, timeout);
+        programs.responded();
+        return response;
     }
 
     private void count(Request request, String example) {

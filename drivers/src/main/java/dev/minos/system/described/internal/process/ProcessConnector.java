@@ -105,7 +105,7 @@ final class ProcessConnector implements Connector {
                             + Excerpt.of(response.toString()));
             return response;
         } catch (ProgramException e) {
-            if (e.kind() != Kind.STARTING) {
+            if (e.kind() != Kind.NOT_READY) {
                 failures.put(node, e);
                 latest.put(node, e.details(node));
             }

@@ -15,22 +15,27 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process of a client program, used by one thread at a time. It is killed as soon as a request gets no proper
- * response, so no line can be taken for the response to a later request.
+ * One process of a client program, used by one thread at a time. It gets no request before it has responded to
+ * the one before, and is killed if it does not, so no line can be taken for the response to a later request.
  */
 final class Program {
     private static final Duration EXIT_PATIENCE = Duration.ofMillis(500);
+
+    /** A start costs more than a short timeout saves: clients that all start anew can keep each other from ever working. */
+    private static final Duration LEAST_PATIENCE = Duration.ofSeconds(1);
 
     /** Stands for the end of the output; blank lines are never passed on. */
     private static final String END = "";
 
     private final Process process;
-    private final Duration initPatience;
+    private final Supplier<Duration> initPatience;
     private final long startedNanos = System.nanoTime();
     private final BlockingQueue<String> output = new ArrayBlockingQueue<>(16);
     private final Deque<String> stderr = new ArrayDeque<>();
@@ -38,9 +43,11 @@ final class Program {
     private long lastId;
     private boolean isInitialized;
     private volatile boolean isKilled;
+    /** The request that has timed out and whose response is still to be skipped; 0 if there is none. */
+    private volatile long overdueId;
 
     /** Sends {@code init}. Any response to it shows that the program has started. */
-    Program(Process process, ObjectNode init, Duration initPatience, Consumer<String> log) {
+    Program(Process process, ObjectNode init, Supplier<Duration> initPatience, Consumer<String> log) {
         this.process = process;
         this.initPatience = initPatience;
         Lines.daemon("minos-client-stdout", () -> {
@@ -69,26 +76,63 @@ final class Program {
         return !isKilled && (!isInitialized || process.isAlive());
     }
 
+    /** Whether it is still at work on a request that has timed out. */
+    boolean isBusy() {
+        return overdueId != 0 && output.isEmpty();
+    }
+
     /** Adds a {@code msg_id} to the body, and returns the response to it. */
     ObjectNode call(ObjectNode body, Duration timeout) throws ProgramException {
         long deadline = System.nanoTime() + timeout.toNanos();
         if (!isInitialized) {
             awaitInit(deadline);
         }
+        if (overdueId != 0) {
+            skipLateResponse(deadline);
+        }
         send(body);
         String line = next(deadline);
-        if (line == null) {
-            throw failure(Kind.SILENT, "gave no response within its timeout of " + timeout.toMillis() + " ms");
+        if (line != null) {
+            return response(line);
         }
-        return response(line);
+        String message = "gave no response within its timeout of " + timeout.toMillis() + " ms";
+        if (timeout.compareTo(LEAST_PATIENCE) >= 0) {
+            throw failure(Kind.SILENT, message);
+        }
+        killUnlessItResponds(LEAST_PATIENCE.minus(timeout));
+        throw new ProgramException(Kind.SILENT, true, message, stderr());
+    }
+
+    private void killUnlessItResponds(Duration within) {
+        long id = lastId;
+        overdueId = id;
+        CompletableFuture.delayedExecutor(within.toNanos(), TimeUnit.NANOSECONDS)
+                .execute(() -> killIfBusyWith(id));
+    }
+
+    private synchronized void killIfBusyWith(long id) {
+        if (overdueId == id && isBusy()) {
+            kill();
+        }
+    }
+
+    private void skipLateResponse(long deadline) throws ProgramException {
+        String line = next(deadline);
+        synchronized (this) {
+            if (line == null || isKilled) {
+                throw new ProgramException(Kind.NOT_READY, false, "was busy with an earlier request", stderr());
+            }
+            overdueId = 0;
+        }
+        response(line);
     }
 
     private void awaitInit(long deadline) throws ProgramException {
-        long last = startedNanos + initPatience.toNanos();
+        long last = startedNanos + initPatience.get().toNanos();
         String line = next(last - deadline < 0 ? last : deadline);
         if (line == null) {
             throw System.nanoTime() - last < 0
-                    ? new ProgramException(Kind.STARTING, false, "was still starting at the timeout", stderr())
+                    ? new ProgramException(Kind.NOT_READY, false, "was still starting at the timeout", stderr())
                     : failure(Kind.BROKEN, whySilent());
         }
         response(line);
@@ -100,7 +144,7 @@ final class Program {
         closeInput();
         String line = next(System.nanoTime() + EXIT_PATIENCE.toNanos());
         return line == null || line.equals(END)
-                ? "did not respond to init within " + initPatience.toSeconds()
+                ? "did not respond to init within " + initPatience.get().toSeconds()
                         + " s. It must respond to each line on stdin with one line on stdout, and flush it"
                 : "responded to init only when its stdin was closed. It must end each response with a newline and"
                         + " flush stdout (in Python: print(..., flush=True))";

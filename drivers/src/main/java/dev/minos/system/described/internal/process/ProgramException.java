@@ -9,8 +9,8 @@ final class ProgramException extends IOException {
     private static final long serialVersionUID = 1L;
 
     enum Kind {
-        /** It is still starting, and was left running. */
-        STARTING,
+        /** It is still starting, or busy with a request that has timed out. */
+        NOT_READY,
         SILENT,
         EXITED,
         /** It cannot be started or breaks the protocol, whatever the store does. */

@@ -22,12 +22,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The client programs of one cluster. Idle ones are used again, because a start can take seconds. Thread-safe. */
 final class Programs implements AutoCloseable {
+    /** Once one has responded, a slow start is no mistake in the program, and another start would be as slow. */
+    private static final int PATIENCE_FACTOR = 6;
+
     private final ProcessDriver driver;
     private final Nodes nodes;
     private final Duration initPatience;
     private final Map<String, Deque<Program>> idle = new HashMap<>();
     private @Nullable ProcessGuard guard;
     private boolean isClosed;
+    private volatile boolean hasResponded;
 
     Programs(ProcessDriver driver, Nodes nodes, Duration initPatience) {
         this.driver = driver;
@@ -63,7 +67,7 @@ final class Programs implements AutoCloseable {
     }
 
     synchronized void release(String node, Program program) {
-        if (isClosed || !program.isUsable()) {
+        if (isClosed || !program.isUsable() || program.isBusy()) {
             program.kill();
         } else {
             idleAt(node).push(program);
@@ -77,7 +81,16 @@ final class Programs implements AutoCloseable {
     private Program start(String node) throws IOException {
         String data = nodes.values(node).get("data");
         Path log = data == null ? null : Path.of(data).resolveSibling("client.log");
-        return new Program(start(builder(driver.command(), node)), init(node), initPatience, line -> append(log, line));
+        Process process = start(builder(driver.command(), node));
+        return new Program(process, init(node), this::initPatience, line -> append(log, line));
+    }
+
+    void responded() {
+        hasResponded = true;
+    }
+
+    private Duration initPatience() {
+        return hasResponded ? initPatience.multipliedBy(PATIENCE_FACTOR) : initPatience;
     }
 
     /** The process ends with the cluster at the latest. */

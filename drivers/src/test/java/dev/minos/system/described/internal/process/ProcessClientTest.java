@@ -49,6 +49,7 @@ final class ProcessClientTest {
                 *'"crash"'*) echo 'no route to the store' >&2; exit 3 ;;
                 *'"noise"'*) echo 'about to write' >&2; echo 'connected!' ;;
                 *'"twice"'*) say '"write_ok"'; say '"write_ok"' ;;
+                *'"late"'*) sleep 0.1; say '"read_ok", "value": "late"' ;;
                 *'"silent"'*) ;;
               esac
             done
@@ -119,6 +120,30 @@ final class ProcessClientTest {
                 assertEquals(Reply.info("timeout", null), client.execute(new Request.Write("silent", "v")));
                 awaitGone(pid);
             }
+        }
+    }
+
+    @Test
+    void aProgramThatRespondsSoonAfterAShortTimeoutIsKept() throws IOException {
+        try (ProcessConnector connector = connector(SCRIPT, LONG);
+                ProcessClient client = connector.client("n1", Duration.ofMillis(50), tally)) {
+            // On a loaded machine one attempt may take longer than a program is given.
+            Await.until("a program that outlives a timeout", () -> {
+                long before = pid(client, READ);
+                Reply late = client.execute(new Request.Read("late", "consistent"));
+                return pid(client, READ) == before && "timeout".equals(late.error());
+            });
+        }
+    }
+
+    @Test
+    void aSlowStartIsAwaitedOnceAProgramHasResponded() throws IOException {
+        String slowAfterTheFirst = "mkdir \"$0.started\" 2>/dev/null || sleep 1.2\n" + SCRIPT;
+        try (ProcessConnector connector = connector(slowAfterTheFirst, Duration.ofSeconds(1));
+                ProcessClient first = connector.client("n1", LONG, tally);
+                ProcessClient second = connector.client("n1", LONG, tally)) {
+            pid(first, READ);
+            assertEquals(Outcome.OK, second.execute(READ).outcome());
         }
     }
 
