@@ -38,6 +38,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunExecution {
     private static final Duration START_PATIENCE = Duration.ofSeconds(60);
+    private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(10);
+    private static final int WARM_UP_WRITES = 10;
     private static final Duration CLIENT_PATIENCE = Duration.ofSeconds(15);
 
     private final RunFacts run;
@@ -324,7 +328,12 @@ public final class RunExecution {
     private void phases(Injector injector, Recorder recorder, Clients clients, EventMonitor events)
             throws InterruptedException {
         state.enter("warm-up");
-        pause(scenario.timing().warmUp());
+        LongSupplier acknowledged = writes.fromNow();
+        pause(scenario.timing().warmUp(), () -> true);
+        if (scenario.description().equals(WriteOnceKeys.GENERATED)) {
+            // An episode can be over before its clients have started, if they are processes or the machine is busy.
+            pause(LONGEST_WARM_UP, () -> acknowledged.getAsLong() < WARM_UP_WRITES);
+        }
         state.enter("running");
         String until = tally == null ? scenario.until() : null;
         Nemesis nemesis = new Nemesis(
@@ -339,7 +348,7 @@ public final class RunExecution {
         }
         injector.healAll();
         state.enter("quiet");
-        pause(scenario.timing().quiet());
+        pause(scenario.timing().quiet(), () -> true);
     }
 
     /** Null for a run that nothing but a violation ends early. */
@@ -363,9 +372,9 @@ public final class RunExecution {
         }
     }
 
-    private void pause(Duration duration) throws InterruptedException {
+    private void pause(Duration duration, BooleanSupplier goesOn) throws InterruptedException {
         long deadline = System.nanoTime() + duration.toNanos();
-        while (!state.ending() && System.nanoTime() < deadline) {
+        while (!state.ending() && System.nanoTime() < deadline && goesOn.getAsBoolean()) {
             Thread.sleep(20);
         }
     }

@@ -13,6 +13,7 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.WorkloadKind;
+import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import dev.minos.system.InProcessSystem;
@@ -138,6 +139,10 @@ final class PlainStoreTest {
                 quiet: 0s
                 expect: {strong: %s}
                 """.formatted(kind, mix, kind.equals("set") ? "kept" : "linearizable");
+        return run(scenario, store);
+    }
+
+    private RunResult run(String scenario, Store store) throws Exception {
         Progress.Display display = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
         ScenarioRun.Setup setup = new ScenarioRun.Setup(1, null, "test", (any, run) -> store, display);
         RunDirectory run = new RunDirectory(Files.createTempDirectory(directory, "run"));
@@ -163,6 +168,23 @@ final class PlainStoreTest {
 
         RunResult faulty = run(kind, mix, new Store(capabilities, true));
         assertEquals(Conclusion.VIOLATED, faulty.conclusion(), faulty.sentence());
+    }
+
+    @Test
+    void theWarmUpOfAnEpisodeLastsUntilWritesSucceed() throws Exception {
+        String episode = """
+                name: episode
+                description: %s
+                nodes: 1
+                workload: {kind: counter, keys: 1, clients: [{count: 1, rate: 40, mix: {add: 1}}, {count: 1, rate: 100, mix: {strong-read: 1}}]}
+                warm-up: 0s
+                time: 10ms
+                quiet: 0s
+                expect: {strong: linearizable}
+                """.formatted(WriteOnceKeys.GENERATED);
+        Store store = new Store(Set.of(Capability.CAS), false);
+        run(episode, store);
+        assertTrue(store.writes >= 10, store.writes + " writes");
     }
 
     @Test
