@@ -25,7 +25,7 @@ public final class SearchRecord {
     private static final int LEAST_PASSED = 3;
 
     private static final int MAX_REASONS = 30;
-    private static final int REASON_LENGTH = 160;
+    private static final int REASON_LENGTH = 240;
 
     private final List<Entry.Start> starts = new ArrayList<>();
     private final List<Entry.Scope> scopes = new ArrayList<>();
@@ -41,6 +41,7 @@ public final class SearchRecord {
     private final Map<String, Long> events = new TreeMap<>();
     private final Map<String, Long> choices = new HashMap<>();
     private final Map<String, Long> reasons = new HashMap<>();
+    private final Map<String, String> examples = new HashMap<>();
     private boolean hasScope;
     private long episodes;
     private long operations;
@@ -109,15 +110,22 @@ public final class SearchRecord {
             lastSeenBy.put(episode.finding(), starts.size());
         } else if (!episode.conclusion().equals(Conclusion.EXPECTED.text())) {
             // It proves nothing, so what it reached does not count as tried.
-            String reason = episode.reason().replaceAll("\\d+([.,]\\d+)*", "N");
-            reason = reason.length() > REASON_LENGTH ? reason.substring(0, REASON_LENGTH) + "…" : reason;
-            boolean isListed = reasons.size() < MAX_REASONS || reasons.containsKey(reason);
-            reasons.merge(isListed ? reason : "Other reasons.", 1L, Long::sum);
+            reasons.merge(firstOfItsKind(episode.reason()), 1L, Long::sum);
             return;
         }
         workloads.merge(episode.workload(), 1L, Long::sum);
         episode.situations().forEach(situation -> situations.merge(situation, 1L, Long::sum));
         episode.events().forEach(event -> events.merge(event, 1L, Long::sum));
+    }
+
+    /** Reasons are of one kind if their first clauses differ only in numbers. */
+    private String firstOfItsKind(String reason) {
+        String kind = reason.split("; |\\. ", 2)[0].replaceAll("\\d+([.,]\\d+)*|\\.$", "");
+        if (examples.size() < MAX_REASONS) {
+            examples.putIfAbsent(
+                    kind, reason.length() > REASON_LENGTH ? reason.substring(0, REASON_LENGTH) + "…" : reason);
+        }
+        return examples.getOrDefault(kind, "Other reasons.");
     }
 
     public Conclusion conclusion() {
@@ -218,7 +226,7 @@ public final class SearchRecord {
         return choices;
     }
 
-    /** Why episodes had no verdict, with numbers masked; the most frequent first. */
+    /** Why episodes had no verdict, each kind in the words of its first episode; the most frequent first. */
     public List<Map.Entry<String, Long>> reasons() {
         return reasons.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())
