@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.regex.Pattern;
 
 /**
  * What a node has printed.
@@ -18,6 +19,10 @@ import java.util.Deque;
  * @param home the node's directory in a run, or on its host
  */
 public record NodeOutput(Path home) {
+    private static final Pattern FRAME =
+            Pattern.compile("\\s+(at \\S+\\(.*|\\.\\.\\. \\d+ (more|common frames omitted))");
+    private static final int LINES_AFTER_TRACE = 2;
+
     private Path file() {
         return home.resolve("node.log");
     }
@@ -39,12 +44,34 @@ public record NodeOutput(Path home) {
         return new BufferedReader(new InputStreamReader(bytes(), StandardCharsets.UTF_8));
     }
 
-    /** Its last line, which usually says why it exited; otherwise why there is none. */
+    /**
+     * Its last line, which usually says why it exited; otherwise why there is none. If a Java stack trace ends just before,
+     * its root cause comes first: the last line is then a frame, or the same for every failure.
+     */
     public String lastWords() {
-        return lastWords(1);
+        String cause = "";
+        String previous = "";
+        int since = 0;
+        try (BufferedReader reader = reader()) {
+            for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+                if (FRAME.matcher(line).matches()) {
+                    cause = since > 0 ? previous.strip().replaceFirst("^Caused by: ", "") : cause;
+                    since = 0;
+                } else if (!line.isBlank()) {
+                    previous = line;
+                    since++;
+                }
+            }
+        } catch (IOException e) {
+            return lastWords(1);
+        }
+        if (cause.isEmpty() || since > LINES_AFTER_TRACE) {
+            return lastWords(1);
+        }
+        return since == 0 ? cause : cause + " | " + lastWords(1);
     }
 
-    /** The same for this many lines, joined into one. The testbed's own notes in the log do not count. */
+    /** Its last lines, joined into one. The testbed's own notes in the log do not count. */
     public String lastWords(int count) {
         try (BufferedReader reader = reader()) {
             Deque<String> last = new ArrayDeque<>();

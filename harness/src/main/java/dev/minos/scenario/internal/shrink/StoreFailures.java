@@ -73,7 +73,8 @@ final class StoreFailures {
             String last =
                     exit.group(3) == null ? new NodeOutput(nodes.resolve(exit.group(1))).lastWords() : exit.group(3);
             // After a silent exit the last line is an arbitrary one.
-            String how = exit.group(2) + (ERROR.matcher(last).find() ? ": " + masked(last) : "");
+            String first = ERROR.matcher(last.split(" \\| ", 2)[0]).find() ? last.split(" \\| ", 2)[0] : last;
+            String how = exit.group(2) + (ERROR.matcher(first).find() ? ": " + masked(first) : "");
             return new Symptom(Stage.EXIT, EXIT_KEY + how, "a node exits with code " + how);
         }
         if (DIVERGED.matcher(sentence).matches()) {
