@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.kv.fixture.FreePorts;
 import dev.minos.kv.fixture.TestCluster;
 import dev.minos.kv.fixture.TestNode;
@@ -14,6 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -49,6 +54,87 @@ final class RollingUpgradeIT {
                             cluster.read(id, "/key/before-" + writer).body());
                 }
             }
+        }
+    }
+
+    @Test
+    @TakesLong
+    void format3BeginsWithTheLastMemberOfThePreviousReleaseAndNoWriteIsLost() throws Exception {
+        upgradeUnderLoad(build("minos.old.classpath", "MINOS_OLD_CLASSPATH", "the previous release"));
+    }
+
+    @Test
+    @TakesLong
+    void format3BeginsWithTheLastMemberOfFormat1AndNoWriteIsLost() throws Exception {
+        upgradeUnderLoad(format1());
+    }
+
+    private void upgradeUnderLoad(String old) throws Exception {
+        ExecutorService writer = Executors.newSingleThreadExecutor();
+        try (TestCluster cluster = TestCluster.prepare(directory, 3)) {
+            start(cluster, old);
+            AtomicBoolean isDone = new AtomicBoolean();
+            Future<Integer> written = writer.submit(() -> {
+                int count = 0;
+                for (; !isDone.get(); count++) {
+                    cluster.put("load/" + count, "1");
+                }
+                return count;
+            });
+            upgrade(cluster, "n1");
+            upgrade(cluster, "n2");
+            cluster.makeLeader("n1");
+            cluster.await("n1 to wait for n3", () -> cluster.status("n1").contains("\"awaitingUpgrade\":[\"n3\"]"));
+            for (String path : List.of("/v1/kv/early", "/v1/session/create", "/key/early?flags=1")) {
+                cluster.await(
+                        path, () -> cluster.send("n2", "PUT", path, "").body().contains("supports format 3"));
+            }
+            assertEquals(404, cluster.read("n3", "/key/early").statusCode());
+
+            upgrade(cluster, "n3");
+
+            cluster.acknowledged("PUT", "/v1/kv/late?flags=7", "1");
+            isDone.set(true);
+            int count = written.get();
+            assertTrue(count > 0);
+            for (String id : cluster.ids()) {
+                assertEquals(
+                        List.of("7"), cluster.read(id, "/key/late").headers().allValues("Minos-Flags"));
+                assertEquals(
+                        count,
+                        new ObjectMapper()
+                                .readTree(cluster.get(id, "/v1/kv/load/?keys").body())
+                                .size(),
+                        id);
+            }
+            cluster.add("n4").runBuild(old);
+            cluster.join("n4", "n1");
+            assertEquals(69, cluster.awaitExit("n4"));
+            assertTrue(cluster.log("n4").contains("n4 runs an older build"), cluster.log("n4"));
+        } finally {
+            writer.shutdownNow();
+        }
+    }
+
+    /** It must not receive what it cannot read, although the cluster did not wait for it. */
+    @Test
+    @TakesLong
+    void aLateFounderOfThePreviousReleaseIsShutOutUntilItIsUpgraded() throws Exception {
+        String previous = build("minos.old.classpath", "MINOS_OLD_CLASSPATH", "the previous release");
+        try (TestCluster cluster = TestCluster.prepare(directory, 3).withProcesses("n1", "n2")) {
+            cluster.launch("n1");
+            cluster.launch("n2");
+            cluster.acknowledged("PUT", "/v1/kv/k?flags=7", "1");
+
+            cluster.node("n3").runBuild(previous);
+            cluster.launch("n3");
+            cluster.await(
+                    "n3 to hear of the cluster", () -> !cluster.clusterId("n3").isEmpty());
+            cluster.acknowledged("PUT", "/v1/kv/k?flags=8", "2");
+            assertEquals(-1, cluster.applied("n3"));
+
+            upgrade(cluster, "n3");
+            assertEquals(List.of("8"), cluster.read("n3", "/key/k").headers().allValues("Minos-Flags"));
         }
     }
 

@@ -205,6 +205,21 @@ final class KvCommandIT {
     }
 
     @Test
+    void flagsSurviveAnExportAndAnImport() throws IOException {
+        client.write(Write.put("flagged", "v").withFlags(-1));
+        String exported = "{\"key\":\"flagged\",\"value\":\"v\",\"flags\":\"18446744073709551615\"}\n";
+        assertEquals("0 " + exported, kv("export", "flagged"));
+        client.delete("flagged");
+
+        assertEquals("0 imported 1\n", kv("import", file("flags.jsonl", exported)));
+
+        assertEquals(-1, client.get("flagged").orElseThrow().flags());
+        assertMatches(
+                "65 .*flags.* must be a number.*\n",
+                kv("import", file("bad.jsonl", "{'key':'k','value':'','flags':'-1'}")));
+    }
+
+    @Test
     void aDamagedFileImportsNothing() throws IOException {
         String file = file("cut.jsonl", "{'key':'d/1','value':'a'}\n{'key':'d/2','val");
 

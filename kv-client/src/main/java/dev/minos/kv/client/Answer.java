@@ -82,6 +82,10 @@ record Answer(
         return headers.firstValue("Minos-Repeated").isPresent();
     }
 
+    long flags() {
+        return Long.parseUnsignedLong(headers.firstValue("Minos-Flags").orElse("0"));
+    }
+
     long lease() {
         return headers.firstValueAsLong("Minos-Lease").orElse(0);
     }

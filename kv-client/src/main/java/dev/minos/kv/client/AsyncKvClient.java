@@ -55,7 +55,12 @@ public final class AsyncKvClient {
                         return Optional.empty();
                     }
                     return Optional.of(new Entry(
-                            key, Bytes.of(answer.body()), answer.version(), answer.expires(), answer.lease()));
+                            key,
+                            Bytes.of(answer.body()),
+                            answer.version(),
+                            answer.expires(),
+                            answer.lease(),
+                            answer.flags()));
                 }));
     }
 

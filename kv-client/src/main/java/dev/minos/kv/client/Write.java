@@ -26,6 +26,8 @@ public final class Write {
     /** The query parameter that limits the key's life: a time to live, or a lease. */
     private final @Nullable String lifetime;
 
+    private final @Nullable Long flags;
+
     private enum Kind {
         PUT,
         DELETE,
@@ -37,17 +39,19 @@ public final class Write {
             Map<Bytes, Bytes> values,
             Map<String, String> headers,
             @Nullable Bytes previous,
-            @Nullable String lifetime) {
+            @Nullable String lifetime,
+            @Nullable Long flags) {
         this.kind = kind;
         this.values = values;
         this.headers = headers;
         this.previous = previous;
         this.lifetime = lifetime;
+        this.flags = flags;
     }
 
     /** Sets a key. */
     public static Write put(Bytes key, Bytes value) {
-        return new Write(Kind.PUT, Map.of(notEmpty(key), value), Map.of(), null, null);
+        return new Write(Kind.PUT, Map.of(notEmpty(key), value), Map.of(), null, null, null);
     }
 
     /** Sets a key to a text. */
@@ -57,7 +61,7 @@ public final class Write {
 
     /** Removes a key; an absent key is no error. */
     public static Write delete(Bytes key) {
-        return new Write(Kind.DELETE, Map.of(notEmpty(key), Bytes.EMPTY), Map.of(), null, null);
+        return new Write(Kind.DELETE, Map.of(notEmpty(key), Bytes.EMPTY), Map.of(), null, null, null);
     }
 
     /** Removes a key; an absent key is no error. */
@@ -76,7 +80,7 @@ public final class Write {
         }
         Map<Bytes, Bytes> values = new LinkedHashMap<>();
         texts.forEach((key, value) -> values.put(notEmpty(Bytes.of(key)), Bytes.of(value)));
-        return new Write(Kind.BATCH, values, Map.of(), null, null);
+        return new Write(Kind.BATCH, values, Map.of(), null, null, null);
     }
 
     /** Only if the key is absent. */
@@ -101,7 +105,7 @@ public final class Write {
             throw new IllegalArgumentException(
                     "a value of " + value.size() + " bytes is too long for a condition; use its version");
         }
-        return new Write(kind, values, headers, value, lifetime);
+        return new Write(kind, values, headers, value, lifetime, flags);
     }
 
     /** Only if the key holds exactly this text. */
@@ -114,7 +118,7 @@ public final class Write {
         if (kind != Kind.PUT || time.toMillis() < 1) {
             throw new IllegalArgumentException("only a put takes a time to live, which must be at least 1 ms");
         }
-        return new Write(kind, values, headers, previous, "ttl=" + time.toMillis() + "ms");
+        return new Write(kind, values, headers, previous, "ttl=" + time.toMillis() + "ms", flags);
     }
 
     /** The key is removed when this lease ends. It takes the place of a time to live. */
@@ -122,7 +126,15 @@ public final class Write {
         if (kind != Kind.PUT) {
             throw new IllegalArgumentException("only a put can attach its key to a lease");
         }
-        return new Write(kind, values, headers, previous, "lease=" + lease);
+        return new Write(kind, values, headers, previous, "lease=" + lease, flags);
+    }
+
+    /** Sets the key's flags, an unsigned number that Consul's API shows. Other puts keep them. */
+    public Write withFlags(long flags) {
+        if (kind != Kind.PUT) {
+            throw new IllegalArgumentException("only a put can set flags");
+        }
+        return new Write(kind, values, headers, previous, lifetime, flags);
     }
 
     private Write with(String header, String value) {
@@ -132,7 +144,7 @@ public final class Write {
         }
         Map<String, String> more = new LinkedHashMap<>(headers);
         more.put(header, value);
-        return new Write(kind, values, more, previous, lifetime);
+        return new Write(kind, values, more, previous, lifetime, flags);
     }
 
     private void refuseForBatch(String what) {
@@ -175,6 +187,9 @@ public final class Write {
         }
         if (lifetime != null) {
             query.add(lifetime);
+        }
+        if (flags != null) {
+            query.add("flags=" + Long.toUnsignedString(flags));
         }
         return "/key/" + key().percentEncoded() + (query.isEmpty() ? "" : "?" + String.join("&", query));
     }

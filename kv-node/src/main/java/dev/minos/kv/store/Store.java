@@ -15,6 +15,7 @@ import dev.minos.kv.store.internal.Sessions;
 import dev.minos.kv.store.internal.Spaces;
 import dev.minos.kv.store.internal.Survey;
 import dev.minos.kv.store.internal.View;
+import dev.minos.kv.store.internal.consul.LockSession;
 import dev.minos.kv.store.internal.txn.OperationResult;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -318,6 +319,15 @@ public final class Store implements AutoCloseable {
             return leases.due(nowMillis, limit);
         } catch (RocksDBException e) {
             throw new StoreException("finding overdue leases failed", e);
+        }
+    }
+
+    /** Up to {@code limit} leases that end soonest, without those of Consul's sessions. */
+    public List<LeaseState> leases(int limit) {
+        try {
+            return leases.due(Long.MAX_VALUE, limit, id -> !LockSession.isSessionLease(id));
+        } catch (RocksDBException e) {
+            throw new StoreException("listing the leases failed", e);
         }
     }
 

@@ -2,12 +2,15 @@ package dev.minos.kv.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.kv.Restore;
 import dev.minos.kv.fixture.TestCluster;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -53,7 +56,11 @@ final class ConsulApiIT {
     }
 
     private static long index(String path) throws IOException {
-        return get(path).headers().firstValueAsLong("X-Consul-Index").orElseThrow();
+        return index(get(path));
+    }
+
+    private static long index(HttpResponse<String> response) {
+        return response.headers().firstValueAsLong("X-Consul-Index").orElseThrow();
     }
 
     private static String session(String body) throws IOException {
@@ -225,6 +232,29 @@ final class ConsulApiIT {
                 cluster.send("n1", "PUT", "/v1/kv/refused", "1", "Origin", "http://other.example")
                         .statusCode());
         assertEquals(404, get("kv/refused").statusCode());
+    }
+
+    @Test
+    void aRestoredBackupHasFlagsSessionsAndLocksAndNoLowerIndex(@TempDir Path directory) throws Exception {
+        String session = session("");
+        put("kv/kept/lock?flags=9&acquire=" + session, "1");
+        put("kv/kept/gone", "");
+        send("DELETE", "kv/kept/gone", "");
+        HttpResponse<String> before = get("kv/kept/?recurse");
+
+        try (TestCluster restored = TestCluster.prepare(directory, 1)) {
+            try (InputStream backup =
+                    cluster.uri(cluster.leader(), "/backup").toURL().openStream()) {
+                Restore.run(backup, "the backup", restored.data("n1"), "n1");
+            }
+            restored.start();
+
+            HttpResponse<String> after = restored.get("n1", "/v1/kv/kept/?recurse");
+            assertEquals(before.body(), after.body());
+            assertTrue(index(after) >= index(before));
+            restored.acknowledged("PUT", "/v1/session/destroy/" + session, "");
+            assertFalse(restored.get("n1", "/v1/kv/kept/lock").body().contains(session));
+        }
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -63,12 +64,19 @@ final class Expiries {
 
     /** Keys whose time has come, those that expired first before the others. */
     List<byte[]> due(long nowMillis, int most) throws RocksDBException {
+        return due(nowMillis, most, key -> true);
+    }
+
+    List<byte[]> due(long nowMillis, int most, Predicate<byte[]> filter) throws RocksDBException {
         List<byte[]> keys = new ArrayList<>();
         fromTheEarliest((entry, empty) -> {
             if (millis(entry) > nowMillis) {
                 return false;
             }
-            keys.add(Arrays.copyOfRange(entry, 1 + Long.BYTES, entry.length));
+            byte[] key = Arrays.copyOfRange(entry, 1 + Long.BYTES, entry.length);
+            if (filter.test(key)) {
+                keys.add(key);
+            }
             return keys.size() < most;
         });
         return keys;

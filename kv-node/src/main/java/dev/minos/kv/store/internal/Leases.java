@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDB;
@@ -112,8 +113,14 @@ public final class Leases {
 
     /** Leases whose time is over, the earliest first. */
     public List<LeaseState> due(long nowMillis, int most) throws RocksDBException {
+        return due(nowMillis, most, id -> true);
+    }
+
+    /** The same, of the leases whose id passes a filter. */
+    public List<LeaseState> due(long nowMillis, int most, LongPredicate filter) throws RocksDBException {
         List<LeaseState> due = new ArrayList<>();
-        for (byte[] name : deadlines.due(nowMillis, most)) {
+        for (byte[] name : deadlines.due(
+                nowMillis, most, id -> filter.test(ByteBuffer.wrap(id).getLong()))) {
             LeaseState lease = stored(ByteBuffer.wrap(name).getLong());
             // Another thread than the applying one may find that it has just ended.
             if (lease != null) {

@@ -28,7 +28,7 @@ final class ExportReader implements Closeable {
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
-    private static final List<String> FIELDS = List.of("key", "keyBase64", "value", "valueBase64", "expires");
+    private static final List<String> FIELDS = List.of("key", "keyBase64", "value", "valueBase64", "expires", "flags");
     /** They describe the cluster that the key came from. */
     private static final List<String> IGNORED = List.of("version", "lease");
 
@@ -44,7 +44,7 @@ final class ExportReader implements Closeable {
     private final JsonParser json;
     private int line = 1;
 
-    record Item(int line, Bytes key, Bytes value, @Nullable Instant expires) {}
+    record Item(int line, Bytes key, Bytes value, @Nullable Instant expires, long flags) {}
 
     /** @param name of the file, for messages */
     ExportReader(Path file, String name) throws IOException {
@@ -100,7 +100,7 @@ final class ExportReader implements Closeable {
             Bytes value = bytes(fields, "value");
             requireAtMost(LONGEST_KEY_BYTES, key, "key");
             requireAtMost(LONGEST_VALUE_BYTES, value, "value");
-            return new Item(line, key, value, expires(fields.get("expires")));
+            return new Item(line, key, value, expires(fields.get("expires")), flags(fields.getOrDefault("flags", "0")));
         } catch (IOException e) {
             line = begun ? line : json.currentLocation().getLineNr();
             throw wrong("not a complete JSON object in UTF-8 with each field once");
@@ -142,6 +142,14 @@ final class ExportReader implements Closeable {
         } catch (IllegalArgumentException e) {
             throw wrong(
                     text != null ? "\"" + field + "\" is not valid Unicode" : "\"" + field + "Base64\" is not Base64");
+        }
+    }
+
+    private long flags(String text) {
+        try {
+            return Long.parseUnsignedLong(text);
+        } catch (NumberFormatException e) {
+            throw wrong("\"flags\" must be a number from 0 to 2^64-1");
         }
     }
 

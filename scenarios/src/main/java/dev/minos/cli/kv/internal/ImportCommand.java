@@ -123,6 +123,9 @@ public final class ImportCommand extends KvSubcommand {
 
     private void begin(KvClient client, ExportReader.Item item) {
         Write write = Write.put(item.key(), item.value());
+        if (item.flags() != 0) {
+            write = write.withFlags(item.flags());
+        }
         if (item.expires() != null) {
             Duration left = Duration.between(Instant.now(), item.expires());
             if (left.compareTo(Duration.ofMillis(1)) < 0) {

@@ -140,6 +140,9 @@ abstract class KvSubcommand implements Callable<Integer> {
         if (entry.lease() != 0) {
             object.put("lease", entry.lease());
         }
+        if (entry.flags() != 0) {
+            object.put("flags", Long.toUnsignedString(entry.flags()));
+        }
         return object;
     }
 

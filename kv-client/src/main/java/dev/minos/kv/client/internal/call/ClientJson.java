@@ -163,9 +163,10 @@ public final class ClientJson {
         Bytes key = bytes(object, "key");
         Bytes value = bytes(object, "value");
         Instant expires = object.get("expires") instanceof String time ? Instant.parse(time) : null;
+        long flags = object.get("flags") instanceof String number ? Long.parseUnsignedLong(number) : 0;
         return key == null || value == null
                 ? null
-                : new Entry(key, value, number(object, "version"), expires, number(object, "lease"));
+                : new Entry(key, value, number(object, "version"), expires, number(object, "lease"), flags);
     }
 
     public static long number(Map<?, ?> object, String name) {

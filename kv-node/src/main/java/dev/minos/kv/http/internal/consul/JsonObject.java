@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.minos.kv.http.internal.request.BadRequestException;
 import dev.minos.kv.http.internal.request.ServerJson;
+import dev.minos.kv.http.internal.request.Target;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -84,7 +85,7 @@ final class JsonObject {
 
     /** 0 if it is absent. */
     long unsigned(String name) {
-        return Parameters.unsigned(
+        return Target.unsigned(
                 as(BigDecimal.class, get(name), BigDecimal.ZERO, name + " must be a number")
                         .toString(),
                 name);

@@ -32,15 +32,7 @@ final class Parameters {
 
     /** An unsigned number of 64 bits; 0 if it is absent. */
     static long number(Target target, String name) {
-        return has(target, name) ? unsigned(text(target, name), name) : 0;
-    }
-
-    static long unsigned(String text, String name) {
-        try {
-            return Long.parseUnsignedLong(text);
-        } catch (NumberFormatException e) {
-            throw new BadRequestException("Invalid " + name + ": '" + text + "' is not a number from 0 to 2^64-1");
-        }
+        return has(target, name) ? Target.unsigned(text(target, name), name) : 0;
     }
 
     static void requireAtMostOne(Target target, String... names) {

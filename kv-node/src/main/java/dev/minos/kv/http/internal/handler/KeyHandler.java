@@ -19,6 +19,7 @@ import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Command;
 import dev.minos.kv.store.Condition;
 import dev.minos.kv.store.Result;
+import dev.minos.kv.store.internal.consul.Attributes;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.Headers;
 import java.time.InstantSource;
@@ -60,6 +61,11 @@ final class KeyHandler {
     void put(HttpServerExchange exchange, Target target, byte[] body) {
         SizeCheck.value(body, limits);
         Change change = Lifetimes.put(key(target), body, target.text("ttl"), target.text("lease"), clock);
+        String flags = target.text("flags");
+        if (flags != null) {
+            Attributes given = Attributes.ofFlags(Target.unsigned(flags, "flags"));
+            change = new Change(change.key(), body, change.expiresMillis(), change.lease(), given);
+        }
         write(exchange, List.of(change), Conditions.of(exchange, target));
     }
 

@@ -103,8 +103,7 @@ final class LeaseHandler {
         reads.atAll(Level.parse(target.text("level")), exchange, () -> {
             List<LeaseState> leases = new ArrayList<>();
             for (KvGroup group : raft.groups()) {
-                leases.addAll(Objects.requireNonNull(
-                        group.read(store -> store.overdueLeases(Long.MAX_VALUE, LISTED_LEASES + 1))));
+                leases.addAll(Objects.requireNonNull(group.read(store -> store.leases(LISTED_LEASES + 1))));
             }
             leases.sort(Comparator.comparingLong(LeaseState::expiresMillis));
             List<Map<String, Object>> listed = new ArrayList<>();

@@ -51,7 +51,7 @@ public final class Routes {
         BackupHandler backups = new BackupHandler(raft, replies, reads);
         return List.of(
                 Route.plain(Access.READ, "GET", "/key/{key}", (e, target, body) -> keys.get(e, target), "level"),
-                Route.withBody(Access.WRITE, "PUT", "/key/{key}", keys::put, "prevValue", "ttl", "lease"),
+                Route.withBody(Access.WRITE, "PUT", "/key/{key}", keys::put, "prevValue", "ttl", "lease", "flags"),
                 Route.plain(
                         Access.WRITE, "DELETE", "/key/{key}", (e, target, body) -> keys.delete(e, target), "prevValue"),
                 Route.plain(

@@ -3,6 +3,7 @@ package dev.minos.kv.http.internal.request;
 import dev.minos.kv.http.Durations;
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Entry;
+import dev.minos.kv.store.internal.consul.Attributes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -64,12 +65,17 @@ public final class Lifetimes {
         return Long.parseLong(text);
     }
 
-    /** Adds {@code expires} or {@code lease} to the JSON of a key that has one. */
+    /** Adds {@code expires} or {@code lease}, and {@code flags}, to the JSON of a key that has them. */
     public static void describe(Entry entry, Map<String, Object> json) {
         if (entry.expiresMillis() != Change.NEVER) {
             json.put("expires", Instant.ofEpochMilli(entry.expiresMillis()).toString());
         } else if (entry.lease() != Change.NO_LEASE) {
             json.put("lease", entry.lease());
+        }
+        long flags = Attributes.of(entry).flags();
+        if (flags != 0) {
+            // A string, because many JSON parsers round large numbers.
+            json.put("flags", Long.toUnsignedString(flags));
         }
     }
 }

@@ -101,6 +101,15 @@ public final class Target {
         return text;
     }
 
+    /** An unsigned number of 64 bits. */
+    public static long unsigned(String text, String name) {
+        try {
+            return Long.parseUnsignedLong(text);
+        } catch (NumberFormatException e) {
+            throw new BadRequestException("Invalid " + name + ": '" + text + "' is not a number from 0 to 2^64-1");
+        }
+    }
+
     /** The group that is asked for by its number, or another where none is. */
     public KvGroup group(List<KvGroup> groups, KvGroup otherwise) {
         String number = text("group");

@@ -14,6 +14,7 @@ import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Entry;
 import dev.minos.kv.store.Result;
+import dev.minos.kv.store.internal.consul.Attributes;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.Headers;
 import io.undertow.util.HttpString;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class ValueResponses {
     private static final HttpString EXPIRES = new HttpString("Minos-Expires");
     private static final String RAW = "application/octet-stream";
+    private static final HttpString FLAGS = new HttpString("Minos-Flags");
     private static final HttpString LEASE = new HttpString("Minos-Lease");
 
     private final Replies replies;
@@ -59,6 +61,10 @@ public final class ValueResponses {
         }
         if (entry.lease() != Change.NO_LEASE) {
             exchange.getResponseHeaders().put(LEASE, entry.lease());
+        }
+        long flags = Attributes.of(entry).flags();
+        if (flags != 0) {
+            exchange.getResponseHeaders().put(FLAGS, Long.toUnsignedString(flags));
         }
         if (wantsBytes(exchange)) {
             return conditions.apply(entry.version(), () -> new Response(200, RAW, Body.of(entry.value())));
