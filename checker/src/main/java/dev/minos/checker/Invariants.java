@@ -9,8 +9,8 @@ import java.util.function.IntConsumer;
 
 /**
  * Checks guarantees that are weaker than linearizability, as Jepsen's and Maelstrom's checkers do: the models
- * {@code total-queue}, {@code set-full}, {@code set-final}, {@code counter-bounds}, {@code counter-final} and
- * {@code unique-ids}. Each key is an object of its own. Thread-safe.
+ * {@code total-queue}, {@code set-full}, {@code set-final}, {@code counter-bounds}, {@code counter-final},
+ * {@code unique-ids} and {@code kafka}. Each key is an object of its own. Thread-safe.
  *
  * <pre>{@code
  * CheckResult result = Invariants.check(history, Models.named("set-full"));

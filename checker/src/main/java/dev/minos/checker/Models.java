@@ -5,6 +5,8 @@ import dev.minos.checker.internal.invariant.FinalSet;
 import dev.minos.checker.internal.jepsen.FinalCounter;
 import dev.minos.checker.internal.jepsen.FullSet;
 import dev.minos.checker.internal.jepsen.IdModel;
+import dev.minos.checker.internal.jepsen.KafkaLogs;
+import dev.minos.checker.internal.jepsen.LogModel;
 import dev.minos.checker.internal.jepsen.TotalQueue;
 import dev.minos.checker.internal.jepsen.UniqueIds;
 import dev.minos.checker.internal.model.AppendModel;
@@ -43,7 +45,8 @@ public final class Models {
             new InvariantModel<>("total-queue", new QueueModel(), new TotalQueue()),
             new InvariantModel<>("set-full", new SetModel(), new FullSet()),
             new InvariantModel<>("counter-final", new CounterModel(), new FinalCounter()),
-            new InvariantModel<>("unique-ids", new IdModel(), new UniqueIds()));
+            new InvariantModel<>("unique-ids", new IdModel(), new UniqueIds()),
+            new InvariantModel<>("kafka", new LogModel(), new KafkaLogs()));
 
     private Models() {}
 

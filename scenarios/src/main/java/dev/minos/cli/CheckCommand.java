@@ -67,8 +67,8 @@ public final class CheckCommand implements Callable<Integer> {
             paramLabel = "M",
             description =
                     "Model: kv, register, cas-register, kv-append, mutex, counter, set, queue or multi-register; or the"
-                            + " weaker total-queue, set-full, set-final, counter-bounds, counter-final or unique-ids"
-                            + " (docs/reference/invariants.md)."
+                            + " weaker total-queue, set-full, set-final, counter-bounds, counter-final, unique-ids"
+                            + " or kafka (docs/reference/invariants.md)."
                             + " For transactions: list-append, rw-register or bank."
                             + " Default: recognized from the operations, otherwise kv.")
     private @Nullable String model;

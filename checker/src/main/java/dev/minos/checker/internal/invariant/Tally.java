@@ -17,6 +17,7 @@ public final class Tally {
     private static final int[] PERCENTILES = {0, 50, 95, 99, 100};
 
     private final Map<String, Long> counts = new LinkedHashMap<>();
+    private final Map<String, Long> maxima = new LinkedHashMap<>();
     private final Map<String, List<long[]>> latencies = new LinkedHashMap<>();
     private final Map<String, List<String>> lists = new LinkedHashMap<>();
     private final List<String> warnings = new ArrayList<>();
@@ -24,6 +25,11 @@ public final class Tally {
     /** Adds to the figure {@code name-count}. */
     public void count(String name, long amount) {
         counts.merge(name, amount, Long::sum);
+    }
+
+    /** Raises the figure {@code name} to at least this value. */
+    public void maximum(String name, long value) {
+        maxima.merge(name, value, Math::max);
     }
 
     /** Adds to the samples of the figures {@code name-latency-p50-ms} and so on. */
@@ -59,6 +65,7 @@ public final class Tally {
     public void add(@Nullable Object key, Tally other) {
         String prefix = key == null ? "" : "key " + key + ": ";
         other.counts.forEach(this::count);
+        other.maxima.forEach(this::maximum);
         other.latencies.forEach((name, samples) -> samples.forEach(millis -> latencies(name, millis)));
         other.lists.forEach((name, list) -> texts(name, list.stream().map(text -> prefix + text)));
         other.warnings.forEach(warning -> warn(prefix + warning));
@@ -68,6 +75,9 @@ public final class Tally {
         CheckResult result = plain;
         for (Map.Entry<String, Long> count : counts.entrySet()) {
             result = result.withFigure(count.getKey() + "-count", count.getValue());
+        }
+        for (Map.Entry<String, Long> maximum : maxima.entrySet()) {
+            result = result.withFigure(maximum.getKey(), maximum.getValue());
         }
         for (Map.Entry<String, List<long[]>> samples : latencies.entrySet()) {
             result = withPercentiles(result, samples.getKey(), samples.getValue());

@@ -1,5 +1,5 @@
 /**
- * The invariants of Jepsen's and Maelstrom's queue, set, counter and id tests, with their figures.
+ * The invariants of Jepsen's and Maelstrom's queue, set, counter, id and log tests, with their figures.
  * docs/reference/invariants.md defines them. Not API.
  */
 @NullMarked

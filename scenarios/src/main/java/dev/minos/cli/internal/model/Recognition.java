@@ -50,6 +50,9 @@ public record Recognition(String model, String others) {
             return new Recognition("mutex", "");
         } else if (functions.equals(Set.of("generate"))) {
             return new Recognition("unique-ids", "");
+        } else if (functions.contains("send")
+                && Set.of("send", "poll", "commit", "assign", "crash").containsAll(functions)) {
+            return new Recognition("kafka", "");
         } else if (Set.of("broadcast", Operation.READ).containsAll(functions)) {
             return new Recognition("set-full", "");
         } else if (Set.of("add", Operation.READ).containsAll(functions)) {

@@ -1,0 +1,78 @@
+package dev.minos.checker.internal.jepsen;
+
+import dev.minos.checker.internal.invariant.Invariant.Result;
+import dev.minos.checker.internal.invariant.Tally;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the anomalies of logs, and explains the first one of the most basic kind. One thread. */
+final class LogFindings {
+    /** An anomaly of one kind can cause those of the later kinds, so it is the better explanation. */
+    enum Kind {
+        INCONSISTENT_OFFSETS,
+        DUPLICATE_MESSAGE,
+        UNEXPECTED_MESSAGE,
+        ABORTED_READ,
+        FUTURE_READ,
+        NONMONOTONIC_SEND,
+        NONMONOTONIC_POLL,
+        POLL_SKIP,
+        LOST_MESSAGE,
+        UNSEEN_MESSAGE;
+
+        String text() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    private record Finding(int culprit, Supplier<Result> explanation) {}
+
+    private final Tally tally;
+    private final Supplier<Proof> proofs;
+    private final Map<Kind, Finding> first = new EnumMap<>(Kind.class);
+    private final Set<String> warned = new HashSet<>();
+
+    LogFindings(Tally tally, Supplier<Proof> proofs) {
+        this.tally = tally;
+        this.proofs = proofs;
+    }
+
+    /** @param sentence adds the evidence to the proof, and says what happened; it is given "key K" as a subject */
+    void add(Kind kind, String key, int culprit, BiFunction<Proof, String, String> sentence) {
+        tally.count(kind.text(), 1);
+        Finding earlier = first.get(kind);
+        if (earlier == null || culprit < earlier.culprit) {
+            first.put(kind, new Finding(culprit, () -> {
+                Proof proof = proofs.get();
+                return proof.of(kind.text(), culprit, sentence.apply(proof, key(key)));
+            }));
+        }
+    }
+
+    /** Counts every occurrence, and words the first. */
+    void warn(String name, Supplier<String> warning) {
+        tally.count(name, 1);
+        if (warned.add(name)) {
+            tally.warn(warning.get());
+        }
+    }
+
+    static String key(String key) {
+        return "key " + Tally.text(key);
+    }
+
+    /** Null without an anomaly. */
+    @Nullable
+    Result violation() {
+        return first.values().stream()
+                .findFirst()
+                .map(finding -> finding.explanation.get())
+                .orElse(null);
+    }
+}
