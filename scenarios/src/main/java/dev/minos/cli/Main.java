@@ -1,6 +1,7 @@
 package dev.minos.cli;
 
 import dev.minos.cli.internal.command.Subcommands;
+import dev.minos.cli.internal.run.MaelstromArguments;
 import dev.minos.cli.internal.support.Failure;
 import dev.minos.scenario.MinosVersion;
 import java.io.PrintWriter;
@@ -48,7 +49,9 @@ public final class Main implements Runnable {
     }
 
     /** Runs one command line and returns its exit code. */
-    static int execute(PrintWriter out, PrintWriter err, String... arguments) {
+    static int execute(PrintWriter out, PrintWriter err, String... typed) {
+        String[] arguments = MaelstromArguments.translated(List.of(typed), note -> err.println("minos: " + note))
+                .toArray(String[]::new);
         CommandLine line = Subcommands.addTo(new CommandLine(new Main()), List.of(arguments))
                 .setOut(out)
                 .setErr(err)
@@ -82,6 +85,10 @@ public final class Main implements Runnable {
             if (name.equals("fault")) {
                 // In 'minos fault clock n3 -5s' the last word is not an option.
                 line.setStopAtPositional(true);
+            }
+            if (name.equals("maelstrom")) {
+                // As in Maelstrom, the last value counts.
+                line.setOverwrittenOptionsAllowed(true);
             }
             configureSubcommands(line);
         });

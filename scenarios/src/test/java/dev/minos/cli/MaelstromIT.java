@@ -48,16 +48,20 @@ final class MaelstromIT {
                     reply(type="error", code=10)
                 elif habit == "text" and kind == "read" and key in values:
                     reply(value=str(values[key]))
+                elif habit == "zero" and kind == "read":
+                    reply(value=values.get(key, 0))
                 elif kind == "copy":
                     values.update((k, v) for f, k, v in body["txn"] if f == "w")
                 elif kind == "txn":
                     for step in body["txn"]:
                         f, k, v = step
                         if f == "r":
-                            step[2] = values.get(k)
+                            step[2] = values.get(k, 0) if habit == "zero" else values.get(k)
                         else:
                             values[k] = v if f == "w" else values.get(k, []) + [v]
                     reply(txn=body["txn"])
+                    if habit == "forgetful":
+                        values.clear()
                     for peer in peers:
                         send(peer, type="copy", txn=body["txn"])
                 elif kind != "write" and key not in values:
@@ -119,8 +123,27 @@ final class MaelstromIT {
         minos(64, "maelstrom --bin pom.xml", "pom.xml is not executable");
         minos(64, "maelstrom " + map + "plain --concurrency 2x", "expected a number such as 10 or 2n");
         minos(64, "maelstrom " + map + "plain --nemesis partitions", "Did you mean 'partition'?");
-        minos(64, "maelstrom serve", "minos serve");
+        minos(64, "maelstrom demo", "only 'test' and 'serve'");
         minos(65, "maelstrom " + map + "banner --node-count 1", "not a JSON object", ": hello.", "\n  started");
+    }
+
+    @Test
+    void atRateZeroTheNodesRunAndNothingIsTested() {
+        minos(2, "maelstrom test " + map + "plain --node-count 1 \u2013-rate 0 --log-stderr", "'--rate'", "n0 started");
+    }
+
+    @Test
+    @TakesLong
+    void anAbsentKeyThatReadsAsZeroGetsAHint() {
+        minos(1, "maelstrom -w txn-rw-register " + map + "zero --node-count 1", "for an absent key, return null");
+        minos(1, "maelstrom " + map + "zero --node-count 1 --key-count 50", "for an absent key, return error 20");
+    }
+
+    @Test
+    @TakesLong
+    void availabilityHoldsAlthoughIsolationIsUnknown() {
+        String test = "maelstrom -w txn-rw-register " + map + "forgetful --node-count 1 --availability total";
+        minos(2, test + " --consistency-models read-committed", "is inconclusive", "availability: holds");
     }
 
     @Test

@@ -40,9 +40,10 @@ public final class KafkaLogs implements Invariant {
                     ? sends.putIfAbsent(Arrays.<@Nullable Object>asList(values.keys(), values.sent()), op)
                     : null;
             if (first != null) {
-                throw new IllegalArgumentException("the model kafka needs distinct messages in each key, but the sends at"
-                        + " index " + history.index(first) + " and " + history.index(op) + " both have "
-                        + Tally.text(values.sent()));
+                throw new IllegalArgumentException(
+                        "the model kafka needs distinct messages in each key, but the sends at"
+                                + " index " + history.index(first) + " and " + history.index(op) + " both have "
+                                + Tally.text(values.sent()));
             }
         }
     }
@@ -81,7 +82,11 @@ public final class KafkaLogs implements Invariant {
         }
 
         Result of(int[] operations) {
-            tally.count("attempt", Arrays.stream(operations).filter(op -> history.f(op).equals(SEND)).count());
+            tally.count(
+                    "attempt",
+                    Arrays.stream(operations)
+                            .filter(op -> history.f(op).equals(SEND))
+                            .count());
             Arrays.stream(operations)
                     .boxed()
                     .sorted(Comparator.comparingInt(history::completed))
@@ -131,7 +136,13 @@ public final class KafkaLogs implements Invariant {
             } else if (f.equals(SEND) && history.outcome(op) != Outcome.FAIL) {
                 String key = values.keys().get(0);
                 Sighting shown = history.outcome(op) == Outcome.OK
-                        ? new Sighting(op, values.entries().getOrDefault(key, List.of()).get(0).offset(), values.sent())
+                        ? new Sighting(
+                                op,
+                                values.entries()
+                                        .getOrDefault(key, List.of())
+                                        .get(0)
+                                        .offset(),
+                                values.sent())
                         : log(key).of(values.sent());
                 if (shown != null) {
                     client.sent(op, key, log(key), shown);

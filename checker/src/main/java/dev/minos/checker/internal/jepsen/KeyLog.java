@@ -141,8 +141,8 @@ final class KeyLog {
                 ? "did not return it"
                 : "did not succeed" + (history.error(lastPoll) == null ? "" : ": " + history.error(lastPoll));
         show(proof.with(lastPoll, "the last poll that could have returned it; " + end), acknowledged);
-        return neverPolled(LogFindings.key(key), acknowledged) + ". The last that could have, " + Proof.name(history, lastPoll)
-                + ", began afterwards and " + end;
+        return neverPolled(LogFindings.key(key), acknowledged) + ". The last that could have, "
+                + Proof.name(history, lastPoll) + ", began afterwards and " + end;
     }
 
     private String neverPolled(String subject, Sighting acknowledged) {

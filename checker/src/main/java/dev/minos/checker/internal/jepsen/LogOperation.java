@@ -20,7 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param keys the key of a send, or the keys of an assign
  */
 record LogOperation(
-        @Nullable Object sent, Map<String, List<Entry>> entries, Map<String, Long> offsets, boolean hasOffsets, List<String> keys) {
+        @Nullable Object sent,
+        Map<String, List<Entry>> entries,
+        Map<String, Long> offsets,
+        boolean hasOffsets,
+        List<String> keys) {
     static final String SEND = "send";
     static final String POLL = "poll";
     static final String COMMIT = "commit";
@@ -56,7 +60,9 @@ record LogOperation(
                 List<?> step = step(argument, SEND, 3);
                 String key = String.valueOf(step.get(1));
                 Map<String, List<Entry>> entries = isOk
-                        ? Map.of(key, List.of(new Entry(entry(step(result, SEND, 3).get(2)).offset, step.get(2))))
+                        ? Map.of(
+                                key,
+                                List.of(new Entry(entry(step(result, SEND, 3).get(2)).offset, step.get(2))))
                         : Map.of();
                 yield new LogOperation(step.get(2), entries, Map.of(), false, List.of(key));
             }

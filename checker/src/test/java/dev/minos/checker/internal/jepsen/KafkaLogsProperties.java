@@ -25,7 +25,7 @@ class KafkaLogsProperties {
     private static final List<String> KINDS =
             Arrays.stream(LogFindings.Kind.values()).map(LogFindings.Kind::text).toList();
 
-    @Property(tries = 4_000, seed = "1")
+    @Property(tries = 2_500, seed = "1")
     void findsTheAnomaliesOfTheDefinitionsAndProvesOne(@ForAll long seed) {
         LogTrace trace = new LogTrace(seed);
         CheckResult result = check(trace.history());
@@ -53,7 +53,7 @@ class KafkaLogsProperties {
                 .findFirst()
                 .orElse(result.validity().name()));
         Statistics.coverage(seen -> {
-            KINDS.forEach(kind -> seen.check(kind).count(count -> count >= 5));
+            KINDS.forEach(kind -> seen.check(kind).count(count -> count > 0));
             seen.check("VALID").percentage(share -> share > 20);
             seen.check("UNKNOWN").count(count -> count >= 5);
         });

@@ -84,7 +84,10 @@ final class LogTrace {
         call.message = f.equals("send") ? ++messages : -1;
         Object argument = f.equals("assign")
                 ? call.keys
-                : List.of(f.equals("send") ? List.of(f, call.keys.get(0), call.message) : List.of(f, place(call.process)));
+                : List.of(
+                        f.equals("send")
+                                ? List.of(f, call.keys.get(0), call.message)
+                                : List.of(f, place(call.process)));
         history.invoke(call.process, f, null, argument);
         calls.add(call);
         open.put(client, call);
@@ -160,8 +163,8 @@ final class LogTrace {
         List<Seen> seen = new ArrayList<>();
         calls.stream()
                 .filter(call -> call.f.equals(f))
-                .forEach(call -> call.pairs.forEach(
-                        (key, pairs) -> pairs.forEach(pair -> seen.add(new Seen(call, key, pair.get(0), pair.get(1))))));
+                .forEach(call -> call.pairs.forEach((key, pairs) ->
+                        pairs.forEach(pair -> seen.add(new Seen(call, key, pair.get(0), pair.get(1))))));
         return seen;
     }
 
@@ -222,7 +225,8 @@ final class LogTrace {
             if (polls.stream().anyMatch(poll -> poll.key.equals(send.key) && poll.offset > send.offset)) {
                 found.add("lost-message");
             } else if (calls.stream()
-                    .anyMatch(call -> call.f.equals("poll") && call.keys.contains(send.key) && call.begin > send.call.end)) {
+                    .anyMatch(call ->
+                            call.f.equals("poll") && call.keys.contains(send.key) && call.begin > send.call.end)) {
                 found.add("unseen-message");
             }
         }

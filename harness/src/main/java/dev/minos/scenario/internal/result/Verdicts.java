@@ -69,7 +69,7 @@ public final class Verdicts {
         }
         List<String> gaps = gaps();
         if (!gaps.isEmpty()) {
-            return verdict(Conclusion.UNKNOWN, Cause.INCONCLUSIVE, String.join("; ", gaps));
+            return verdict(Conclusion.UNKNOWN, Cause.INCONCLUSIVE, String.join("; ", gaps) + decided());
         }
         for (ModeResult mode : modes) {
             if (!mode.met()) {
@@ -88,6 +88,16 @@ public final class Verdicts {
                                 + ModeStatus.of(mode, false, Conclusion.EXPECTED)
                                         .text())
                         .collect(Collectors.joining(", ", "as expected; ", "")));
+    }
+
+    /** The guarantees that hold although another check is undecided; none if the run itself tested too little. */
+    private String decided() {
+        return modes.stream()
+                .filter(mode -> mode.verdict() == ModeResult.Word.KEPT && mode.met())
+                .filter(mode -> recorded.observations().untested().isEmpty())
+                .map(mode -> "; " + mode.mode() + ": "
+                        + ModeStatus.of(mode, false, Conclusion.EXPECTED).text())
+                .collect(Collectors.joining());
     }
 
     /** Lost writes come first, and fail the run unless it is there to show a violation by reads that are not node-local. */

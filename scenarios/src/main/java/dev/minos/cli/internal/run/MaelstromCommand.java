@@ -31,9 +31,11 @@ import picocli.CommandLine.Spec;
         description = "Test an unchanged Maelstrom node program, such as your own Raft, with Maelstrom's options.",
         footer = {
             "",
+            "'minos maelstrom serve' is 'minos serve' on port 8080.",
+            "",
             "Exit codes: 0 passed; 1 violated, or a node crashed or broke the protocol;",
-            "2 unknown; 3 the testbed itself failed; 64 wrong usage or an unsupported",
-            "workload; 65 the program does not start or does not respond to init."
+            "2 unknown; 3 the testbed itself failed; 64 wrong usage; 65 the program",
+            "does not start or does not respond to init."
         })
 public final class MaelstromCommand implements Callable<Integer> {
     @Spec
@@ -109,9 +111,8 @@ public final class MaelstromCommand implements Callable<Integer> {
         List<String> typed = spec.commandLine().getParseResult().originalArgs();
         String first =
                 typed.stream().skip(typed.indexOf(spec.name()) + 1L).findFirst().orElse("");
-        if (List.of("serve", "demo", "doc").contains(first)) {
-            throw new UsageException("Of Maelstrom's commands only 'test' is supported."
-                    + (first.equals("serve") ? " Use 'minos serve' to browse runs." : ""));
+        if (List.of("demo", "doc").contains(first)) {
+            throw new UsageException("Of Maelstrom's commands only 'test' and 'serve' are supported.");
         }
         if (first.equals("search")) {
             throw new UsageException("Use 'minos search --bin PROGRAM', which takes Maelstrom's options.");

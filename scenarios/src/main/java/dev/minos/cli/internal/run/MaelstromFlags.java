@@ -31,14 +31,15 @@ public final class MaelstromFlags {
     @Option(
             names = {"-w", "--workload"},
             paramLabel = "NAME",
-            description = "Workload: lin-kv, txn-list-append or txn-rw-register. Default: lin-kv.")
+            description = "Workload: echo, unique-ids, broadcast, g-set, g-counter, pn-counter, kafka, lin-kv,"
+                    + " txn-list-append or txn-rw-register. Default: lin-kv.")
     private String workload = "lin-kv";
 
     @Option(names = "--node-count", paramLabel = "N", description = "Number of nodes, named from n0. Default: 5.")
     private @Nullable Integer nodeCount;
 
     @Option(
-            names = "--nodes",
+            names = {"-n", "--node", "--nodes"},
             paramLabel = "NAME",
             split = ",",
             description = "Node names, of which only the number is used; --node-count overrides it. Default: none.")
@@ -53,7 +54,8 @@ public final class MaelstromFlags {
     @Option(
             names = "--rate",
             paramLabel = "N",
-            description = "Requests per second, of all clients together. Default: 5.")
+            description =
+                    "Requests per second, of all clients together; 0 runs the nodes without requests. Default: 5.")
     private double rate = 5;
 
     @Option(
@@ -118,7 +120,11 @@ public final class MaelstromFlags {
             description = "Number of writes after which a key is replaced. Default: 16.")
     private int writesPerKey = 16;
 
-    @Option(names = "--topology", hidden = true)
+    @Option(
+            names = "--topology",
+            paramLabel = "NAME",
+            description = "Neighbours that broadcast suggests to the nodes: grid, line, total, tree, tree2, tree3 or"
+                    + " tree4. Default: grid.")
     private String topology = "grid";
 
     @Option(
@@ -143,7 +149,9 @@ public final class MaelstromFlags {
         if (nodeCount == null && !names.isEmpty() && !names.equals(MaelstromSystem.names(nodes))) {
             told.accept("the nodes are named " + String.join(", ", MaelstromSystem.names(nodes)));
         }
-        within("--rate", rate, Settings.MIN_RATE, MAX_COUNT);
+        if (rate != 0) {
+            within("--rate", rate, Settings.MIN_RATE, MAX_COUNT);
+        }
         within("--time-limit", timeLimit, 0.1, MAX_SECONDS);
         within("--nemesis-interval", interval, 0.01, MAX_SECONDS);
         within("--max-txn-length", maxSteps, 1, Settings.MAX_STEPS);

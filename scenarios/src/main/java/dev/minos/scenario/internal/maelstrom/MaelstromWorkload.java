@@ -59,7 +59,7 @@ public final class MaelstromWorkload implements WorkloadProvider {
         Settings settings = Settings.read(yaml);
         WorkloadDefinition workload = new WorkloadDefinition(
                         WORD, "The clients of 'minos maelstrom', for each of Maelstrom's workloads.")
-                .remark(history -> new Availability(history).text());
+                .remark(history -> new Availability(history).text() + AbsentKeys.hint(settings.task(), history));
         settings.asText().forEach(workload::setting);
         double share = settings.availability();
         if (share > 0) {
@@ -78,7 +78,10 @@ public final class MaelstromWorkload implements WorkloadProvider {
                     .clients(run -> new PacedClients(run, settings, new KvClients(run, settings.writesPerKey())))
                     .registers()
                     .vacuity((history, mode) -> {
-                        String reason = builtIn("registers").vacuity(history, readMode(settings, mode));
+                        if (isAvailability(settings, mode)) {
+                            return null;
+                        }
+                        String reason = builtIn("registers").vacuity(history, mode);
                         return reason == null && noCasSucceeded(history) ? "no cas succeeded" : reason;
                     });
         }
@@ -91,7 +94,7 @@ public final class MaelstromWorkload implements WorkloadProvider {
                 .checker(
                         "are " + String.join(" and ", settings.levelNames()),
                         (history, context) -> check(model, settings, history, context))
-                .vacuity((history, mode) -> like.vacuity(history, readMode(settings, mode)))
+                .vacuity((history, mode) -> isAvailability(settings, mode) ? null : like.vacuity(history, mode))
                 .levels(like.levels())
                 .needs(Capability.TRANSACTIONS);
     }
@@ -101,9 +104,9 @@ public final class MaelstromWorkload implements WorkloadProvider {
         return Objects.requireNonNull(WorkloadKind.named(name));
     }
 
-    /** Availability is vacuous if the read mode is. */
-    private static String readMode(Settings settings, String mode) {
-        return settings.availability() > 0 && mode.equals(Availability.NAME) ? MODE : mode;
+    /** Any request says something about availability, whatever it read. */
+    private static boolean isAvailability(Settings settings, String mode) {
+        return settings.availability() > 0 && mode.equals(Availability.NAME);
     }
 
     private static CheckResult check(TransactionModel model, Settings settings, History history, CheckContext context) {

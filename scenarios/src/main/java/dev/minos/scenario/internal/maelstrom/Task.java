@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The workloads of Maelstrom that Minos runs. */
 public enum Task {
+    KAFKA(null, new KafkaWorkload()),
     LIN_KV(null, null),
     TXN_LIST_APPEND(TransactionModel.LIST_APPEND, null),
     TXN_RW_REGISTER(TransactionModel.RW_REGISTER, null),

@@ -1,0 +1,56 @@
+package dev.minos.scenario.internal.maelstrom;
+
+import static dev.minos.scenario.internal.maelstrom.kafka.KafkaClients.ASSIGN;
+import static dev.minos.scenario.internal.maelstrom.kafka.KafkaClients.COMMIT;
+import static dev.minos.scenario.internal.maelstrom.kafka.KafkaClients.POLL;
+import static dev.minos.scenario.internal.maelstrom.kafka.KafkaClients.SEND;
+
+import dev.minos.checker.CheckResult;
+import dev.minos.checker.Invariants;
+import dev.minos.checker.Models;
+import dev.minos.history.History;
+import dev.minos.history.Outcome;
+import dev.minos.scenario.CheckContext;
+import dev.minos.scenario.OperationKind;
+import dev.minos.scenario.WorkloadDefinition;
+import dev.minos.scenario.internal.maelstrom.kafka.KafkaClients;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** Maelstrom's {@code kafka}: clients send messages to logs, poll them, and commit the offsets that they have polled. */
+final class KafkaWorkload implements Protocol {
+    /** One operation in 64 is an assign. */
+    @Override
+    public Map<OperationKind, Integer> mix() {
+        return Map.of(
+                OperationKind.of(SEND), 63,
+                OperationKind.of(POLL).inMode(MaelstromWorkload.MODE), 63,
+                OperationKind.of(ASSIGN), 2);
+    }
+
+    @Override
+    public WorkloadDefinition define(WorkloadDefinition workload, Settings settings) {
+        return workload.generator(List.of(SEND), List.of("MODE-" + POLL, ASSIGN))
+                .clients(run -> new PacedClients(run, settings, new KafkaClients(run, settings.writesPerKey())))
+                .checker("return every message once and in order", KafkaWorkload::check);
+    }
+
+    private static CheckResult check(History history, CheckContext context) {
+        CheckResult result = Invariants.check(history, context.options().withModel(Models.named("kafka")), keys -> {});
+        long refused = count(history, COMMIT, Outcome.FAIL);
+        if (refused > 0) {
+            result = result.withWarning(refused + " commit_offsets requests failed; Maelstrom discards the poll before"
+                    + " such a request, and may then report a skip");
+        }
+        return count(history, ASSIGN, Outcome.OK) == 0 && count(history, ASSIGN, Outcome.FAIL) > 0
+                ? result.withWarning("no list_committed_offsets request succeeded")
+                : result;
+    }
+
+    private static long count(History history, String f, Outcome outcome) {
+        return IntStream.range(0, history.size())
+                .filter(i -> history.f(i).equals(f) && history.outcome(i) == outcome)
+                .count();
+    }
+}
