@@ -4,6 +4,7 @@ import dev.minos.scenario.ClientGroup;
 import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.internal.verdict.Thrown;
 import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,6 +98,8 @@ public final class Clients implements AutoCloseable {
     /** Whether all of them ended in time. */
     public boolean stop(Duration patience) throws InterruptedException {
         context.state().stopClients();
+        // Ends their pauses.
+        threads.keySet().forEach(LockSupport::unpark);
         long deadline = System.nanoTime() + patience.toNanos();
         for (Thread thread : threads.keySet()) {
             long left = Duration.ofNanos(deadline - System.nanoTime()).toMillis();

@@ -36,7 +36,13 @@ final class KafkaWorkload implements Protocol {
                 .checker("return every message once and in order", KafkaWorkload::check);
     }
 
+    /** In Maelstrom the final assigns send no request, so a program passes although every other assign fails. */
     private static CheckResult check(History history, CheckContext context) {
+        return Calls.withEveryKindServed((unused, same) -> checkLogs(history, context))
+                .check(history.select(i -> List.of(SEND, POLL).contains(history.f(i))), context);
+    }
+
+    private static CheckResult checkLogs(History history, CheckContext context) {
         CheckResult result = Invariants.check(history, context.options().withModel(Models.named("kafka")), keys -> {});
         long refused = count(history, COMMIT, Outcome.FAIL);
         if (refused > 0) {

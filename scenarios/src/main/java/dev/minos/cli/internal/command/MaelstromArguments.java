@@ -1,4 +1,4 @@
-package dev.minos.cli.internal.run;
+package dev.minos.cli.internal.command;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.minos.cli.internal.run;
+package dev.minos.cli.internal.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
