@@ -1,7 +1,7 @@
 package dev.minos.cli;
 
-import dev.minos.cli.internal.command.Subcommands;
 import dev.minos.cli.internal.command.MaelstromArguments;
+import dev.minos.cli.internal.command.Subcommands;
 import dev.minos.cli.internal.support.Failure;
 import dev.minos.scenario.MinosVersion;
 import java.io.PrintWriter;
