@@ -8,6 +8,7 @@ import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.maelstrom.MaelstromOptions;
 import dev.minos.scenario.internal.maelstrom.Settings;
 import dev.minos.scenario.internal.maelstrom.Task;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,7 @@ final class MaelstromSearch {
                 drawn.add("--topology=" + choices.any(List.of("grid", "line", "tree", "total")));
             }
             MaelstromOptions episode = flags(drawn).options(line -> {});
-            return (endsEarly(choices) ? episode.endingEarly() : episode).scenario(choices.seed());
+            return (task.isOfASet() || isCounter() ? episode.with(ending(choices)) : episode).scenario(choices.seed());
         };
     }
 
@@ -72,10 +73,15 @@ final class MaelstromSearch {
         };
     }
 
-    /** Each read of {@code seq-kv} makes the next one fresher, so a stale counter shows best after a silent wait. */
-    private boolean endsEarly(Choices choices) {
-        return task.isOfASet()
-                || ((task == Task.G_COUNTER || task == Task.PN_COUNTER)
-                        && choices.any(List.of(true, true, true, true, false)));
+    private Settings.Ending ending(Choices choices) {
+        // Adds after the faults hide a program that repeats a lost message only when it next has something to send.
+        long addFor = choices.any(List.of(0L, choices.between(600, 1200)));
+        // Each read of seq-kv makes the next one fresher, so a stale counter shows best after a silent wait.
+        boolean isSilent = isCounter() && choices.any(List.of(true, false, false, false, false));
+        return new Settings.Ending(Duration.ofMillis(addFor), !isSilent);
+    }
+
+    private boolean isCounter() {
+        return task == Task.G_COUNTER || task == Task.PN_COUNTER;
     }
 }

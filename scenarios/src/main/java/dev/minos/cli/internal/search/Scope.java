@@ -192,7 +192,7 @@ public final class Scope {
     private static List<Object> demands(Scenario scenario) {
         Map<String, String> settings = new HashMap<>(scenario.workload().kind().settings());
         // Drawn for each episode of a Maelstrom program.
-        settings.keySet().removeAll(List.of("total-rate", "topology", "end-early"));
+        settings.keySet().removeAll(List.of("total-rate", "topology", "end-early", "add-for"));
         return List.of(
                 scenario.workload().kind().word(), settings, scenario.workload().levels(), scenario.expectations());
     }

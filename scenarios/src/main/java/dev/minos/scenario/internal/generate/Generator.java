@@ -113,7 +113,7 @@ public final class Generator {
 
     /**
      * An episode that removes one node for as long as the others need to acknowledge writes without it, which measures
-     * the failover time. Null if no fault can do that.
+     * the failover time. Null if no fault can do that, or the workload has no failover.
      *
      * @param node its index, for a system that does not report its leader
      */
@@ -129,6 +129,10 @@ public final class Generator {
         long usual = USUAL_FAILOVER.toMillis();
         // Clients that give up early notice the end of the failover at once.
         Scenario clients = source(mainWorkload()).draw(cluster.nodes(), usual / 12, choices);
+        WorkloadKind kind = clients.workload().kind();
+        if (MaelstromTasks.hasOwnMessages(kind.word(), kind.settings())) {
+            return null;
+        }
         String target = repertoire.reportsLeader() ? "first-leader" : "n" + (repertoire.firstNode() + node);
         String line = "0s +" + usual + "ms until 30 writes within " + LONGEST_FAILOVER.toSeconds() + "s: "
                 + fault.line(target, target, usual, choices);
@@ -162,15 +166,9 @@ public final class Generator {
                 failover.multipliedBy(5),
                 changesMembers ? MEMBERS_RECOVER_WITHIN : Duration.ZERO));
         Duration time = faults.lines().isEmpty() ? Duration.ofSeconds(3) : Timing.AS_PLANNED;
-        WorkloadKind kind = clients.workload().kind();
-        // Later writes would hide a program that repairs what a fault has lost only when it next has something to send.
-        boolean endsWithItsFaults = MaelstromTasks.hasOwnMessages(kind.word(), kind.settings())
-                && !kind.modalOperations().isEmpty()
-                && choices.chance(0.5);
-        Duration quiet = endsWithItsFaults ? Duration.ZERO : margin;
         Scenario scenario = ScenarioBuilder.of(clients, draft -> {
             draft.name = "episode-" + number;
-            draft.timing = new Timing(margin, time, quiet, recoverWithin, false);
+            draft.timing = new Timing(margin, time, margin, recoverWithin, false);
             draft.schedule = List.of();
             draft.plan = Plan.parse(faults.lines());
             draft.until = null;

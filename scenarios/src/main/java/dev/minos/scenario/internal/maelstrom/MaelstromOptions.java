@@ -67,9 +67,8 @@ public record MaelstromOptions(
                 null);
     }
 
-    /** For a search, which needs no figures. */
-    public MaelstromOptions endingEarly() {
-        return new MaelstromOptions(settings.endingEarly(), nodes, clients, keys, latency, time, nemesis);
+    public MaelstromOptions with(Settings.Ending ending) {
+        return new MaelstromOptions(settings.with(ending), nodes, clients, keys, latency, time, nemesis);
     }
 
     /** Only a store must serve during a fault. */

@@ -50,6 +50,7 @@ final class ReplicatedClients implements WorkloadClients {
     private final Set<Long> elements = ConcurrentHashMap.newKeySet();
 
     private final AtomicLong sum = new AtomicLong();
+    private volatile long begunNanos;
     private volatile boolean isSumUncertain;
 
     ReplicatedClients(WorkloadRun run, Settings settings, Replicated object) {
@@ -96,11 +97,17 @@ final class ReplicatedClients implements WorkloadClients {
     @Override
     public Client client(ClientSession session) {
         sessions.add(session);
+        begunNanos = System.nanoTime();
         boolean mayRead = session.group().mix().size() > 1;
-        return operation -> operation.verb() == OperationKind.Verb.READ
-                        || (mayRead && reads.get() < Math.min(adds.get() - 1, FIRST_ADDS))
+        return operation -> operation.verb() == OperationKind.Verb.READ || (mayRead && mustRead())
                 ? read(session, new Invocation(Operation.READ, null, null, MaelstromWorkload.MODE))
                 : add(session);
+    }
+
+    private boolean mustRead() {
+        long addFor = settings.ending().addFor().toNanos();
+        return reads.get() < Math.min(adds.get() - 1, FIRST_ADDS)
+                || (addFor > 0 && System.nanoTime() - begunNanos > addFor && adds.get() > FIRST_ADDS);
     }
 
     private Reply read(ClientSession session, Invocation invocation) {
@@ -152,7 +159,8 @@ final class ReplicatedClients implements WorkloadClients {
 
     private void awaitRecovery(ClientSession session) throws InterruptedException {
         long start = System.nanoTime();
-        long probe = settings.endsEarly() && (object.isSet() || !isSumUncertain) ? FIRST_PROBE_NANOS : Long.MAX_VALUE;
+        long probe =
+                settings.ending().isEarly() && (object.isSet() || !isSumUncertain) ? FIRST_PROBE_NANOS : Long.MAX_VALUE;
         while (System.nanoTime() - start < RECOVERY.toNanos() && !run.isInterrupted()) {
             if (System.nanoTime() - start >= probe) {
                 if (run.system().nodes().stream().allMatch(node -> hasConverged(session.at(node)))) {

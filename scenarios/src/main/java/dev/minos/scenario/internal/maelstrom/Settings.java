@@ -5,6 +5,7 @@ import dev.minos.scenario.internal.result.Limits;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +17,6 @@ import java.util.function.Function;
  * @param rate requests a second, of all clients together; 0 for none
  * @param availability the share of requests that must be served
  * @param levels what transactions are checked against
- * @param endsEarly whether the final reads of a set or a counter begin as soon as all nodes have converged. The reads that
- *     find this out change the figures, and can hide a stale read
  */
 public record Settings(
         Task task,
@@ -28,12 +27,23 @@ public record Settings(
         int writesPerKey,
         Topology topology,
         Limits limits,
-        boolean endsEarly) {
+        Ending ending) {
     public static final int MAX_STEPS = 100;
     public static final double MIN_RATE = 0.01;
 
     static final Settings DEFAULT =
             new Settings(Task.LIN_KV, 5, 0, List.of(IsolationLevel.STRICT_SERIALIZABLE), 4, 16, Topology.GRID);
+
+    /**
+     * How the run of a set or a counter ends.
+     *
+     * @param addFor after this time clients only read; zero if they add to the end
+     * @param isEarly whether the final reads begin as soon as all nodes have converged. The reads that find this out change
+     *     the figures, and can hide a stale read
+     */
+    public record Ending(Duration addFor, boolean isEarly) {
+        static final Ending MAELSTROM = new Ending(Duration.ZERO, false);
+    }
 
     public Settings {
         levels = List.copyOf(levels);
@@ -48,15 +58,15 @@ public record Settings(
             int maxSteps,
             int writesPerKey,
             Topology topology) {
-        this(task, rate, availability, levels, maxSteps, writesPerKey, topology, Limits.NONE, false);
+        this(task, rate, availability, levels, maxSteps, writesPerKey, topology, Limits.NONE, Ending.MAELSTROM);
     }
 
     public Settings with(Limits others) {
-        return new Settings(task, rate, availability, levels, maxSteps, writesPerKey, topology, others, endsEarly);
+        return new Settings(task, rate, availability, levels, maxSteps, writesPerKey, topology, others, ending);
     }
 
-    Settings endingEarly() {
-        return new Settings(task, rate, availability, levels, maxSteps, writesPerKey, topology, limits, true);
+    Settings with(Ending other) {
+        return new Settings(task, rate, availability, levels, maxSteps, writesPerKey, topology, limits, other);
     }
 
     /** @throws IllegalArgumentException with a sentence, if one of the comma-separated names is not a level */
@@ -82,7 +92,7 @@ public record Settings(
                 yaml.number("writes-per-key", 1, DEFAULT.writesPerKey),
                 word(yaml, "topology", DEFAULT.topology, Topology::text),
                 limits(yaml),
-                yaml.truth("end-early"));
+                new Ending(yaml.duration("add-for", Duration.ZERO), yaml.truth("end-early")));
     }
 
     private static Limits limits(YamlMap yaml) {
@@ -152,7 +162,9 @@ public record Settings(
                 Limits.SETTING,
                 limits.text(),
                 "end-early",
-                String.valueOf(endsEarly));
+                String.valueOf(ending.isEarly()),
+                "add-for",
+                ending.addFor().toMillis() + "ms");
     }
 
     static String text(double number) {
