@@ -1,0 +1,5 @@
+/** Tests of the Consul API against a real Consul and its command line. They are skipped without {@code consul}. */
+@NullMarked
+package dev.minos.kv.interop;
+
+import org.jspecify.annotations.NullMarked;
