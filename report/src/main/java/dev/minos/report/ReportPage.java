@@ -8,6 +8,7 @@ import dev.minos.report.internal.data.RunInfo;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
+import dev.minos.report.internal.messages.MessagesSection;
 import dev.minos.report.internal.overview.ScenarioIndex;
 import dev.minos.report.internal.overview.Summary;
 import dev.minos.report.internal.overview.TopCounterexample;
@@ -39,12 +40,16 @@ public final class ReportPage {
     /** Below this nothing can be shown of a run; a suite of so many runs is more than one page. */
     private static final int LEAST_ROOM_BYTES = 40_000;
 
+    /** The part of it that message diagrams may take. */
+    private static final int MESSAGES_BYTES = 2_000_000;
+
     private final Path directory;
     private final Run.Source source;
     private final List<RunOverview> rows = new ArrayList<>();
     private final List<Markup> sections = new ArrayList<>();
     private final TopCounterexample top = new TopCounterexample();
     private final StringBuilder data = new StringBuilder("{");
+    private boolean hasMessages;
 
     private ReportPage(Path directory, Run.Source source) {
         this.directory = directory;
@@ -99,7 +104,10 @@ public final class ReportPage {
                 Markup.when(isSuite, Markup.of("{}{}", top.markup(), index.matrix())),
                 sections);
         String title = VerdictMarkup.outcome(summary.outcome()) + ": " + Formats.visible(name, 80) + " – Minos";
-        return Page.of(title, main, data.append('}').toString(), "common.js", "operations.js", "report.js");
+        String json = data.append('}').toString();
+        return hasMessages
+                ? Page.of(title, main, json, "common.js", "operations.js", MessagesSection.SCRIPT, "report.js")
+                : Page.of(title, main, json, "common.js", "operations.js", "report.js");
     }
 
     private void add(Path runDirectory, int runs) throws IOException {
@@ -112,7 +120,9 @@ public final class ReportPage {
         if (runs > 1) {
             top.offer(run);
         }
-        Markup markup = runs == 1 ? section.alone() : section.inSuite();
+        Markup messages = MessagesSection.of(run, directory, MESSAGES_BYTES / runs);
+        hasMessages |= !messages.html().isEmpty();
+        Markup markup = runs == 1 ? section.alone(messages) : section.inSuite(messages);
         sections.add(markup);
         if (run.history().size() > 0) {
             data.append(data.length() == 1 ? "\"" : ",\"")

@@ -5,6 +5,7 @@ import dev.minos.report.internal.data.RunDirectories;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
+import dev.minos.report.internal.messages.MessagesSection;
 import dev.minos.report.internal.server.Loopback;
 import dev.minos.report.internal.server.RunsIndex;
 import dev.minos.report.internal.server.RunsPage;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * it by a name of its own. Thread-safe.
  */
 public final class RunsServer implements AutoCloseable {
-    private static final Set<String> PAGES = Set.of(ReportPage.FILE, ComparisonPage.FILE);
+    private static final Set<String> PAGES = Set.of(ReportPage.FILE, ComparisonPage.FILE, MessagesSection.FILE);
     private static final String ZIP = ".zip";
     /** Behind its last operation a run is judged, a minute for each mode at most. */
     private static final Duration STILL_WRITTEN = Duration.ofMinutes(5);

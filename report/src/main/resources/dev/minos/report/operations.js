@@ -8,6 +8,7 @@
   // The rules of Neighbours.java.
   const OVERLAPPING = 6;
   const LOOKED_BACK = 60;
+  const LOG_LINES = 80;
 
   const flags = row => row[FLAGS] ?? DRAWN + WHOLE;
   const ended = row => (row[SPAN] == null ? Infinity : row[INDEX] + row[SPAN]);
@@ -90,6 +91,9 @@
     return at[2] + (at[4] && at[2] !== "leader" ? " of " + at[4] : "") + (at[3] > 0 ? " (term " + at[3] + ")" : "");
   };
 
+  /** Leads to the message diagram, if the run has one. Times are rounded to 0.1 ms, hence the margin. */
+  minos.toMessages = (host, rows) => minos.messagesButton?.(host, rows.map(row => [row[INDEX], row[TIME] - 1e-4, endTime(row) + 1e-4])) ?? "";
+
   /** Puts what is known of an operation at the end of {@code host}, in place of what was shown there before. */
   minos.showOperation = (book, index, host, opener) => {
     host.querySelector(":scope > .op-card")?.remove();
@@ -122,7 +126,7 @@
     ];
     const said = data.nodes.filter(n => n.spans.length).map(n => n.name + " " + minos.roleAt(n, endTime(row)));
     if (said.length) parts.push(element("p", {}, "Roles that the nodes reported at its " + (row[MS] == null ? "invocation: " : "completion: ") + said.join(", ") + "."));
-    parts.push(table(book, row, host, opener));
+    parts.push(minos.toMessages(host, [row]), table(book, row, host, opener));
     if (!(flags(row) & WHOLE)) {
       parts.push(element("p", { class: "hint" }, "Some neighbouring operations may be missing: this page includes " + book.rows.length.toLocaleString("en") + " of the run's " + data.ops.total.toLocaleString("en") + " operations."));
     }
@@ -170,7 +174,7 @@
   function logs(book, row, node) {
     const all = book.data.logs || {};
     if (!node || !all[node]) return [];
-    const parts = [element("h5", {}, "Log of " + node + " (times by its own clock)"), lines(all[node], row, node)];
+    const parts = [element("h5", {}, "Log of " + node + " (a line without a timestamp is dated by its arrival)"), lines(all[node], row, node)];
     const others = Object.keys(all).filter(name => name !== node && near(all[name], row).length);
     if (others.length) {
       const details = element("details", {}, element("summary", {}, "Logs of the other nodes"));
@@ -189,13 +193,15 @@
       const before = log.lines.filter(([time]) => time < row[TIME]).slice(-2);
       const after = log.lines.filter(([time]) => time > endTime(row)).slice(0, 2);
       some = [...before, ...after];
-      note = some.length ? "No lines within one second. The nearest lines:" : node + " has no log lines with a timestamp.";
+      note = some.length ? "No lines within one second. The nearest lines:" : node + " has no log lines.";
     }
-    const list = element("ol", { class: "log" });
-    for (const [time, text] of some.slice(0, 40)) {
+    const list = element("ol", { class: "log", tabindex: "0" });
+    // A line arrives a little after it was written, so most of those shown follow the invocation.
+    const first = Math.max(0, Math.min(some.length - LOG_LINES, some.filter(([time]) => time < row[TIME]).length - 5));
+    for (const [time, text] of some.slice(first, first + LOG_LINES)) {
       list.append(element("li", {}, element("span", {}, apart(time - row[TIME])), " ", element("bdi", {}, text)));
     }
-    if (some.length > 40) note = "The first 40 of " + some.length + " lines:";
+    if (some.length > LOG_LINES) note = "The nearest " + LOG_LINES + " of " + some.length + " lines:";
     const hint = [note, log.left > 0 ? log.left.toLocaleString("en") + " more lines are in node.log." : ""].filter(Boolean).join(" ");
     return element("div", {}, ...(hint ? [element("p", { class: "hint" }, hint)] : []), list);
   }

@@ -623,6 +623,11 @@
   document.querySelectorAll(".why-figure").forEach(figure => {
     const run = figure.closest("[data-run]")?.dataset.run ?? figure.closest("article.run")?.id;
     if (!all[run]) return;
+    if (minos.messagesButton) {
+      const indexes = new Set([...figure.querySelectorAll("svg [data-op]")].map(operation => +operation.dataset.op));
+      const rows = [...indexes].sort((a, b) => a - b).map(index => book(run).byIndex.get(index));
+      figure.append(minos.toMessages(figure, rows.filter(Boolean)));
+    }
     figure.querySelectorAll("svg [data-op]").forEach(operation => {
       operation.setAttribute("tabindex", "0");
       operation.setAttribute("role", "button");

@@ -61,6 +61,18 @@ public final class WhySection {
         return found;
     }
 
+    /** The operations of the drawn violations, whose messages and log lines a page keeps before others. */
+    public List<Operation> cited() {
+        return run.verdicts().stream()
+                .sorted(Comparator.comparing(this::status))
+                .flatMap(mode -> drawn(mode).stream())
+                .flatMap(violation -> violation.operations().stream().limit(OperationTable.MAX_ROWS))
+                .distinct()
+                .map(operations::get)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
     public Markup markup() {
         List<Markup> parts = new ArrayList<>();
         run.verdicts().stream()

@@ -1,9 +1,11 @@
 package dev.minos.report.internal.data;
 
+import dev.minos.history.Operation;
 import dev.minos.report.internal.html.Formats;
-import java.io.BufferedReader;
+import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.result.RunFiles;
 import java.io.IOException;
-import java.io.InputStreamReader;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,15 +16,26 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What one node logged, by the run's clock: the lines that a page carries. A line is dated by the first date and time in
- * it, which comes from the node's own clock; one without belongs to the line before it.
+ * it, which comes from the node's own clock. One without is dated by its arrival, unless it arrived with a dated line
+ * before it, as a stack trace does. In a run that recorded no arrivals it always belongs to the line before it.
  *
  * @param total how many lines the file has that are not blank
  */
@@ -33,8 +46,10 @@ public record NodeLog(String node, int total, List<Line> lines) {
     private static final int DATE_WITHIN = 80;
 
     private static final int LINE_LENGTH = 240;
-    /** A log that is longer is read to its end, but only so many of its lines can be kept. */
-    private static final int MOST_KEPT = 20_000;
+    /** A log is shortened while it is read whenever it has this many lines, to a size of fewer than half as many. */
+    private static final int MOST_KEPT = 100_000;
+
+    private static final int SHORTENED_BYTES = 1_000_000;
 
     private static final long AROUND_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -57,33 +72,130 @@ public record NodeLog(String node, int total, List<Line> lines) {
         }
     }
 
-    /** The whole log of a node of the run, oldest line first; empty where there is none. */
-    static NodeLog read(Path file, String node, Instant started) throws IOException {
-        List<Line> lines = new ArrayList<>();
-        int total = 0;
-        if (Files.isRegularFile(file)) {
-            // Whatever bytes a node has written, its log must not keep the page from being made.
-            try (BufferedReader reader =
-                    new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
-                long nanos = 0;
-                for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-                    total += line.isBlank() ? 0 : 1;
-                    Long dated = nanos(line, started);
-                    nanos = dated == null ? nanos : dated;
-                    add(lines, nanos, undated(line));
-                }
+    /** The logs of a run in about so many bytes, with the lines around these operations. */
+    public static List<NodeLog> of(Run run, List<Operation> cited, int bytes) throws IOException {
+        Path directory = run.directory();
+        Instant started;
+        try {
+            started = Instant.parse(run.info().started());
+        } catch (DateTimeParseException noLineCanBeDated) {
+            return List.of();
+        }
+        if (directory == null) {
+            return List.of();
+        }
+        Map<String, NavigableMap<Long, Long>> arrivals = arrivals(directory.resolve(RunEvents.LOG_TIMES));
+        List<NodeLog> logs = new ArrayList<>();
+        for (String node : run.info().nodes()) {
+            // What a run calls its nodes is only text; it must not lead out of the run.
+            if (node.matches("[A-Za-z0-9_-]{1,64}")) {
+                List<Long> moments = cited.stream()
+                        .sorted(Comparator.comparing(op -> !node.equals(op.node())))
+                        .flatMap(op -> Stream.of(op.invokedNanos(), op.completedNanos()))
+                        .filter(nanos -> nanos >= 0)
+                        .toList();
+                Path file = directory.resolve("nodes").resolve(node).resolve("node.log");
+                logs.add(read(file, node, started, arrivals.getOrDefault(node, new TreeMap<>()), moments)
+                        .shortened(moments, bytes / run.info().nodes().size()));
             }
         }
-        lines.sort(Comparator.comparingLong(Line::nanos));
-        return new NodeLog(node, total, lines);
+        return logs;
     }
 
-    private static void add(List<Line> lines, long nanos, String text) {
-        Line last = lines.isEmpty() ? null : lines.get(lines.size() - 1);
-        if (last != null && last.isAgain(nanos, text)) {
-            lines.set(lines.size() - 1, last.again());
-        } else if (lines.size() < MOST_KEPT && !text.isBlank()) {
-            lines.add(new Line(nanos, text, 1));
+    /** For each node, when its log was first seen to have each size. A log that shrank was started anew. */
+    static Map<String, NavigableMap<Long, Long>> arrivals(Path file) throws IOException {
+        Map<String, NavigableMap<Long, Long>> all = new HashMap<>();
+        RunFiles.lines(file, line -> {
+            NavigableMap<Long, Long> sizes =
+                    all.computeIfAbsent(line.path("node").asText(), node -> new TreeMap<>());
+            long bytes = line.path("bytes").asLong();
+            long nanos = line.path("time").asLong();
+            sizes.remove(Long.MAX_VALUE);
+            if (!sizes.isEmpty() && bytes < sizes.lastKey()) {
+                sizes.clear();
+            }
+            sizes.putIfAbsent(bytes, nanos);
+            // Lines after the last look are dated by it.
+            sizes.put(Long.MAX_VALUE, nanos);
+        });
+        return all;
+    }
+
+    /** The log of a node, oldest line first; empty where there is none. Of a long one, the lines around the moments stay. */
+    static NodeLog read(Path file, String node, Instant started, NavigableMap<Long, Long> arrivals, List<Long> moments)
+            throws IOException {
+        Reading reading = new Reading(started, arrivals, moments);
+        if (Files.isRegularFile(file)) {
+            // Whatever bytes a node has written, and however long a line, its log must not keep the page from being
+            // made.
+            try (InputStream in = Files.newInputStream(file)) {
+                byte[] buffer = new byte[1 << 16];
+                for (int length = in.read(buffer); length > 0; length = in.read(buffer)) {
+                    for (int i = 0; i < length; i++) {
+                        reading.add(buffer[i]);
+                    }
+                }
+            }
+            reading.endLine();
+        }
+        return reading.log(node);
+    }
+
+    private static final class Reading {
+        private final Instant started;
+        private final NavigableMap<Long, Long> arrivals;
+        private final List<Long> moments;
+        private final byte[] line = new byte[4 * (LINE_LENGTH + DATE_WITHIN)];
+        private List<Line> lines = new ArrayList<>();
+        private int length;
+        private int total;
+        private long position;
+        private long nanos;
+        /** Lines that end up to here arrived together with the one before. */
+        private long arrivedBytes;
+
+        Reading(Instant started, NavigableMap<Long, Long> arrivals, List<Long> moments) {
+            this.started = started;
+            this.arrivals = arrivals;
+            this.moments = moments;
+        }
+
+        void add(byte next) {
+            position++;
+            if (next == '\n') {
+                endLine();
+            } else if (length < line.length) {
+                line[length++] = next;
+            }
+        }
+
+        void endLine() {
+            String whole = new String(line, 0, length, StandardCharsets.UTF_8).stripTrailing();
+            length = 0;
+            Map.Entry<Long, Long> arrival = position > arrivedBytes ? arrivals.ceilingEntry(position) : null;
+            if (arrival != null) {
+                arrivedBytes = arrival.getKey();
+                nanos = arrival.getValue();
+            }
+            nanos = Objects.requireNonNullElse(nanos(whole, started), nanos);
+            total += whole.isEmpty() ? 0 : 1;
+            String text = undated(whole);
+            text = text.substring(0, Math.min(LINE_LENGTH + 1, text.length()));
+            Line last = lines.isEmpty() ? null : lines.get(lines.size() - 1);
+            if (last != null && last.isAgain(nanos, text)) {
+                lines.set(lines.size() - 1, last.again());
+            } else if (!text.isEmpty()) {
+                lines.add(new Line(nanos, text, 1));
+            }
+            if (lines.size() == MOST_KEPT) {
+                lines = new ArrayList<>(
+                        log("").shortened(moments, SHORTENED_BYTES).lines());
+            }
+        }
+
+        NodeLog log(String node) {
+            lines.sort(Comparator.comparingLong(Line::nanos));
+            return new NodeLog(node, total, lines);
         }
     }
 
@@ -114,32 +226,53 @@ public record NodeLog(String node, int total, List<Line> lines) {
         }
     }
 
-    /** At most so many bytes of it: first what lies around these moments, then warnings and errors, then a part of the rest. */
+    /**
+     * At most about so many bytes of it: first the lines nearest to these moments, which take turns, then warnings and errors,
+     * then a part of the rest.
+     */
     public NodeLog shortened(List<Long> moments, int bytes) {
-        List<Line> near = new ArrayList<>();
-        List<Line> troubles = new ArrayList<>();
-        List<Line> others = new ArrayList<>();
-        for (Line line : lines) {
-            boolean isNear = moments.stream().anyMatch(m -> Math.abs(m - line.nanos()) <= AROUND_NANOS);
-            (isNear ? near : line.isTrouble() ? troubles : others).add(line);
-        }
-        List<Line> kept = new ArrayList<>();
+        BitSet kept = new BitSet();
+        int left = bytes / 4 + takeNear(moments, bytes - bytes / 4, kept);
+        left = take(i -> lines.get(i).isTrouble(), left, kept);
+        take(i -> true, left, kept);
+        return new NodeLog(node, total, kept.stream().mapToObj(lines::get).toList());
+    }
+
+    /** Four lines after a moment for each one before it, because a line arrives after it was written. Returns the bytes left. */
+    private int takeNear(List<Long> moments, int bytes, BitSet kept) {
+        int[] starts = moments.stream().mapToInt(this::firstFrom).toArray();
         int left = bytes;
-        for (List<Line> part : List.of(near, troubles, others)) {
-            left = take(part, left, kept);
+        // Five steps in a row reach both ways.
+        for (int step = 0, lastNear = 0; left > 0 && step - lastNear <= 5; step++) {
+            for (int m = 0; m < starts.length && left > 0; m++) {
+                int i = starts[m] + (step % 5 == 4 ? -1 - step / 5 : step - step / 5);
+                if (i >= 0 && i < lines.size() && Math.abs(lines.get(i).nanos() - moments.get(m)) <= AROUND_NANOS) {
+                    lastNear = step;
+                    left -= kept.get(i) ? 0 : size(lines.get(i));
+                    kept.set(i);
+                }
+            }
         }
-        kept.sort(Comparator.comparingLong(Line::nanos));
-        return new NodeLog(node, total, kept);
+        return left;
+    }
+
+    /** The index of the first line at or after this time. */
+    private int firstFrom(long nanos) {
+        return -1
+                - Collections.binarySearch(lines, new Line(nanos, "", 0), (line, key) -> line.nanos() < nanos ? -1 : 1);
     }
 
     /** Evenly from a part that is too long. */
-    private static int take(List<Line> part, int bytes, List<Line> kept) {
-        int wanted = part.stream().mapToInt(line -> size(line)).sum();
+    private int take(IntPredicate isOfPart, int bytes, BitSet kept) {
+        int[] part = IntStream.range(0, lines.size())
+                .filter(i -> !kept.get(i) && isOfPart.test(i))
+                .toArray();
+        int wanted = IntStream.of(part).map(i -> size(lines.get(i))).sum();
         int every = wanted <= bytes ? 1 : wanted / Math.max(1, bytes) + 1;
         int left = bytes;
-        for (int k = 0; k < part.size() && left > 0; k += every) {
-            kept.add(part.get(k));
-            left -= size(part.get(k));
+        for (int k = 0; k < part.length && left > 0; k += every) {
+            kept.set(part[k]);
+            left -= size(lines.get(part[k]));
         }
         return Math.max(0, left);
     }
@@ -154,7 +287,10 @@ public record NodeLog(String node, int total, List<Line> lines) {
     }
 
     public static String shown(Line line) {
-        String text = Formats.visible(line.text().replace('\t', ' '), LINE_LENGTH);
+        // Only the start of a line was read, so its length is not known.
+        String start =
+                line.text().substring(0, Math.min(LINE_LENGTH, line.text().length()));
+        String text = Formats.visible(start.replace('\t', ' '), LINE_LENGTH) + (start.equals(line.text()) ? "" : "…");
         return line.times() == 1 ? text : text + " (" + Formats.count(line.times()) + " times)";
     }
 }

@@ -19,8 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +26,13 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run as its files tell it.
  *
  * @param storedMeasures those of a mode in {@code verdict.json}
+ * @param directory null for a history without a run
  * @param startNanos when the first client asked; before that the cluster was started
  * @param endNanos the last moment that any file knows of
  */
@@ -43,7 +43,7 @@ public record Run(
         Function<String, JsonNode> storedMeasures,
         List<FaultWindow> faults,
         List<NodeTrack> tracks,
-        List<NodeLog> logs,
+        @Nullable Path directory,
         LinkTraffic links,
         History history,
         long startNanos,
@@ -55,7 +55,6 @@ public record Run(
     public Run {
         faults = List.copyOf(faults);
         tracks = List.copyOf(tracks);
-        logs = List.copyOf(logs);
     }
 
     /** Where a page takes a finished run's verdict from. That of a run that was killed is always derived. */
@@ -82,7 +81,7 @@ public record Run(
                 recorded::measures,
                 FaultWindow.read(directory.resolve("faults.jsonl"), end),
                 tracks,
-                logs(directory, info),
+                directory,
                 LinkTraffic.of(RunFiles.lines(directory.resolve("links.jsonl")), start, end),
                 history,
                 start,
@@ -125,7 +124,7 @@ public record Run(
                 mode -> MissingNode.getInstance(),
                 List.of(),
                 List.of(),
-                List.of(),
+                null,
                 new LinkTraffic(0, Map.of()),
                 history,
                 start,
@@ -176,24 +175,6 @@ public record Run(
     /** How long clients asked, at least a moment. */
     public double servedSeconds() {
         return Math.max(1e-9, (servedUntilNanos() - startNanos) / 1e9);
-    }
-
-    /** Of a run that does not say when it began, nobody knows which line belongs where. */
-    private static List<NodeLog> logs(Path directory, RunInfo info) throws IOException {
-        Instant started;
-        try {
-            started = Instant.parse(info.started());
-        } catch (DateTimeParseException e) {
-            return List.of();
-        }
-        List<NodeLog> logs = new ArrayList<>();
-        for (String node : info.nodes()) {
-            // What a run calls its nodes is only text; it must not lead out of the run.
-            if (node.matches("[A-Za-z0-9_-]{1,64}")) {
-                logs.add(NodeLog.read(directory.resolve("nodes").resolve(node).resolve("node.log"), node, started));
-            }
-        }
-        return logs;
     }
 
     private static long end(History history, List<NodeTrack> tracks) {

@@ -94,6 +94,7 @@ final class HistorySection {
                 groups,
                 List.of(),
                 Availability.of(run.history(), i -> groups.names().get(groups.of(i))),
+                List.of(),
                 roomBytes);
     }
 

@@ -38,8 +38,6 @@ public final class ChartData {
     private static final int MOST_ROWS = 40_000;
 
     private static final int MOST_SAMPLED = 4_000;
-    /** Of the room for a run its nodes' logs may take this part. */
-    private static final int LOGS_PART = 10;
 
     private final Run run;
     private final OperationGroups kinds;
@@ -47,7 +45,6 @@ public final class ChartData {
     private final List<ReadStaleness> staleness;
     private final List<List<Integer>> violations;
     private final Availability availability;
-    private final int room;
 
     private record Node(String name, List<List<Object>> spans, List<List<Object>> commits) {}
 
@@ -59,29 +56,28 @@ public final class ChartData {
     private record Log(int left, List<List<Object>> lines) {}
 
     private ChartData(
-            Run run,
-            OperationGroups kinds,
-            Series series,
-            List<ReadStaleness> staleness,
-            Availability availability,
-            int room) {
+            Run run, OperationGroups kinds, Series series, List<ReadStaleness> staleness, Availability availability) {
         this.run = run;
         this.kinds = kinds;
         this.series = series;
         this.staleness = staleness;
         this.availability = availability;
-        this.room = room;
         violations = violations(run);
     }
 
     /** In at most about {@code room} bytes, as they stand in the page. */
     public static String of(
-            Run run, OperationGroups kinds, List<ReadStaleness> staleness, Availability availability, int room) {
+            Run run,
+            OperationGroups kinds,
+            List<ReadStaleness> staleness,
+            Availability availability,
+            List<NodeLog> logs,
+            int room) {
         int perRow = OperationRows.bytesPerRow(kinds, run.timing());
         int rows = Math.min(MOST_ROWS, Math.max(200, room / perRow));
         Series series = Series.of(kinds, run.startNanos(), run.endNanos(), Math.min(MOST_SAMPLED, rows / 8));
-        ChartData data = new ChartData(run, kinds, series, staleness, availability, room);
-        String rest = text(data.fields());
+        ChartData data = new ChartData(run, kinds, series, staleness, availability);
+        String rest = text(data.fields(logs));
         Neighbours neighbours = new Neighbours(kinds.history());
         String operations = "";
         for (rows = Math.min(rows, Math.max(200, (room - bytes(rest)) / perRow)); ; rows = rows * 4 / 5) {
@@ -121,7 +117,7 @@ public final class ChartData {
                 .toList();
     }
 
-    private Map<String, Object> fields() {
+    private Map<String, Object> fields(List<NodeLog> logs) {
         double perSecond = 1e9 / series.sliceNanos;
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("start", seconds(run.timing().shown(run.startNanos())));
@@ -144,7 +140,7 @@ public final class ChartData {
         json.put("phases", run.phases().stream().map(ChartData::phase).toList());
         json.put("nodes", run.tracks().stream().map(ChartData::node).toList());
         json.put("links", links());
-        json.put("logs", logs());
+        json.put("logs", logs(logs));
         return json;
     }
 
@@ -225,17 +221,9 @@ public final class ChartData {
         return new Links(seconds(run.links().sliceNanos()), lanes);
     }
 
-    private Map<String, Log> logs() {
-        List<Long> moments = violations.stream()
-                .flatMap(List::stream)
-                .map(i -> run.history().invokedNanos(i))
-                .distinct()
-                .limit(500)
-                .toList();
-        int each = room / LOGS_PART / Math.max(1, run.logs().size());
+    private static Map<String, Log> logs(List<NodeLog> all) {
         Map<String, Log> logs = new LinkedHashMap<>();
-        for (NodeLog whole : run.logs()) {
-            NodeLog log = whole.shortened(moments, each);
+        for (NodeLog log : all) {
             List<List<Object>> lines = log.lines().stream()
                     .map(line -> List.<Object>of(seconds(line.nanos()), NodeLog.shown(line)))
                     .toList();

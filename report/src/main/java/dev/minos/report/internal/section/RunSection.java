@@ -2,6 +2,7 @@ package dev.minos.report.internal.section;
 
 import dev.minos.checker.measure.ReadStaleness;
 import dev.minos.report.internal.anomaly.WhySection;
+import dev.minos.report.internal.data.NodeLog;
 import dev.minos.report.internal.data.OperationGroups;
 import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.data.RunInfo;
@@ -11,6 +12,7 @@ import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.result.Availability;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +21,9 @@ import java.util.Map;
 
 /** One run on the page: what was found, why, what it cost, what was done to the cluster, and the charts. */
 public final class RunSection {
+    /** Of the room for a run its nodes' logs may take this part. */
+    private static final int LOGS_PART = 10;
+
     private final Run run;
     private final OperationGroups kinds;
     private final Traffic traffic;
@@ -44,22 +49,23 @@ public final class RunSection {
         return traffic;
     }
 
-    public String chartData(int roomBytes) {
-        return ChartData.of(run, kinds, staleness, availability, roomBytes);
+    public String chartData(int roomBytes) throws IOException {
+        List<NodeLog> logs = NodeLog.of(run, new WhySection(run).cited(), roomBytes / LOGS_PART);
+        return ChartData.of(run, kinds, staleness, availability, logs, roomBytes);
     }
 
     /** For a page of this run only, whose top has the verdict and the comparison of read modes. */
-    public Markup alone() {
+    public Markup alone(Markup messages) {
         return Markup.of(
                 "<article class=\"run\" id=\"{}\"><h2>Scenario {}</h2>{}{}</article>\n",
                 run.anchor(),
                 overview.name(),
                 description(),
-                body());
+                body(messages));
     }
 
     /** A section that can be opened. It starts open if the run found a violation or the testbed failed. */
-    public Markup inSuite() {
+    public Markup inSuite(Markup messages) {
         Conclusion outcome = run.judgement().conclusion();
         return Markup.of(
                 """
@@ -79,7 +85,7 @@ public final class RunSection {
                         Markup.of("<p>{}</p>", Formats.visible(run.judgement().sentence(), 600))),
                 VerdictMarkup.sentences(run.info(), run.judgement()),
                 new ModeComparison(List.of(overview)).markup(),
-                body());
+                body(messages));
     }
 
     private Markup description() {
@@ -89,10 +95,11 @@ public final class RunSection {
     }
 
     /** The parts that have content, after links to them. */
-    private Markup body() {
+    private Markup body(Markup messages) {
         Map<String, Markup> parts = new LinkedHashMap<>();
         parts.put("Findings", new FindingsSection(run.judgement()).markup());
         parts.put("Anomalies", new WhySection(run).markup());
+        parts.put("Messages", messages);
         parts.put("Charts", charts());
         parts.put("Operations", new NumbersSection(traffic, availability, SaturationNote.of(run.judgement())).markup());
         parts.put("Staleness", new StalenessSection(staleness).markup());

@@ -10,6 +10,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,7 +24,7 @@ class NodeLogTest {
 
     private NodeLog read(String... lines) throws IOException {
         Path file = Files.write(directory.resolve("node.log"), List.of(lines));
-        return NodeLog.read(file, "n1", STARTED);
+        return NodeLog.read(file, "n1", STARTED, new TreeMap<>(), List.of());
     }
 
     @Test
@@ -42,6 +45,52 @@ class NodeLogTest {
         assertEquals(1_000_000_000L, log.lines().get(1).nanos());
         assertEquals("ERROR it broke", log.lines().get(0).text());
         assertEquals(0, log.left());
+    }
+
+    /** @param looks pairs of a time and a size */
+    private NavigableMap<Long, Long> arrivals(long... looks) throws IOException {
+        List<String> lines = IntStream.range(0, looks.length / 2)
+                .mapToObj(i -> "{\"time\":" + looks[2 * i] + ",\"node\":\"n1\",\"bytes\":" + looks[2 * i + 1] + "}")
+                .toList();
+        return NodeLog.arrivals(Files.write(directory.resolve("times"), lines)).getOrDefault("n1", new TreeMap<>());
+    }
+
+    private List<String> dated(String log, long... looks) throws IOException {
+        Path file = Files.writeString(directory.resolve("node.log"), log);
+        return NodeLog.read(file, "n1", STARTED, arrivals(looks), List.of()).lines().stream()
+                .map(line -> line.nanos() + " " + line.text())
+                .toList();
+    }
+
+    @Test
+    void aLineWithoutADateIsDatedByTheArrivalOfItsEnd() throws IOException {
+        assertEquals(
+                List.of("10 a", "10 é", "30 ccc", "40 d"), dated("a\né\nccc\nd", 5, 0, 10, 5, 20, 7, 30, 9, 40, 9));
+        assertEquals(
+                List.of("7 ERROR", "7 at x", "20 later"),
+                dated("2026-11-23T14:00:00.000000007Z ERROR\nat x\nlater\n", 10, 42, 20, 48));
+        assertEquals(List.of("30 a", "40 b"), dated("a\nb\n", 10, 1, 20, 900, 30, 2, 40, 4), "it was started anew");
+    }
+
+    @Test
+    void everyMomentKeepsItsLinesHoweverLongTheLog() throws IOException {
+        int count = 250_000;
+        Path file = Files.write(
+                directory.resolve("node.log"),
+                IntStream.range(0, count)
+                        .mapToObj(i -> "line " + (1_000_000 + i))
+                        .toList());
+        // 10,000 lines a second, of 13 bytes each, seen every 5 ms.
+        long[] looks = IntStream.range(0, count / 25)
+                .mapToLong(i -> (i / 2 + 1) * (i % 2 == 0 ? 5_000_000L : 50 * 13))
+                .toArray();
+        List<Long> moments = List.of(2_001_000_000L, 24_001_000_000L);
+        NodeLog some =
+                NodeLog.read(file, "n1", STARTED, arrivals(looks), moments).shortened(moments, 10_000);
+        List<String> texts = some.lines().stream().map(NodeLog.Line::text).toList();
+        assertTrue(texts.containsAll(List.of("line 1020010", "line 1020049", "line 1240010", "line 1240049")));
+        assertTrue(texts.size() < 250, () -> texts.size() + " lines");
+        assertEquals(count - texts.size(), some.left());
     }
 
     @Test
@@ -78,11 +127,13 @@ class NodeLogTest {
         Files.write(directory.resolve("node.log"), new byte[] {(byte) 0xff, 'x', 0, '\n'});
         assertEquals(
                 1,
-                NodeLog.read(directory.resolve("node.log"), "n1", STARTED)
+                NodeLog.read(directory.resolve("node.log"), "n1", STARTED, new TreeMap<>(), List.of())
                         .lines()
                         .size());
         assertEquals(
                 0,
-                NodeLog.read(directory.resolve("none"), "n1", STARTED).lines().size());
+                NodeLog.read(directory.resolve("none"), "n1", STARTED, new TreeMap<>(), List.of())
+                        .lines()
+                        .size());
     }
 }
