@@ -132,7 +132,8 @@
     const x = name => Math.round(margin + (names.indexOf(name) + 0.5) * gap) + 0.5;
     ctx.fillStyle = style("--band");
     for (const { top, bottom } of layout.bands) ctx.fillRect(0, top, width, (bottom ?? layout.height) - top);
-    ctx.strokeStyle = style("--line");
+    ctx.strokeStyle = style("--quiet");
+    ctx.lineWidth = 0.3;
     for (const name of names) {
       stroke(ctx, [x(name), HEAD - 4], [x(name), layout.height]);
       ctx.save();
