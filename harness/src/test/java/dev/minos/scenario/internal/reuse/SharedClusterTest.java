@@ -131,6 +131,7 @@ final class SharedClusterTest {
         SystemUnderTest second = lease("second");
         log("elected\nanother ha");
         second.fetchLogs();
+        assertEquals("started\n".length(), ClusterLease.of(second).orElseThrow().logStart("n1"));
         assertEquals("half a line\nelected\n", logOf("second"));
         lease("third");
         log("lf\nlast words");
