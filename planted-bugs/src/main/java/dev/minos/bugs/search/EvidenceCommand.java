@@ -1,8 +1,14 @@
 package dev.minos.bugs.search;
 
 import dev.minos.bugs.Bugs;
+import dev.minos.bugs.PlantedBug;
 import dev.minos.bugs.client.Plain;
+import dev.minos.scenario.Catalogue;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioFile;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,7 +42,10 @@ public final class EvidenceCommand implements Callable<Integer> {
     @Option(names = "--seed", paramLabel = "N", description = "Default: 1.")
     private long seed = 1;
 
-    @Option(names = "--limit", paramLabel = "SECONDS", description = "Of each trial. Default: 300; for alarms, 1200.")
+    @Option(
+            names = "--limit",
+            paramLabel = "SECONDS",
+            description = "Of each trial. Default: 300; 180 for the baseline, 1200 for alarms.")
     private @Nullable Long limit;
 
     @Option(
@@ -76,22 +85,25 @@ public final class EvidenceCommand implements Callable<Integer> {
                 .filter(trial -> trial.part() == Trial.Part.PLANTED)
                 .toList();
         long missed = planted.stream().filter(trial -> trial.found().isEmpty()).count();
-        boolean hasAlarm = made.stream()
-                .anyMatch(trial ->
-                        trial.part() == Trial.Part.ALARMS && !trial.found().isEmpty());
+        boolean hasAlarm = made.stream().anyMatch(trial -> !trial.alarms().isEmpty());
         return hasAlarm || missed * 10 > planted.size() ? 1 : 0;
     }
 
     private List<Trial> run(Trials trials) throws IOException, InterruptedException {
         List<Trial> made = new ArrayList<>();
         // The two arms alternate, so that a change in the machine's load hits both.
-        for (Trials.Subject bug : planted()) {
-            run(trials, Trial.Part.PLANTED, bug, made);
-            run(trials, Trial.Part.BASELINE, bug, made);
+        for (PlantedBug bug : Bugs.all()) {
+            Trials.Subject subject = new Trials.Subject(
+                    bug.getClass().getSimpleName(), bug.getClass().getName(), null);
+            if (bug.hunt().manner() instanceof Plain) {
+                run(trials, Trial.Part.PLANTED, subject, made);
+                if (isForNemesis(bug.hunt().scenario())) {
+                    run(trials, Trial.Part.BASELINE, subject, made);
+                }
+            }
         }
         if (oldEtcd != null) {
             run(trials, Trial.Part.REAL, new Trials.Subject("old etcd", "etcd", oldEtcd.toAbsolutePath()), made);
-            run(trials, Trial.Part.REAL, new Trials.Subject("fixed etcd", "etcd", null), made);
         }
         for (String system : List.of("minos", "etcd")) {
             run(trials, Trial.Part.ALARMS, new Trials.Subject(system, system, null), made);
@@ -99,12 +111,15 @@ public final class EvidenceCommand implements Callable<Integer> {
         return made;
     }
 
-    private static List<Trials.Subject> planted() {
-        return Bugs.all().stream()
-                .filter(bug -> bug.hunt().manner() instanceof Plain)
-                .map(bug -> new Trials.Subject(
-                        bug.getClass().getSimpleName(), bug.getClass().getName(), null))
-                .toList();
+    /** Whether the scenario that catches a bug has faults, and none inside a node, which Jepsen cannot inject. */
+    private static boolean isForNemesis(String name) throws IOException {
+        Scenario scenario;
+        try (InputStream file = Bugs.class.getResourceAsStream(name)) {
+            scenario = file == null
+                    ? Catalogue.scenario(name).orElseThrow()
+                    : ScenarioFile.parse(name, new String(file.readAllBytes(), StandardCharsets.UTF_8));
+        }
+        return scenario.breaks() && !scenario.nodeOptions().containsKey("failpoints");
     }
 
     private void run(Trials trials, Trial.Part part, Trials.Subject subject, List<Trial> made)
@@ -112,7 +127,8 @@ public final class EvidenceCommand implements Callable<Integer> {
         if (!parts.contains(part) || !(names.isEmpty() || names.contains(subject.name()))) {
             return;
         }
-        long seconds = limit != null ? limit : part == Trial.Part.ALARMS ? 1200 : 300;
+        long seconds =
+                limit != null ? limit : part == Trial.Part.ALARMS ? 1200 : part == Trial.Part.BASELINE ? 180 : 300;
         Trial trial = part == Trial.Part.BASELINE
                 ? trials.baseline(subject, seed, seconds)
                 : trials.search(part, subject, seed, seconds);

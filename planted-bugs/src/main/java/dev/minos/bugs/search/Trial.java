@@ -1,5 +1,8 @@
 package dev.minos.bugs.search;
 
+import java.util.Arrays;
+import java.util.List;
+
 /**
  * One attempt to find a bug in one system.
  *
@@ -25,6 +28,18 @@ record Trial(
         BASELINE,
         REAL,
         ALARMS
+    }
+
+    /** Parts of the titles of findings that are real bugs; docs/findings has them. */
+    private static final List<String> WRITTEN_UP = List.of("panic: failed to find local ID");
+
+    /** What a search of a sound system found, apart from real bugs. */
+    List<String> alarms() {
+        return part != Part.ALARMS || found.isEmpty()
+                ? List.of()
+                : Arrays.stream(found.split("; "))
+                        .filter(title -> WRITTEN_UP.stream().noneMatch(title::contains))
+                        .toList();
     }
 
     boolean isFoundWithin(long time) {
