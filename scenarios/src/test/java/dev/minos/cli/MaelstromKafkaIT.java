@@ -45,7 +45,9 @@ final class MaelstromKafkaIT {
                         key: [p for p in logs.get(int(key), []) if p[0] >= start - back and p[0] != hidden][:3] or None
                         for key, start in body["offsets"].items()}}
                     late += len(body["offsets"]) > 10
-                    if habit == "lags" and late < 4:
+                    if habit == "crashes" and body["offsets"]:
+                        sys.exit("out of ideas")
+                    if habit == "hides" or (habit == "lags" and late < 4):
                         fields = {"msgs": {}}
                 elif kind == "commit_offsets" and habit == "no-commits":
                     fields = {"type": "error", "code": 10}
@@ -111,6 +113,14 @@ final class MaelstromKafkaIT {
         test(1, "repeats --max-writes-per-key 15", "nonmonotonic-poll");
         test(1, "denies", "aborted-read");
         test(1, "no-commits", "commit_offsets request succeeded");
+    }
+
+    @Test
+    @TakesLong
+    void messagesAreUnseenOnlyIfTheFinalPollsRanToTheirEnd() {
+        test(1, "hides", "unseen-message");
+        String said = test(1, "crashes", "out of ideas");
+        assertFalse(said.contains("unseen-message"), said);
     }
 
     @Test

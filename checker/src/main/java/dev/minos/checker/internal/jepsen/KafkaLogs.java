@@ -66,7 +66,7 @@ public final class KafkaLogs implements Invariant {
         private final Map<String, KeyLog> logs = new LinkedHashMap<>();
         private final Map<Integer, LogClient> clients = new HashMap<>();
 
-        /** By key, the last poll to begin that asked for it. */
+        /** By key, the last final poll to begin that asked for it. */
         private final Map<String, Integer> lastPolls = new HashMap<>();
 
         /** The last poll to begin whose keys are not recorded. */
@@ -106,8 +106,8 @@ public final class KafkaLogs implements Invariant {
                 return violation;
             }
             if (untested > 0) {
-                return Result.unknown("no poll began after the acknowledgement of " + Proof.count(untested, "message")
-                        + "; the test must end with polls of every key");
+                return Result.unknown("no final poll began after the acknowledgement of "
+                        + Proof.count(untested, "message") + "; the test must end with polls of every key");
             }
             return acknowledged == 0 ? Result.unknown("no send was acknowledged") : Result.valid("");
         }
@@ -156,9 +156,11 @@ public final class KafkaLogs implements Invariant {
         }
 
         private void poll(int op, LogOperation values, LogClient client) {
-            values.offsets().keySet().forEach(key -> lastPolls.put(key, op));
+            // Polls may lag, so any other poll proves nothing about a test that was cut short.
             if (!values.hasOffsets()) {
                 lastBarePoll = op;
+            } else if (LogOperation.isFinalPoll(history.operation(op))) {
+                values.offsets().keySet().forEach(key -> lastPolls.put(key, op));
             }
             if (history.outcome(op) != Outcome.OK) {
                 return;

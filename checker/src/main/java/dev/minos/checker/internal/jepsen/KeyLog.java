@@ -108,8 +108,8 @@ final class KeyLog {
     /**
      * An acknowledged message must be polled.
      *
-     * @param lastPoll the last poll to begin that may have asked for this key, with any outcome; -1 if there is none
-     * @return how many messages are missing only because no poll began after their acknowledgement
+     * @param lastPoll the last final poll to begin that may have asked for this key, with any outcome; -1 if there is none
+     * @return how many messages are missing only because no such poll began after their acknowledgement
      */
     int checkAcknowledged(int lastPoll) {
         Sighting highest = polled.values().stream()

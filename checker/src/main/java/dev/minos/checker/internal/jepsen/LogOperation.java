@@ -87,6 +87,12 @@ record LogOperation(
         };
     }
 
+    /** Whether a poll is marked as the one after which the test gave up waiting for messages. */
+    static boolean isFinalPoll(Operation poll) {
+        List<?> step = step(poll.argument(), POLL, 1);
+        return step.size() > 2 && "final".equals(step.get(2));
+    }
+
     /** The only step of a transaction. */
     private static List<?> step(@Nullable Object value, String f, int leastSize) {
         if (value instanceof List<?> steps

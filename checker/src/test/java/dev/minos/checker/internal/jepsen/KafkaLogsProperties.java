@@ -53,7 +53,10 @@ class KafkaLogsProperties {
                 .findFirst()
                 .orElse(result.validity().name()));
         Statistics.coverage(seen -> {
-            KINDS.forEach(kind -> seen.check(kind).count(count -> count > 0));
+            // A lost message nearly always comes with a skip, which is shown instead.
+            KINDS.stream()
+                    .filter(kind -> !kind.equals("lost-message"))
+                    .forEach(kind -> seen.check(kind).count(count -> count > 0));
             seen.check("VALID").percentage(share -> share > 20);
             seen.check("UNKNOWN").count(count -> count >= 5);
         });
@@ -72,11 +75,14 @@ class KafkaLogsProperties {
     }
 
     @Example
-    void aSkipAfterAnEmptyListIsOnlyAWarning() {
+    void aSkipAfterAnEmptyListIsOnlyAWarningIfAnotherPollReturnsTheMessage() {
         HistoryBuilder history = threeSends();
         poll(history, 1, 0, List.of(List.of(0, 1)));
         poll(history, 1, 1, List.of());
         poll(history, 1, 1, List.of(List.of(4, 3)));
+        assertEquals(
+                "lost-message", check(history.snapshot()).anomalies().get(0).name());
+
         poll(history, 2, 2, List.of(List.of(2, 2)));
         CheckResult result = check(history.build());
         assertEquals(Validity.VALID, result.validity());

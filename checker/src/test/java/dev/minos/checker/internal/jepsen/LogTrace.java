@@ -24,6 +24,7 @@ final class LogTrace {
         String f = "";
         Outcome outcome = Outcome.OK;
         long message;
+        boolean isFinal;
 
         /** The key of a send, or the keys of a poll or an assign. */
         List<String> keys = List.of();
@@ -82,12 +83,13 @@ final class LogTrace {
         call.f = f;
         call.keys = f.equals("poll") ? List.copyOf(place(call.process).keySet()) : List.of(KEYS.get(random.nextInt(2)));
         call.message = f.equals("send") ? ++messages : -1;
+        call.isFinal = random.nextInt(4) > 0;
         Object argument = f.equals("assign")
                 ? call.keys
                 : List.of(
                         f.equals("send")
                                 ? List.of(f, call.keys.get(0), call.message)
-                                : List.of(f, place(call.process)));
+                                : List.of(f, place(call.process), call.isFinal ? "final" : ""));
         history.invoke(call.process, f, null, argument);
         calls.add(call);
         open.put(client, call);
@@ -225,8 +227,10 @@ final class LogTrace {
             if (polls.stream().anyMatch(poll -> poll.key.equals(send.key) && poll.offset > send.offset)) {
                 found.add("lost-message");
             } else if (calls.stream()
-                    .anyMatch(call ->
-                            call.f.equals("poll") && call.keys.contains(send.key) && call.begin > send.call.end)) {
+                    .anyMatch(call -> call.f.equals("poll")
+                            && call.isFinal
+                            && call.keys.contains(send.key)
+                            && call.begin > send.call.end)) {
                 found.add("unseen-message");
             }
         }

@@ -46,8 +46,8 @@ final class KafkaWorkload implements Protocol {
         CheckResult result = Invariants.check(history, context.options().withModel(Models.named("kafka")), keys -> {});
         long refused = count(history, COMMIT, Outcome.FAIL);
         if (refused > 0) {
-            result = result.withWarning(refused + " commit_offsets requests failed; Maelstrom discards the poll before"
-                    + " such a request, and may then report a skip");
+            result = result.withWarning("commit_offsets failed " + (refused == 1 ? "once" : refused + " times")
+                    + "; Maelstrom discards the poll before such a request, and may then report a skip");
         }
         return count(history, ASSIGN, Outcome.OK) == 0 && count(history, ASSIGN, Outcome.FAIL) > 0
                 ? result.withWarning("no list_committed_offsets request succeeded")

@@ -92,9 +92,18 @@ final class KafkaClient implements WorkloadClients.Client {
 
     /** Polls the assigned keys, and commits what it got. */
     Reply poll() {
+        return poll(from -> List.of(POLL, from));
+    }
+
+    /** The same, marked as the last chance: a message that no poll has returned by its end is an anomaly. */
+    void finalPoll() {
+        poll(from -> List.of(POLL, from, "final"));
+    }
+
+    private Reply poll(Function<Map<String, Long>, List<Object>> step) {
         Map<String, Long> from = new LinkedHashMap<>(offsets);
         Reply reply = call(
-                new Invocation(POLL, null, List.of(List.of(POLL, from)), mode),
+                new Invocation(POLL, null, List.of(step.apply(from)), mode),
                 new Rpc("poll", Map.of("offsets", from), false),
                 new Rule("msgs", "an object of lists of [offset, message]", msgs -> isMapOf(msgs, KafkaClient::isLog)),
                 msgs -> List.of(List.of(POLL, msgs)));

@@ -4,6 +4,7 @@ import dev.minos.history.Outcome;
 import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadRun;
+import dev.minos.system.internal.spi.FailureSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -65,7 +66,7 @@ public final class KafkaClients implements WorkloadClients {
             threads.shutdownNow();
         }
         // In Maelstrom a poll counts only with its commit, so such a program fails there too.
-        return clients.stream().anyMatch(KafkaClient::hasCommitted) || run.isInterrupted()
+        return clients.stream().anyMatch(KafkaClient::hasCommitted) || isCutShort()
                 ? List.of()
                 : clients.stream()
                         .map(KafkaClient::commitError)
@@ -82,10 +83,11 @@ public final class KafkaClients implements WorkloadClients {
     private void pollAll(KafkaClient client, Map<String, Long> ends, long deadline) {
         client.restart(ends.keySet());
         Map<String, Long> offsets = client.offsets();
-        while (!offsets.isEmpty()
-                && System.nanoTime() - deadline < 0
-                && !run.isInterrupted()
-                && !Thread.currentThread().isInterrupted()) {
+        while (!offsets.isEmpty() && !isCutShort()) {
+            if (System.nanoTime() - deadline >= 0) {
+                client.finalPoll();
+                return;
+            }
             Map<String, Long> before = Map.copyOf(offsets);
             boolean isServed = client.poll().outcome() == Outcome.OK;
             offsets.entrySet().removeIf(next -> next.getValue() > ends.getOrDefault(next.getKey(), Long.MIN_VALUE));
@@ -97,5 +99,11 @@ public final class KafkaClients implements WorkloadClients {
                 LockSupport.parkNanos(offsets.isEmpty() ? 0 : BETWEEN_POLLS.toNanos());
             }
         }
+    }
+
+    private boolean isCutShort() {
+        return run.isInterrupted()
+                || Thread.currentThread().isInterrupted()
+                || !FailureSource.failuresOf(run.system()).isEmpty();
     }
 }
