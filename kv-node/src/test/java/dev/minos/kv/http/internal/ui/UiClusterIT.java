@@ -3,19 +3,21 @@ package dev.minos.kv.http.internal.ui;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.fixture.TestCertificates;
 import dev.minos.kv.fixture.TestCluster;
 import dev.minos.testing.Browser;
 import dev.minos.testing.TakesLong;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page at /ui with a large store, and with a broken cluster. */
+/** The page at /ui with a large store, over HTTPS, and with a broken cluster. */
 @TakesLong
-final class UiAtScaleIT {
+final class UiClusterIT {
     @TempDir
     Path directory;
 
@@ -48,6 +50,25 @@ final class UiAtScaleIT {
             page.awaitRows(names("k%04d", 0, 50));
             browser.find("#prefix").sendKeys("k987");
             page.awaitRows(names("k%04d", 9870, 10));
+        }
+    }
+
+    @Test
+    void overHttpsAForwardingFollowerServesThePageUnderAnotherName() throws Exception {
+        TestCertificates tls = TestCertificates.make(directory);
+        List<String> flags = new ArrayList<>(tls.flags());
+        flags.addAll(List.of("--on-follower", "forward", "--election-timeout", "2s..4s"));
+        try (Browser browser = Browser.start("--ignore-certificate-errors");
+                TestCluster cluster = TestCluster.prepareSecured(directory, 2, tls, "unused", flags.toArray(String[]::new))) {
+            cluster.start().makeLeader("n2");
+            cluster.put("k", "old");
+            UiPage page = new UiPage(browser, cluster);
+            browser.open(cluster.uri("n1", "/ui#key=k").toString().replace("127.0.0.1", "localhost"));
+            page.awaitText("#value", "old");
+            page.appendAndSave("er");
+            page.awaitText("#modes tr:first-child td:nth-child(2)", "older");
+            page.awaitText("#modes tr:first-child td:nth-child(2)", "from n2");
+            page.awaitText("#modes tr:last-child td:last-child", "older");
         }
     }
 
