@@ -59,7 +59,8 @@ final class UiClusterIT {
         List<String> flags = new ArrayList<>(tls.flags());
         flags.addAll(List.of("--on-follower", "forward", "--election-timeout", "2s..4s"));
         try (Browser browser = Browser.start("--ignore-certificate-errors");
-                TestCluster cluster = TestCluster.prepareSecured(directory, 2, tls, "unused", flags.toArray(String[]::new))) {
+                TestCluster cluster =
+                        TestCluster.prepareSecured(directory, 2, tls, "unused", flags.toArray(String[]::new))) {
             cluster.start().makeLeader("n2");
             cluster.put("k", "old");
             UiPage page = new UiPage(browser, cluster);
