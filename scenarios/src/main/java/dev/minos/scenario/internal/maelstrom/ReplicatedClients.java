@@ -89,9 +89,11 @@ final class ReplicatedClients implements WorkloadClients {
     }
 
     private Reply send(ClientSession session, Rpc rpc) {
-        return inform(session).outcome() == Outcome.OK
-                ? Calls.send(run, session, rpc, rpc.changes() ? null : object.value())
-                : Reply.fail("not sent: the node has no topology", null);
+        String error = inform(session).error();
+        if (error != null) {
+            return Reply.fail(error.startsWith("not sent") ? error : "not sent: the node has no topology", null);
+        }
+        return Calls.send(run, session, rpc, rpc.changes() ? null : object.value());
     }
 
     @Override
