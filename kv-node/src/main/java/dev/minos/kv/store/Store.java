@@ -255,25 +255,7 @@ public final class Store implements AutoCloseable {
      * state. The index never decreases, and replicas in the same state have the same.
      */
     public <T> T view(byte[] key, boolean isPrefix, BiFunction<View, Long, T> reader) {
-        try (View view = new View(db)) {
-            long deleted = events.lastDeletion(key, isPrefix, applying);
-            if (deleted <= view.applied()) {
-                return reader.apply(view, deleted);
-            }
-        }
-        // A deletion is being applied: a client that got its index without its effect would not wait for it.
-        View between;
-        long deleted;
-        applying.lock();
-        try {
-            deleted = events.lastDeletion(key, isPrefix, applying);
-            between = new View(db);
-        } finally {
-            applying.unlock();
-        }
-        try (between) {
-            return reader.apply(between, deleted);
-        }
+        return View.read(db, () -> events.lastDeletion(key, isPrefix, applying), applying, reader);
     }
 
     /** Before the first write nothing is behind entry 0, which is Ratis' own. */

@@ -226,6 +226,7 @@ final class ConsulApiIT {
                 400, send("PUT", "session/create", "{\"Checks\":[\"web\"]}").statusCode());
         assertEquals(400, send("PUT", "txn", "[{\"Node\":{\"Verb\":\"get\"}}]").statusCode());
         assertEquals(400, send("PUT", "txn", "[{\"KV\":").statusCode());
+        assertEquals(400, send("PUT", "txn", "").statusCode());
         assertEquals(400, get("kv/refused?index=1&wait=5").statusCode());
         assertEquals(
                 403,

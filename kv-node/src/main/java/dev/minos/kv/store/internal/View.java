@@ -1,5 +1,8 @@
 package dev.minos.kv.store.internal;
 
+import java.util.function.BiFunction;
+import java.util.concurrent.locks.Lock;
+import java.util.function.LongSupplier;
 import dev.minos.kv.store.Entry;
 import dev.minos.kv.store.StoreException;
 import dev.minos.kv.store.internal.consul.LockSession;
@@ -30,8 +33,36 @@ public final class View implements Source, AutoCloseable {
         this.options = new ReadOptions().setSnapshot(moment);
     }
 
+    /**
+     * Shows a reader a view together with the index of a deletion that the view includes.
+     *
+     * @param lastDeletion may return the index of the entry that is being applied
+     * @param applying held while an entry is applied
+     */
+    public static <T> T read(RocksDB db, LongSupplier lastDeletion, Lock applying, BiFunction<View, Long, T> reader) {
+        try (View view = new View(db)) {
+            long deleted = lastDeletion.getAsLong();
+            if (deleted <= view.applied()) {
+                return reader.apply(view, deleted);
+            }
+        }
+        // A deletion is being applied: a client that got its index without its effect would not wait for it.
+        View between;
+        long deleted;
+        applying.lock();
+        try {
+            deleted = lastDeletion.getAsLong();
+            between = new View(db);
+        } finally {
+            applying.unlock();
+        }
+        try (between) {
+            return reader.apply(between, deleted);
+        }
+    }
+
     /** The log index whose state this is. */
-    public long applied() {
+    private long applied() {
         byte[] position = record(new byte[] {Spaces.META, 'a'});
         return position == null ? 0 : ByteBuffer.wrap(position).getLong(Long.BYTES);
     }

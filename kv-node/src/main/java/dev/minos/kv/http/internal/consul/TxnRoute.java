@@ -59,6 +59,9 @@ final class TxnRoute {
     }
 
     void put(HttpServerExchange exchange, Target target, byte[] body) {
+        if (body.length == 0) {
+            throw new BadRequestException("the body is empty; expected a JSON array of operations");
+        }
         List<?> given = JsonObject.list(JsonObject.parse(body), "the body");
         int most = Math.min(MOST_OPERATIONS, limits.batchKeys());
         if (given.size() > most) {
