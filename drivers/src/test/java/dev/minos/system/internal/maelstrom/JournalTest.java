@@ -3,6 +3,7 @@ package dev.minos.system.internal.maelstrom;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -195,6 +196,17 @@ final class JournalTest {
         int[] next = {0, 5000, 10_000, 15_000};
         order.forEach(number -> assertEquals(next[number / 5000]++, number));
         assertEquals(20_000, order.size());
+    }
+
+    @Test
+    void aSenderWaitsWhileTooMuchIsInFlight() {
+        try (Courier courier = new Courier()) {
+            long due = System.nanoTime() + 50_000_000;
+            courier.at(due, 65 << 20, () -> {});
+            courier.runDue();
+            assertTimeoutPreemptively(LONG, courier::awaitRoom);
+            assertTrue(System.nanoTime() - due >= 0);
+        }
     }
 
     @Test

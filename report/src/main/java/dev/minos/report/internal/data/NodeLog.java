@@ -258,8 +258,8 @@ public record NodeLog(String node, int total, List<Line> lines) {
 
     /** The index of the first line at or after this time. */
     private int firstFrom(long nanos) {
-        return -1
-                - Collections.binarySearch(lines, new Line(nanos, "", 0), (line, key) -> line.nanos() < nanos ? -1 : 1);
+        Comparator<Line> laterIfEqual = (line, key) -> line.nanos() < key.nanos() ? -1 : 1;
+        return -1 - Collections.binarySearch(lines, new Line(nanos, "", 0), laterIfEqual);
     }
 
     /** Evenly from a part that is too long. */
