@@ -186,6 +186,7 @@
     bars("--quiet", data.sent);
     bars("--bad", data.dropped);
     for (const [from, to, , packed] of data.blocks) if (!packed) span("--unsure", from / 1e6, to / 1e6, 0, 3);
+    ctx.globalAlpha = 0.65;
     if (messages.length) span("--accent", messages[0].sent, messages.at(-1).sent, 0, height);
   }
 
