@@ -22,8 +22,8 @@ requests:
   acquire:
     before:
       put: /v1/session/create
-      # Consul's shortest TTL.
-      body: '{"TTL":"10s","LockDelay":"0s","Behavior":"delete"}'
+      # A sum of two durations, since the shortest TTL is 10 s.
+      body: '{"TTL":"9s{ttl-seconds}s","LockDelay":"0s","Behavior":"delete"}'
       answers:
         - {status: 200, has: /ID, means: ok, value: /ID}
     put: /v1/txn
