@@ -64,3 +64,7 @@ requests:
 
 errors:
   - {status: [400, 403, 413], means: fail}
+
+log:
+  # Also when it receives one.
+  snapshot: ['snapshot: creating new snapshot']
