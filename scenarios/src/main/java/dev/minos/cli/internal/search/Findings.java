@@ -3,10 +3,12 @@ package dev.minos.cli.internal.search;
 import dev.minos.fault.Trees;
 import dev.minos.report.ReportPage;
 import dev.minos.scenario.Reason;
+import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.ScenarioYaml;
+import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.result.ViolationText;
 import dev.minos.scenario.internal.search.Entry;
 import dev.minos.scenario.internal.search.SearchRecord;
@@ -18,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -82,7 +85,8 @@ final class Findings {
     /** Moves the episode out of the work directory, and records it as a finding that has not been replayed. */
     Entry.Finding keep(RunResult episode, long number, FailureKind kind, List<FailureKind> symptoms, Duration after)
             throws IOException {
-        List<String> counterexample = ViolationText.lines(episode.modes(), episode.directory());
+        List<String> counterexample = new ArrayList<>(ViolationText.lines(episode.modes(), episode.directory()));
+        counterexample.addAll(skipped(episode.directory()));
         Path run = Files.move(episode.directory(), directory.kept(number));
         try {
             ReportPage.write(run);
@@ -98,6 +102,14 @@ final class Findings {
                 after.toMillis(),
                 write(episode.scenario(), run, 0, 0));
         return record(finding, kind, symptoms);
+    }
+
+    /** A plan that has not been shrunk lists these too, although they cannot be the cause. */
+    static List<String> skipped(Path run) throws IOException {
+        return RunFiles.lines(new RunDirectory(run).faults()).stream()
+                .filter(entry -> entry.path("phase").asText().equals("skipped"))
+                .map(entry -> "  not injected in this episode: " + entry.path("intent").asText())
+                .toList();
     }
 
     private Entry.Finding record(Entry.Finding finding, FailureKind kind, List<FailureKind> symptoms)

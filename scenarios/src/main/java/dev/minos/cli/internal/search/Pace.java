@@ -31,11 +31,11 @@ final class Pace {
         }
     }
 
-    /** The median of the latest stalls of writes that began with the loss of a node and ended while it was away. */
+    /** The lower median of the latest stalls of writes that began with the loss of a node and ended while it was away. */
     Duration failover() {
         return stalls.isEmpty()
                 ? Generator.USUAL_FAILOVER
-                : Duration.ofMillis(stalls.stream().sorted().toList().get(stalls.size() / 2));
+                : Duration.ofMillis(stalls.stream().sorted().toList().get((stalls.size() - 1) / 2));
     }
 
     boolean hasMeasured() {
@@ -76,7 +76,7 @@ final class Pace {
         }
     }
 
-    private void add(long stall) {
+    void add(long stall) {
         stalls.addLast(Math.min(stall, Generator.LONGEST_FAILOVER.toMillis()));
         if (stalls.size() > SAMPLES) {
             stalls.removeFirst();
