@@ -6,6 +6,8 @@ import dev.minos.fault.Fault;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -95,7 +98,7 @@ final class Episodes {
                 drawn = generator.episode(number, settings, pace.failover(), pace.margin(), 1);
             }
             try {
-                Scenario fitted = system.fitted(drawn.scenario(), line -> {});
+                Scenario fitted = system.fitted(withLeastTimeout(drawn.scenario()), line -> {});
                 List<Fault> expected = scope.repertoire().faults().stream()
                         .filter(fault ->
                                 settings.supports(fault) && !fault.needs().isEmpty())
@@ -108,6 +111,15 @@ final class Episodes {
         }
         throw new IllegalStateException(
                 "No episode fits this system: " + Objects.requireNonNull(unfit).getMessage() + ".");
+    }
+
+    private Scenario withLeastTimeout(Scenario scenario) {
+        Workload drawn = scenario.workload();
+        Duration timeout = Collections.max(List.of(drawn.timeout(), pace.leastTimeout()));
+        return ScenarioBuilder.of(
+                scenario,
+                draft -> draft.workload = new Workload(
+                        drawn.kind(), drawn.keys(), timeout, drawn.groups(), drawn.levels(), drawn.systemModes()));
     }
 
     /** To measure the failover time, the leader is removed, or each node in turn. Null afterwards. */
@@ -160,7 +172,12 @@ final class Episodes {
     void ended(Next episode, RunResult result, RunEvents events) {
         onCluster++;
         timeOnCluster = timeOnCluster.plus(result.took());
+        Duration leastTimeout = pace.leastTimeout();
         pace.learn(result);
+        if (!pace.hasMeasured() && pace.leastTimeout().compareTo(leastTimeout) > 0) {
+            // Measure again with clients that wait longer.
+            probes = 0;
+        }
         // Time is shared out, not episodes: a restart can take ten times as long as a partition.
         Duration own =
                 result.took().minus(result.conditions().earlierScenarios().isEmpty() ? startUp : Duration.ZERO);

@@ -108,7 +108,8 @@ final class Findings {
     static List<String> skipped(Path run) throws IOException {
         return RunFiles.lines(new RunDirectory(run).faults()).stream()
                 .filter(entry -> entry.path("phase").asText().equals("skipped"))
-                .map(entry -> "  not injected in this episode: " + entry.path("intent").asText())
+                .map(entry -> "  not injected in this episode: "
+                        + entry.path("intent").asText())
                 .toList();
     }
 

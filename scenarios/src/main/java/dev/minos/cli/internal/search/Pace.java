@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Learns how fast the store is, so that episodes are as short as they can be. Belongs to one thread. */
 final class Pace {
@@ -19,8 +20,15 @@ final class Pace {
     private static final long LEAST_MARGIN = 250;
     private static final long MOST_MARGIN = 3_000;
 
+    /** The warm-up waits for writes, so it was not the episode that was too short, but the clients' timeout. */
+    private static final Pattern FEW_WRITES = Pattern.compile("(?i)only \\d+ writes succeeded in the whole run");
+
+    private static final long FIRST_RAISED_TIMEOUT = 1_000;
+    private static final long MOST_RAISED_TIMEOUT = 4_000;
+
     private final Deque<Long> stalls = new ArrayDeque<>();
     private long margin = LEAST_MARGIN;
+    private long leastTimeout;
     /** False for a store that waits for its primary to return. */
     private boolean failsOver = true;
 
@@ -33,9 +41,24 @@ final class Pace {
 
     /** The lower median of the latest stalls of writes that began with the loss of a node and ended while it was away. */
     Duration failover() {
-        return stalls.isEmpty()
-                ? Generator.USUAL_FAILOVER
-                : Duration.ofMillis(stalls.stream().sorted().toList().get((stalls.size() - 1) / 2));
+        long median = stalls.isEmpty()
+                ? Generator.USUAL_FAILOVER.toMillis()
+                : stalls.stream().sorted().toList().get((stalls.size() - 1) / 2);
+        return Duration.ofMillis(Math.max(median, leastTimeout));
+    }
+
+    /** Below it, a slow store or a busy machine has served almost no request. */
+    Duration leastTimeout() {
+        return Duration.ofMillis(leastTimeout);
+    }
+
+    /** Adapts {@link #leastTimeout} to the verdict of an episode. Returns whether its clients were too impatient. */
+    boolean adaptTimeout(String sentence) {
+        boolean wasTooShort = FEW_WRITES.matcher(sentence).find();
+        leastTimeout = wasTooShort
+                ? Math.min(MOST_RAISED_TIMEOUT, Math.max(FIRST_RAISED_TIMEOUT, 2 * leastTimeout))
+                : leastTimeout * 9 / 10;
+        return wasTooShort;
     }
 
     boolean hasMeasured() {
@@ -48,6 +71,10 @@ final class Pace {
     }
 
     void learn(RunResult result) {
+        if (adaptTimeout(result.sentence())) {
+            // Its stalls say nothing about the failover.
+            return;
+        }
         boolean hadTooLittle =
                 result.cause() == Cause.INCONCLUSIVE && !result.sentence().contains("fault");
         margin = hadTooLittle ? Math.min(MOST_MARGIN, margin * 2) : Math.max(LEAST_MARGIN, margin * 4 / 5);
