@@ -248,7 +248,7 @@ final class TokenGrantsIT {
                 case "all", "purge" -> String.valueOf(random.nextBoolean());
                 case "limit" -> String.valueOf(1 + random.nextInt(KEYS.size()));
                 case "ttl" -> "1h";
-                case "group" -> "0";
+                case "group", "flags" -> "0";
                 case "prevValue" -> "written";
                 default -> throw new AssertionError("no values for the parameter " + name);
             };
