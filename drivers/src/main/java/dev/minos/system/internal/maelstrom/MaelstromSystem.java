@@ -123,7 +123,7 @@ public final class MaelstromSystem implements SystemUnderTest, Cluster, FailureS
         return node.failure(
                 Waiting.until(node::isInitialized, FLUSH_PATIENCE)
                         ? "responded to init only when its stdin was closed. It must end each message with a newline"
-                                + " and flush stdout"
+                                + " and flush stdout. If it does, the machine was too busy to start it in time"
                         : "did not respond to init within " + limit.toSeconds() + " s. It must write one line such as"
                                 + " {\"src\": \"n0\", \"dest\": \"c1\", \"body\": {\"type\": \"init_ok\","
                                 + " \"in_reply_to\": 1}} to stdout, and flush it");
