@@ -127,12 +127,12 @@ class KafkaLogsProperties {
                 .invoke(0, "send", null, List.of(List.of("send", "a", 1)))
                 .build();
         assertTrue(assertThrows(IllegalArgumentException.class, () -> check(repeated))
-                .getMessage()
+                .toString()
                 .contains("index 0 and 6 both have 1"));
         HistoryBuilder history = threeSends();
         poll(history, 1, 0, List.of(List.of("zero", 1)));
         assertTrue(assertThrows(IllegalArgumentException.class, () -> check(history.build()))
-                .getMessage()
+                .toString()
                 .contains("cannot read \"zero\" in the poll at index 6"));
     }
 

@@ -1,5 +1,7 @@
 package dev.minos.checker.internal.jepsen;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import dev.minos.history.Outcome;
@@ -8,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -72,6 +75,10 @@ final class LogTrace {
         return faults > 0 && random.nextInt(25) == 0 && faults-- > 0;
     }
 
+    private NavigableMap<Long, Long> log(String key) {
+        return requireNonNull(logs.get(key));
+    }
+
     private Map<String, Long> place(int process) {
         return places.computeIfAbsent(process, unused -> new TreeMap<>(Map.of("a", 0L, "b", 0L)));
     }
@@ -96,7 +103,7 @@ final class LogTrace {
     }
 
     private void end(int client) {
-        Call call = open.remove(client);
+        Call call = requireNonNull(open.remove(client));
         call.outcome = random.nextInt(6) > 0 ? Outcome.OK : random.nextBoolean() ? Outcome.FAIL : Outcome.INFO;
         Object result = call.f.equals("send") ? send(call) : call.f.equals("poll") ? poll(call) : assign(call);
         if (call.outcome == Outcome.INFO) {
@@ -114,9 +121,9 @@ final class LogTrace {
 
     private Object send(Call call) {
         String key = call.keys.get(0);
-        TreeMap<Long, Long> log = logs.get(key);
+        NavigableMap<Long, Long> log = log(key);
         long offset = errs() ? random.nextInt(6) : log.isEmpty() ? 2 : log.lastKey() + 1 + random.nextInt(2);
-        if (call.outcome == Outcome.FAIL ? errs() || errs() : !errs()) {
+        if (call.outcome == Outcome.FAIL ? errs() : !errs()) {
             log.put(offset, call.message);
         }
         if (call.outcome == Outcome.OK) {
@@ -127,16 +134,16 @@ final class LogTrace {
 
     private Object poll(Call call) {
         for (String key : call.outcome == Outcome.OK ? call.keys : List.<String>of()) {
-            long from = place(call.process).get(key) + (errs() ? random.nextInt(5) - 2 : 0);
+            long from = requireNonNull(place(call.process).get(key)) + (errs() ? random.nextInt(5) - 2 : 0);
             List<List<Long>> pairs = new ArrayList<>();
-            logs.get(key).tailMap(from).forEach((offset, message) -> {
+            log(key).tailMap(from).forEach((offset, message) -> {
                 if (!errs()) {
                     pairs.add(errs() ? List.of(offset + 20, message) : List.of(offset, message));
                 }
             });
             if (errs()) {
                 // The next send may then store this very message.
-                long offset = logs.get(key).isEmpty() ? 2 : logs.get(key).lastKey() + 1;
+                long offset = log(key).isEmpty() ? 2 : log(key).lastKey() + 1;
                 pairs.add(List.of(offset, messages + 1));
             }
             pairs.forEach(pair -> place(call.process).merge(key, pair.get(0) + 1, Math::max));
