@@ -81,17 +81,19 @@ final class RollingUpgradeIT {
                 }
                 return count;
             });
-            upgrade(cluster, "n1");
-            upgrade(cluster, "n2");
-            cluster.makeLeader("n1");
-            cluster.await("n1 to wait for n3", () -> cluster.status("n1").contains("\"awaitingUpgrade\":[\"n3\"]"));
+            upgradeEmbedded(cluster, "n1");
+            upgradeEmbedded(cluster, "n2");
+            cluster.await("n1 to lead and wait for n3", () -> {
+                cluster.makeLeader("n1");
+                return cluster.status("n1").contains("\"awaitingUpgrade\":[\"n3\"]");
+            });
             for (String path : List.of("/v1/kv/early", "/v1/session/create", "/key/early?flags=1")) {
                 cluster.await(
                         path, () -> cluster.send("n2", "PUT", path, "").body().contains("supports format 3"));
             }
             assertEquals(404, cluster.read("n3", "/key/early").statusCode());
 
-            upgrade(cluster, "n3");
+            upgradeEmbedded(cluster, "n3");
 
             cluster.acknowledged("PUT", "/v1/kv/late?flags=7", "1");
             isDone.set(true);
@@ -100,12 +102,9 @@ final class RollingUpgradeIT {
             for (String id : cluster.ids()) {
                 assertEquals(
                         List.of("7"), cluster.read(id, "/key/late").headers().allValues("Minos-Flags"));
-                assertEquals(
-                        count,
-                        new ObjectMapper()
-                                .readTree(cluster.get(id, "/v1/kv/load/?keys").body())
-                                .size(),
-                        id);
+                // That consistent read has brought the node up to date.
+                String keys = cluster.get(id, "/v1/kv/load/?keys&stale").body();
+                assertEquals(count, new ObjectMapper().readTree(keys).size(), id);
             }
             cluster.add("n4").runBuild(old);
             cluster.join("n4", "n1");
@@ -121,7 +120,7 @@ final class RollingUpgradeIT {
     @TakesLong
     void aLateFounderOfThePreviousReleaseIsShutOutUntilItIsUpgraded() throws Exception {
         String previous = build("minos.old.classpath", "MINOS_OLD_CLASSPATH", "the previous release");
-        try (TestCluster cluster = TestCluster.prepare(directory, 3).withProcesses("n1", "n2")) {
+        try (TestCluster cluster = TestCluster.prepare(directory, 3)) {
             cluster.launch("n1");
             cluster.launch("n2");
             cluster.acknowledged("PUT", "/v1/kv/k?flags=7", "1");
@@ -133,7 +132,7 @@ final class RollingUpgradeIT {
             cluster.acknowledged("PUT", "/v1/kv/k?flags=8", "2");
             assertEquals(-1, cluster.applied("n3"));
 
-            upgrade(cluster, "n3");
+            upgradeEmbedded(cluster, "n3");
             assertEquals(List.of("8"), cluster.read("n3", "/key/k").headers().allValues("Minos-Flags"));
         }
     }
@@ -300,8 +299,17 @@ final class RollingUpgradeIT {
     }
 
     private static void upgrade(TestCluster cluster, String id) throws Exception {
-        cluster.stop(id);
         cluster.node(id).runAsProcess();
+        restart(cluster, id);
+    }
+
+    private static void upgradeEmbedded(TestCluster cluster, String id) throws Exception {
+        cluster.node(id).runEmbedded();
+        restart(cluster, id);
+    }
+
+    private static void restart(TestCluster cluster, String id) throws Exception {
+        cluster.stop(id);
         cluster.launch(id);
         cluster.awaitHealthy(id);
     }

@@ -1,8 +1,5 @@
 package dev.minos.kv.store.internal;
 
-import java.util.function.BiFunction;
-import java.util.concurrent.locks.Lock;
-import java.util.function.LongSupplier;
 import dev.minos.kv.store.Entry;
 import dev.minos.kv.store.StoreException;
 import dev.minos.kv.store.internal.consul.LockSession;
@@ -12,9 +9,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.locks.Lock;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
