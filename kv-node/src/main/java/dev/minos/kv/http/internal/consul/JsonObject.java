@@ -10,6 +10,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,9 @@ final class JsonObject {
 
     /** A JsonObject, List, String, BigDecimal or Boolean; null for an empty body too. */
     static @Nullable Object parse(byte[] body) {
-        return ServerJson.read(body, json -> json.nextToken() == null ? null : value(json, new int[1]));
+        ServerJson.Reading<Optional<Object>> reading =
+                json -> Optional.ofNullable(json.nextToken() == null ? null : value(json, new int[1]));
+        return ServerJson.read(body, reading).orElse(null);
     }
 
     private static @Nullable Object value(JsonParser json, int[] count) throws IOException {

@@ -57,6 +57,7 @@ final class Wakeups {
         return woken;
     }
 
+    @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
     private synchronized void forget(@Nullable ByteBuffer key, CompletableFuture<Void> woken) {
         waiting.computeIfPresent(key, (same, queries) -> {
             queries.remove(woken);

@@ -32,7 +32,7 @@ public final class ServerJson {
     private static final int MOST_FIELDS = 100;
 
     /** Reads one JSON value, starting before its first token. */
-    public interface Reading<T extends @Nullable Object> {
+    public interface Reading<T> {
         T from(JsonParser json) throws IOException;
     }
 
@@ -48,7 +48,7 @@ public final class ServerJson {
      *
      * @throws BadRequestException if it is not valid text, is not JSON, repeats a field or continues after the value
      */
-    public static <T extends @Nullable Object> T read(byte[] body, Reading<T> reading) {
+    public static <T> T read(byte[] body, Reading<T> reading) {
         requireText(body);
         try (JsonParser json = FACTORY.createParser(body)) {
             T value = reading.from(json);
