@@ -1,6 +1,7 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.support.Services;
+import dev.minos.fault.internal.effect.SupersededException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -175,7 +176,7 @@ public final class Injector implements AutoCloseable {
             underWay.remove(attempt.effect());
             write(entry);
             return injection;
-        } catch (CannotInjectException e) {
+        } catch (CannotInjectException | SupersededException e) {
             return givenUp(attempt, begun, FaultLog.Phase.SKIPPED, NOTHING, String.valueOf(e.getMessage()));
         } catch (IOException | RuntimeException e) {
             return givenUp(attempt, begun, FaultLog.Phase.FAILED, NOTHING, describe(e));

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -195,6 +196,15 @@ class InjectorIT {
             assertFalse(cluster.process("n1").isStrobed());
         }
         assertEquals(Set.of("installed", "healed", "skipped"), phases());
+    }
+
+    @Test
+    void aStrobeWhoseNodeIsKilledBeforeItShowsIsSkipped() throws IOException {
+        CompletableFuture<Injection> strobe =
+                CompletableFuture.supplyAsync(() -> injector.inject(Fault.parse("strobe n1 10s 10s")));
+        Await.until("the strobe", () -> cluster.process("n1").isStrobed());
+        cluster.process("n1").kill();
+        assertEquals(FaultLog.Phase.SKIPPED, strobe.join().outcome());
     }
 
     /** On a busy machine a resumed node may not answer for seconds: it goes on nevertheless. */

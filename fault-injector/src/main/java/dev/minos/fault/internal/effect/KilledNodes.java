@@ -78,6 +78,7 @@ final class KilledNodes {
     /** Whether a node accepts the disk that it finds or refuses to run is told, not judged. */
     Evidence told() {
         SortedMap<String, String> facts = new TreeMap<>();
+        long deadline = System.nanoTime() + SETTLED.toNanos();
         for (String node : killed) {
             NodeProcess process = cluster.process(node);
             boolean settled = Waiting.until(
@@ -87,7 +88,7 @@ final class KilledNodes {
                         }
                         return served.contains(node) || !process.isAlive();
                     },
-                    SETTLED);
+                    Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
             facts.put(node, process.describe() + (settled ? "" : ", not up"));
         }
         return new Evidence(true, facts);

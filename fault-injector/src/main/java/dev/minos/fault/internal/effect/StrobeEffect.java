@@ -9,6 +9,7 @@ import dev.minos.fault.internal.support.ForEach;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
@@ -49,20 +50,26 @@ public final class StrobeEffect extends NodeEffect {
         SortedMap<String, String> facts = new TreeMap<>(notes);
         boolean proven = true;
         Duration patience = fault.run().plus(fault.stand()).multipliedBy(3).plusSeconds(15);
-        for (String node : pids.keySet()) {
-            proven &= sample(cluster.process(node), patience, facts);
+        for (Map.Entry<String, Long> node : pids.entrySet()) {
+            proven &= sample(cluster.process(node.getKey()), node.getValue(), patience, facts);
         }
         return new Evidence(proven, facts);
     }
 
     /** Looks until the process was seen running and standing, and a whole period long at least. */
-    private boolean sample(NodeProcess process, Duration patience, SortedMap<String, String> facts) {
+    private boolean sample(NodeProcess process, long pid, Duration patience, SortedMap<String, String> facts) {
         long begin = System.nanoTime();
         long period = fault.run().plus(fault.stand()).toNanos();
         int stood = 0;
         int ran = 0;
         long elapsed = 0;
         while (elapsed < patience.toNanos() && (elapsed < 2 * period || stood == 0 || ran == 0)) {
+            if (!process.isAlive() || process.isPaused() || process.pid() != pid) {
+                if (stood == 0 || ran == 0) {
+                    throw new SupersededException(process.name() + " was paused or ended before the strobe showed");
+                }
+                break;
+            }
             if (process.isStopped()) {
                 stood++;
             } else {
@@ -73,7 +80,7 @@ public final class StrobeEffect extends NodeEffect {
         }
         facts.put(
                 process.name(),
-                "pid " + process.pid() + " was stopped in " + stood + " of " + (stood + ran) + " samples");
+                "pid " + pid + " was stopped in " + stood + " of " + (stood + ran) + " samples");
         return stood > 0 && ran > 0;
     }
 
