@@ -10,6 +10,7 @@ import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.result.Verdicts;
 import dev.minos.scenario.internal.verdict.Traffic;
+import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -212,6 +213,27 @@ final class VerdictsTest {
                 Conclusion.UNKNOWN,
                 of(Expectation.LINEARIZABLE, ModeResult.Word.LINEARIZABLE, window(writes), window(both)),
                 "one fault after the other");
+    }
+
+    @Test
+    void aGeneratedFaultMayEndBeforeTheFailoverUnlessItWaitsForWrites() {
+        Window.Counts refused = new Window.Counts(50, 0, 50, 0);
+        Traffic traffic = traffic(window(Map.of("consistent", refused, "write", refused)));
+        List<String> gap = List.of("only stale reads succeeded while faults were active");
+
+        assertEquals(List.of(), traffic.gaps(planned(WriteOnceKeys.GENERATED, "0s +3s pause n1")));
+        assertEquals(gap, traffic.gaps(planned(WriteOnceKeys.GENERATED, "0s +1s until 5 writes within 3s: pause n1")));
+        assertEquals(gap, traffic.gaps(planned("Written by hand.", "0s +3s pause n1")));
+    }
+
+    private static Scenario planned(String description, String step) {
+        return ScenarioFile.parse("s.yaml", """
+                name: s
+                description: %s
+                workload: {keys: 1, clients: [{count: 1, mix: {write: 1, consistent-read: 1}}]}
+                plan: ['%s']
+                expect: {consistent: linearizable}
+                """.formatted(description, step));
     }
 
     private static Window window(Map<String, Window.Counts> traffic) {

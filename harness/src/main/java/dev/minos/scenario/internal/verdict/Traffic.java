@@ -91,6 +91,9 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
                     .forEach(kind ->
                             gaps.add("while faults were active, no client attempted a " + name(kind, scenario)));
         }
+        if (isMeantToBeBrief(scenario)) {
+            return gaps;
+        }
         List<Window> answerable = windows.stream()
                 .filter(window -> window.left() != Window.Left.NO_MAJORITY)
                 .toList();
@@ -130,6 +133,13 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
                 : "only " + linkBytes + " bytes crossed the links that faults cut, for " + writes
                         + " writes: the nodes communicate by another route (use {peer-http} instead of"
                         + " {http}, or network: namespace)";
+    }
+
+    /** A search also draws faults that end before the failover does. Those that must outlast it wait for writes. */
+    private static boolean isMeantToBeBrief(Scenario scenario) {
+        return scenario.description().equals(WriteOnceKeys.GENERATED)
+                && !scenario.plan().steps().isEmpty()
+                && scenario.plan().steps().stream().allMatch(step -> step.until() == null);
     }
 
     private List<String> untried(List<Window> windows) {
