@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=system.schema.json
 # Tested with NATS 2.9.10 from Debian (apt install nats-server). The client below needs only Python 3.
 #   ./minos run --system nats isolated-leader
+# JetStream acknowledges a write before it is synced, so search it with --without power.
 name: nats
 description: A NATS JetStream key-value bucket with three replicas; reads go to the stream's leader or to any replica.
 driver: process
