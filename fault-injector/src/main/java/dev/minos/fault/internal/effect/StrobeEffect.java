@@ -78,9 +78,7 @@ public final class StrobeEffect extends NodeEffect {
             LockSupport.parkNanos(GLANCE_NANOS);
             elapsed = System.nanoTime() - begin;
         }
-        facts.put(
-                process.name(),
-                "pid " + pid + " was stopped in " + stood + " of " + (stood + ran) + " samples");
+        facts.put(process.name(), "pid " + pid + " was stopped in " + stood + " of " + (stood + ran) + " samples");
         return stood > 0 && ran > 0;
     }
 

@@ -50,6 +50,7 @@ final class Search {
     private final Episodes episodes;
     private final Findings findings;
     private final WarmCluster warm;
+    private final Suspects suspects = new Suspects();
     private final Set<String> warned = new HashSet<>();
     private final long began = System.nanoTime();
     private Duration reproducing = Duration.ZERO;
@@ -161,6 +162,7 @@ final class Search {
                     result.conclusion() == Conclusion.VIOLATED ? Conclusion.UNKNOWN : result.conclusion();
             String reason = conclusion == Conclusion.EXPECTED ? "" : result.sentence();
             record(number, next, conclusion, reason, result.operations(), result.took(), events, "");
+            suspects.consider(reason, run, directory.kept(number));
             return;
         }
         FailureKind kind = findings.unexplained(symptoms);
@@ -257,6 +259,10 @@ final class Search {
                 }
             }
         }
+    }
+
+    List<String> suspects() {
+        return suspects.lines();
     }
 
     void interrupt() {

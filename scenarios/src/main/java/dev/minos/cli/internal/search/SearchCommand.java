@@ -214,7 +214,7 @@ public final class SearchCommand implements Callable<Integer> {
                 }
                 SearchRecord own = directory.own();
                 Path page = directory.writePage();
-                terminal.conclude(own, directory.earlier(), page);
+                terminal.conclude(own, directory.earlier(), search.suspects(), page);
                 if (json) {
                     print(own, start, page, line.getOut());
                 }

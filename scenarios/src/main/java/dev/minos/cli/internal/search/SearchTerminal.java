@@ -6,6 +6,7 @@ import dev.minos.scenario.internal.search.SearchRecord;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -74,7 +75,7 @@ final class SearchTerminal implements AutoCloseable {
     }
 
     /** Ends the progress line. */
-    synchronized void conclude(SearchRecord own, SearchRecord earlier, Path page) {
+    synchronized void conclude(SearchRecord own, SearchRecord earlier, List<String> suspects, Path page) {
         counts = "";
         int number = 0;
         for (SearchRecord.Located located : own.findings()) {
@@ -97,6 +98,7 @@ final class SearchTerminal implements AutoCloseable {
         own.reasons().stream()
                 .limit(MAX_REASONS)
                 .forEach(reason -> line("  " + reason.getValue() + " without a verdict: " + reason.getKey()));
+        suspects.forEach(this::line);
         earlier.findings().stream()
                 .filter(old -> own.occurrences(old.finding()) == 0)
                 .forEach(old -> line("  not seen again: " + old.finding().description()));
