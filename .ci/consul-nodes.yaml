@@ -31,6 +31,7 @@ requests:
     answers:
       - {status: 200, has: /Results/0, means: ok, version: /Results/0/KV/ModifyIndex}
       - &refused {status: 409, has: /Errors/0, means: mismatch}
+  # It writes "free", because the range scans of the final reads expect a value in every key.
   release:
     before:
       get: /v1/kv/{key|url}?consistent
@@ -40,7 +41,7 @@ requests:
     put: /v1/txn
     body: >-
       [{"KV":{"Verb":"check-index","Key":{key|json},"Index":{version}}},
-      {"KV":{"Verb":"unlock","Key":{key|json},"Session":{before|json}}}]
+      {"KV":{"Verb":"unlock","Key":{key|json},"Value":"ZnJlZQ==","Session":{before|json}}}]
     answers:
       - {status: 200, has: /Results/0, means: ok}
       - *refused
