@@ -154,6 +154,8 @@ public record NodeLog(String node, int total, List<Line> lines) {
         /** Lines that end up to here arrived together with the one before. */
         private long arrivedBytes;
 
+        private long arrivedNanos = Long.MIN_VALUE;
+
         Reading(Instant started, NavigableMap<Long, Long> arrivals, List<Long> moments) {
             this.started = started;
             this.arrivals = arrivals;
@@ -175,9 +177,10 @@ public record NodeLog(String node, int total, List<Line> lines) {
             Map.Entry<Long, Long> arrival = position > arrivedBytes ? arrivals.ceilingEntry(position) : null;
             if (arrival != null) {
                 arrivedBytes = arrival.getKey();
-                nanos = arrival.getValue();
+                arrivedNanos = arrival.getValue();
+                nanos = arrivedNanos;
             }
-            nanos = Objects.requireNonNullElse(nanos(whole, started), nanos);
+            nanos = Objects.requireNonNullElse(nanos(whole, started, arrivedNanos), nanos);
             total += whole.isEmpty() ? 0 : 1;
             String text = undated(whole);
             text = text.substring(0, Math.min(LINE_LENGTH + 1, text.length()));
@@ -205,8 +208,11 @@ public record NodeLog(String node, int total, List<Line> lines) {
         return date.lookingAt() ? line.substring(date.end()).strip() : line;
     }
 
-    /** When a line was written, since the start of the run; null where it does not say. */
-    static @Nullable Long nanos(String line, Instant started) {
+    /**
+     * When a line was written, since the start of the run; null where it does not say. A timestamp in whole seconds gives
+     * the moment of that second that is nearest to the line's arrival.
+     */
+    static @Nullable Long nanos(String line, Instant started, long arrivedNanos) {
         Matcher date = DATE.matcher(line.length() > DATE_WITHIN ? line.substring(0, DATE_WITHIN) : line);
         if (!date.find()) {
             return null;
@@ -220,7 +226,8 @@ public record NodeLog(String node, int total, List<Line> lines) {
                     : OffsetDateTime.parse(
                                     text + (zone.length() == 5 ? zone.substring(0, 3) + ":" + zone.substring(3) : zone))
                             .toInstant();
-            return Duration.between(started, instant).toNanos();
+            long nanos = Duration.between(started, instant).toNanos();
+            return fraction.isEmpty() ? Math.max(nanos, Math.min(arrivedNanos, nanos + 999_999_999)) : nanos;
         } catch (DateTimeParseException | ArithmeticException e) {
             return null;
         }

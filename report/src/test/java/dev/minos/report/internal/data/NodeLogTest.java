@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,15 +28,19 @@ class NodeLogTest {
         return NodeLog.read(file, "n1", STARTED, new TreeMap<>(), List.of());
     }
 
+    private static @Nullable Long nanos(String line) {
+        return NodeLog.nanos(line, STARTED, Long.MIN_VALUE);
+    }
+
     @Test
     void aLineIsDatedByTheFirstDateInIt() {
-        assertEquals(1_250_000_000L, NodeLog.nanos("2026-11-23T14:00:01.250Z INFO x", STARTED));
-        assertEquals(1_250_000_000L, NodeLog.nanos("2026-11-23 15:00:01,250+0100 INFO x", STARTED));
-        assertEquals(2_000_000_000L, NodeLog.nanos("{\"level\":\"info\",\"ts\":\"2026-11-23T14:00:02Z\"}", STARTED));
-        assertEquals(-1_000_000_000L, NodeLog.nanos("2026-11-23T13:59:59Z before the run", STARTED));
-        assertNull(NodeLog.nanos("ready http://127.0.0.1:1", STARTED));
-        assertNull(NodeLog.nanos("2026-99-99T14:00:01Z no such day", STARTED));
-        assertNull(NodeLog.nanos("x".repeat(80) + "2026-11-23T14:00:01Z", STARTED), "said, not dated");
+        assertEquals(1_250_000_000L, nanos("2026-11-23T14:00:01.250Z INFO x"));
+        assertEquals(1_250_000_000L, nanos("2026-11-23 15:00:01,250+0100 INFO x"));
+        assertEquals(2_000_000_000L, nanos("{\"level\":\"info\",\"ts\":\"2026-11-23T14:00:02Z\"}"));
+        assertEquals(-1_000_000_000L, nanos("2026-11-23T13:59:59Z before the run"));
+        assertNull(nanos("ready http://127.0.0.1:1"));
+        assertNull(nanos("2026-99-99T14:00:01Z no such day"));
+        assertNull(nanos("x".repeat(80) + "2026-11-23T14:00:01Z"), "said, not dated");
     }
 
     @Test
@@ -70,6 +75,18 @@ class NodeLogTest {
                 List.of("7 ERROR", "7 at x", "20 later"),
                 dated("2026-11-23T14:00:00.000000007Z ERROR\nat x\nlater\n", 10, 42, 20, 48));
         assertEquals(List.of("30 a", "40 b"), dated("a\nb\n", 10, 1, 20, 900, 30, 2, 40, 4), "it was started anew");
+    }
+
+    @Test
+    void aTimestampInWholeSecondsIsRefinedByTheArrival() throws IOException {
+        assertEquals(
+                List.of("700000000 a", "999999999 b", "3000000000 c"),
+                dated(
+                        "2026-11-23T14:00:00Z a\n2026-11-23T14:00:00Z b\n2026-11-23T14:00:03Z c\n",
+                        700_000_000,
+                        23,
+                        1_020_000_000,
+                        69));
     }
 
     @Test
