@@ -87,7 +87,6 @@ final class ArchitectureTest {
             // Commands list workloads.
             "scenario.internal.workload.WorkloadKinds",
             // Options of 'minos maelstrom'.
-            "system.internal.maelstrom.AddedDelay",
             "system.internal.maelstrom.Latency",
             "system.internal.maelstrom.MaelstromSystem",
             "system.internal.maelstrom.NodeProgram",

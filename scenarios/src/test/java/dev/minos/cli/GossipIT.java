@@ -24,6 +24,7 @@ final class GossipIT {
             #!/usr/bin/env python3
             import json, os, sys, threading, time
             habit, adds, peers, lock = sys.argv[1], {}, [], threading.Lock()
+            born = time.monotonic()
             def send(dest, **body):
                 print(json.dumps({"src": me, "dest": dest, "body": body}), flush=True)
             def gossip():
@@ -32,16 +33,19 @@ final class GossipIT {
                     with lock:
                         for peer in peers:
                             send(peer, type="gossip", adds=adds)
+            while habit == "slow" and time.monotonic() - born < 12:
+                sum(range(10**6))
+                time.sleep(0.05)
             threading.Thread(target=gossip, daemon=True).start()
             def handle(number, body):
-                global me, peers
+                global me, peers, has_topology
                 kind = body["type"]
                 if kind == "init":
-                    me = body["node_id"]
+                    me, has_topology = body["node_id"], False
                     peers = [peer for peer in body["node_ids"] if peer != me]
                 elif kind == "topology":
-                    peers = body["topology"][me]
-                    return {"type": "error", "code": 10} if habit == "flat" else {}
+                    peers, has_topology = body["topology"][me], True
+                    return {"flat": {"type": "error", "code": 10}, "copies": {"topology": body["topology"]}}.get(habit, {})
                 elif kind == "echo":
                     return {"echo": "what?" if habit == "deaf" and number == 5 else body["echo"]}
                 elif kind == "generate":
@@ -53,7 +57,7 @@ final class GossipIT {
                 elif kind == "read":
                     values = [float(value) for value in adds.values()] + ([-1] if habit == "invents" else [])
                     total = str(sum(values)) if habit == "text" else sum(values)
-                    return {"messages": values or None, "value": values if habit == "set" else total}
+                    return {"messages": values or None} if has_topology else {"value": values if habit == "set" else total}
                 else:
                     name = str(len(adds)) if habit == "racy" else f"{me} {number}"
                     adds[name] = next(body[key] for key in ("message", "element", "delta") if key in body)
@@ -112,6 +116,17 @@ final class GossipIT {
         test(1, "deaf -w echo --node-count 1", "wrong-echo", "returned \"what?\"", "mismatch 1");
         test(1, "plain -w echo --node-count 2 --limit msgs-per-op=0.001", "Limit missed: msgs-per-op");
         minos(1, "check " + latest(), "Limit missed: msgs-per-op");
+    }
+
+    @Test
+    void aResponseWithAFurtherFieldIsMalformed() {
+        test(1, "copies -w broadcast --node-count 1", "topology_ok must not have the field 'topology'");
+    }
+
+    @Test
+    @TakesLong
+    void nodesThatAreStillStartingGetMoreThanTenSecondsForInit() {
+        test(0, "slow -w echo --node-count 2");
     }
 
     @Test

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * How much later than planned messages were passed on: from reading a message, plus its latency and any delay by a fault,
  * until it is written to its receiver. A wait for a node that does not read its input is not counted.
  */
-public record AddedDelay(long messages, double medianMillis, double p99Millis, double maxMillis) {
+record AddedDelay(long messages, double medianMillis, double p99Millis, double maxMillis) {
     private static final double HARMLESS_MILLIS = 5;
     /** With fewer, the 99th percentile is that of the first messages, which wait for classes to load. */
     private static final int MESSAGES_FOR_P99 = 1000;
@@ -21,13 +21,14 @@ public record AddedDelay(long messages, double medianMillis, double p99Millis, d
                 micros.getMaxValue() / 1e3);
     }
 
-    public String text() {
+    String text() {
         return String.format(
                 Locale.ROOT, "median %.2f ms, p99 %.2f ms, maximum %.1f ms", medianMillis, p99Millis, maxMillis);
     }
 
     /** A sentence if the delay was long enough to distort latencies; otherwise null. */
-    public @Nullable String warning() {
+    @Nullable
+    String warning() {
         return (messages < MESSAGES_FOR_P99 ? medianMillis : p99Millis) <= HARMLESS_MILLIS
                 ? null
                 : "The machine was too busy, with the nodes or other work, to deliver messages on time (added delay: "

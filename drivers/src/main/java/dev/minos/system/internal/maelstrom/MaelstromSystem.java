@@ -42,6 +42,10 @@ public final class MaelstromSystem implements SystemUnderTest, Cluster, FailureS
     public static final String FAILURE_FILE = "failure.txt";
 
     private static final Duration INIT_PATIENCE = Duration.ofSeconds(10);
+    /** Nodes that use less processor time than {@link #BUSY} in this time are waiting, not starting. */
+    private static final Duration GLANCE = Duration.ofSeconds(2);
+
+    private static final Duration BUSY = Duration.ofMillis(30);
     private static final Duration FLUSH_PATIENCE = Duration.ofSeconds(1);
 
     private final NodeProgram program;
@@ -96,17 +100,44 @@ public final class MaelstromSystem implements SystemUnderTest, Cluster, FailureS
                 throw new DescriptionMismatchException(whyNotStarted(e));
             }
         }
-        Duration limit = patience.compareTo(INIT_PATIENCE) < 0 ? patience : INIT_PATIENCE;
-        boolean ignored = Waiting.until(this::isReady, limit);
+        long start = System.nanoTime();
+        boolean isStarting = !Waiting.until(this::isReady, INIT_PATIENCE.minus(GLANCE));
+        while (isStarting && System.nanoTime() - start < patience.toNanos()) {
+            isStarting = isStillStarting();
+        }
+        Duration waited = Duration.ofNanos(System.nanoTime() - start);
         Node.Failure first = failure.get();
         if (first != null) {
             throw new DescriptionMismatchException(first.text());
         }
         for (Node node : nodes.values()) {
             if (!node.isInitialized()) {
-                throw new DescriptionMismatchException(whySilent(node, limit).text());
+                throw new DescriptionMismatchException(whySilent(node, waited).text());
             }
         }
+    }
+
+    /**
+     * Many nodes on few cores start slowly. So the wait for {@code init} goes on while those that have not responded use
+     * the processor, unless one has had it for the whole {@link #INIT_PATIENCE}.
+     */
+    private boolean isStillStarting() {
+        List<Node> late =
+                nodes.values().stream().filter(node -> !node.isInitialized()).toList();
+        List<Duration> before = late.stream().map(Node::cpuTime).toList();
+        if (Waiting.until(this::isReady, GLANCE)) {
+            return false;
+        }
+        Duration used = Duration.ZERO;
+        for (int i = 0; i < late.size(); i++) {
+            Duration now = late.get(i).cpuTime();
+            if (now.compareTo(INIT_PATIENCE) > 0 && !late.get(i).isInitialized()) {
+                return false;
+            }
+            // It falls when a child process ends.
+            used = used.plus(now.minus(before.get(i)).abs());
+        }
+        return used.compareTo(BUSY) >= 0;
     }
 
     /** The kernel reports a missing interpreter as if the script itself were missing. */
@@ -118,13 +149,13 @@ public final class MaelstromSystem implements SystemUnderTest, Cluster, FailureS
                 : program.bin() + " cannot be started: " + reason;
     }
 
-    private static Node.Failure whySilent(Node node, Duration limit) {
+    private static Node.Failure whySilent(Node node, Duration waited) {
         node.closeInput();
         return node.failure(
                 Waiting.until(node::isInitialized, FLUSH_PATIENCE)
                         ? "responded to init only when its stdin was closed. It must end each message with a newline"
                                 + " and flush stdout. If it does, the machine was too busy to start it in time"
-                        : "did not respond to init within " + limit.toSeconds() + " s. It must write one line such as"
+                        : "did not respond to init within " + waited.toSeconds() + " s. It must write one line such as"
                                 + " {\"src\": \"n0\", \"dest\": \"c1\", \"body\": {\"type\": \"init_ok\","
                                 + " \"in_reply_to\": 1}} to stdout, and flush it");
     }
@@ -138,16 +169,6 @@ public final class MaelstromSystem implements SystemUnderTest, Cluster, FailureS
     @Override
     public List<String> failures() {
         return Stream.ofNullable(failure.get()).map(Node.Failure::sentence).toList();
-    }
-
-    /** The messages that have been sent so far. */
-    public MessageCounts messageCounts() {
-        return router.counts();
-    }
-
-    /** For the messages of the current run, or of the latest one. */
-    public AddedDelay addedDelay() {
-        return journal.delay();
     }
 
     @Override
@@ -180,8 +201,8 @@ public final class MaelstromSystem implements SystemUnderTest, Cluster, FailureS
 
     @Override
     public Map<String, Number> figures(long operations) {
-        Map<String, Number> figures = messageCounts().figures(operations);
-        AddedDelay delay = addedDelay();
+        Map<String, Number> figures = router.counts().figures(operations);
+        AddedDelay delay = journal.delay();
         figures.put("added-delay-p50-ms", delay.medianMillis());
         figures.put("added-delay-p99-ms", delay.p99Millis());
         figures.put("added-delay-max-ms", delay.maxMillis());
@@ -190,7 +211,7 @@ public final class MaelstromSystem implements SystemUnderTest, Cluster, FailureS
 
     @Override
     public @Nullable String latencyWarning() {
-        return addedDelay().warning();
+        return journal.delay().warning();
     }
 
     /** Why no request is sent to a node; null if one is. A restarted node gets none before it has responded to init. */

@@ -11,8 +11,8 @@ import java.util.Map;
  * @param clients those whose {@code src} or {@code dest} names a client, {@code init} and forwarded requests included
  * @param servers all others: between nodes, from a node to itself, and to and from services
  */
-public record MessageCounts(long clients, long servers) {
-    public long all() {
+record MessageCounts(long clients, long servers) {
+    long all() {
         return clients + servers;
     }
 

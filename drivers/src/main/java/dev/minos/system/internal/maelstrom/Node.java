@@ -10,7 +10,9 @@ import dev.minos.system.internal.preflight.Excerpt;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** One node: its process, whose pipes are joined to the router. Every start begins with {@code init}. Thread-safe. */
 final class Node {
@@ -93,6 +95,14 @@ final class Node {
 
     boolean isInitialized() {
         return life.isInitialized;
+    }
+
+    /** Of its process and the descendants that are alive. */
+    Duration cpuTime() {
+        return ProcessHandle.of(process.pid()).stream()
+                .flatMap(root -> Stream.concat(Stream.of(root), root.descendants()))
+                .flatMap(member -> member.info().totalCpuDuration().stream())
+                .reduce(Duration.ZERO, Duration::plus);
     }
 
     private void started(Process started) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,12 +20,25 @@ import org.jspecify.annotations.Nullable;
  *
  * @param f the type of the message
  * @param fields the rest of its body: strings, numbers, lists and maps
+ * @param result the one field that its response adds to those of every response; null if it only acknowledges
  */
-public record Rpc(String f, Map<String, ?> fields, boolean changes) implements Request {
+public record Rpc(
+        String f,
+        Map<String, ?> fields,
+        boolean changes,
+        @Nullable Field result) implements Request {
     /** How the error of a malformed response begins. */
     public static final String MALFORMED = "malformed response: ";
 
     private static final double EXACT_BELOW = 0x1p53;
+    private static final List<String> OF_EVERY_RESPONSE = List.of("type", "in_reply_to", "msg_id");
+
+    /** @param shape completes "must be" */
+    public record Field(String name, String shape, Predicate<@Nullable Object> fits) {
+        public static Field any(String name) {
+            return new Field(name, "present", value -> true);
+        }
+    }
 
     @Override
     public String key() {
@@ -36,14 +50,9 @@ public record Rpc(String f, Map<String, ?> fields, boolean changes) implements R
         return List.of();
     }
 
-    /** A field of the response; null if it is null or absent, or if the request did not succeed. */
-    public static @Nullable Object field(Reply reply, String name) {
-        return reply.data() instanceof Map<?, ?> body ? body.get(name) : null;
-    }
-
-    /** What replaces a successful reply whose body breaks a rule, such as "'offset' must be an integer". */
-    public Reply malformed(String rule) {
-        return ErrorCode.indeterminate(this, MALFORMED + Excerpt.of(rule));
+    /** The value of {@link #result}; null also if the request did not succeed. */
+    public @Nullable Object resultOf(Reply reply) {
+        return result != null && reply.data() instanceof Map<?, ?> body ? body.get(result.name()) : null;
     }
 
     ObjectNode body() {
@@ -54,9 +63,24 @@ public record Rpc(String f, Map<String, ?> fields, boolean changes) implements R
 
     /** @param response any but an error */
     Reply reply(JsonNode response, String node) {
-        return response.path("type").asText().equals(f + "_ok")
-                ? Reply.data(map(response), node)
-                : malformed("its type must be " + f + "_ok or error, not " + response.get("type"));
+        Map<String, @Nullable Object> body = map(response);
+        String mistake = mistake(body);
+        return mistake == null ? Reply.data(body, node) : ErrorCode.indeterminate(this, MALFORMED + mistake);
+    }
+
+    private @Nullable String mistake(Map<String, @Nullable Object> body) {
+        String type = f + "_ok";
+        if (!type.equals(body.get("type"))) {
+            return "its type must be " + type + " or error, not " + Excerpt.of(String.valueOf(body.get("type")));
+        }
+        if (result != null && !(body.containsKey(result.name()) && result.fits().test(body.get(result.name())))) {
+            return "'" + result.name() + "' must be " + result.shape() + " in " + type;
+        }
+        return body.keySet().stream()
+                .filter(name -> !OF_EVERY_RESPONSE.contains(name) && (result == null || !name.equals(result.name())))
+                .findFirst()
+                .map(name -> type + " must not have the field '" + Excerpt.of(name) + "'")
+                .orElse(null);
     }
 
     private static Map<String, @Nullable Object> map(JsonNode json) {

@@ -161,14 +161,15 @@ public final class MaelstromFlags {
         within("--key-count", keyCount, 1, MAX_COUNT);
         return new MaelstromOptions(
                 new Settings(
-                                task,
-                                rate,
-                                availability(),
-                                levels(),
-                                maxSteps,
-                                writesPerKey,
-                                word("topology", topology, Topology.values(), Topology::text))
-                        .with(limits(task)),
+                        task,
+                        rate,
+                        availability(),
+                        levels(),
+                        maxSteps,
+                        writesPerKey,
+                        word("topology", topology, Topology.values(), Topology::text),
+                        limits(task),
+                        Settings.Ending.MAELSTROM),
                 nodes,
                 clients,
                 keyCount,

@@ -13,13 +13,11 @@ import dev.minos.system.internal.maelstrom.Rpc;
 import dev.minos.system.internal.spi.FailureSource;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests whose result is one field of the response, and tells which failures are the program's. */
+/** Sends requests, and tells which failures are the program's. */
 final class Calls {
     private static final String TIMEOUT = "timeout";
     private static final String STOPPED = "no response from a node that was stopped";
@@ -29,15 +27,7 @@ final class Calls {
 
     private Calls() {}
 
-    /** @param shape completes "must be" */
-    record Field(String name, String shape, Predicate<@Nullable Object> fits) {
-        static Field any(String name) {
-            return new Field(name, "present", value -> true);
-        }
-    }
-
-    /** @param result null if the response only acknowledges */
-    static Reply send(WorkloadRun run, ClientSession session, Rpc rpc, @Nullable Field result) {
+    static Reply send(WorkloadRun run, ClientSession session, Rpc rpc) {
         NodeProcess process = run.system().cluster().process(session.node());
         long pid = process.pid();
         Reply reply = session.send(rpc);
@@ -47,11 +37,6 @@ final class Calls {
                         || !run.system().cluster().isUp(session.node())
                         || !FailureSource.failuresOf(run.system()).isEmpty())) {
             return reply.outcome() == Outcome.INFO ? Reply.info(STOPPED, null) : Reply.fail(STOPPED, null);
-        }
-        if (result != null
-                && reply.data() instanceof Map<?, ?> body
-                && !(body.containsKey(result.name()) && result.fits().test(body.get(result.name())))) {
-            return rpc.malformed("'" + result.name() + "' must be " + result.shape() + " in " + rpc.f() + "_ok");
         }
         return reply;
     }

@@ -33,10 +33,11 @@ final class EchoWorkload implements Protocol {
 
     private static Reply echo(WorkloadRun run, ClientSession session) {
         String payload = "Please echo " + session.random().nextInt(128);
+        Rpc rpc = new Rpc(ECHO, Map.of(ECHO, payload), true, Rpc.Field.any(ECHO));
         return session.record(
                 new ClientSession.Invocation(ECHO, null, payload, null),
-                () -> Calls.send(run, session, new Rpc(ECHO, Map.of(ECHO, payload), true), Calls.Field.any(ECHO)),
-                reply -> Rpc.field(reply, ECHO));
+                () -> Calls.send(run, session, rpc),
+                rpc::resultOf);
     }
 
     private static CheckResult check(History history) {

@@ -49,8 +49,10 @@ final class KafkaWorkload implements Protocol {
             result = result.withWarning("commit_offsets failed " + (refused == 1 ? "once" : refused + " times")
                     + "; Maelstrom discards the poll before such a request, and may then report a skip");
         }
-        return count(history, ASSIGN, Outcome.OK) == 0 && count(history, ASSIGN, Outcome.FAIL) > 0
-                ? result.withWarning("no list_committed_offsets request succeeded")
+        History assigns = history.select(i -> history.f(i).equals(ASSIGN));
+        return assigns.size() > 0 && count(assigns, ASSIGN, Outcome.OK) == 0
+                ? result.withWarning("no list_committed_offsets request succeeded; the last ended with '"
+                        + assigns.error(assigns.size() - 1) + "'")
                 : result;
     }
 

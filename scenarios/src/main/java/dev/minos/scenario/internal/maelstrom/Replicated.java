@@ -10,6 +10,7 @@ import dev.minos.history.Outcome;
 import dev.minos.scenario.CheckContext;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.WorkloadDefinition;
+import dev.minos.system.internal.maelstrom.Rpc;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.HashSet;
@@ -40,13 +41,13 @@ enum Replicated implements Protocol {
     }
 
     /** The field of {@code read_ok}. Go writes an empty list as null. */
-    Calls.Field value() {
+    Rpc.Field value() {
         return isSet()
-                ? new Calls.Field(
+                ? new Rpc.Field(
                         this == BROADCAST ? "messages" : "value",
                         "a list",
                         value -> value == null || value instanceof List)
-                : new Calls.Field("value", "an integer", value -> value instanceof Long || value instanceof BigInteger);
+                : new Rpc.Field("value", "an integer", value -> value instanceof Long || value instanceof BigInteger);
     }
 
     /** Maelstrom's {@code g-counter} is its {@code pn-counter} without the half of the adds that are negative. */

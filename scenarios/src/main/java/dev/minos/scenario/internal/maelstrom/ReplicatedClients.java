@@ -34,11 +34,10 @@ final class ReplicatedClients implements WorkloadClients {
     /** Reads keep up with this many adds, so that a short run does not lack reads by chance. */
     private static final int FIRST_ADDS = 12;
 
-    private static final Rpc READ = new Rpc(Operation.READ, Map.of(), false);
-
     private final WorkloadRun run;
     private final Settings settings;
     private final Replicated object;
+    private final Rpc read;
     private final List<ClientSession> sessions = new ArrayList<>();
     private final AtomicLong adds = new AtomicLong();
     private final AtomicLong reads = new AtomicLong();
@@ -57,6 +56,7 @@ final class ReplicatedClients implements WorkloadClients {
         this.run = run;
         this.settings = settings;
         this.object = object;
+        this.read = new Rpc(Operation.READ, Map.of(), false, object.value());
     }
 
     /** Maelstrom aborts a test in which a node does not acknowledge the topology. */
@@ -81,7 +81,7 @@ final class ReplicatedClients implements WorkloadClients {
         }
         Map<String, ?> body =
                 Map.of("topology", settings.topology().neighbours(run.system().nodes()));
-        Reply reply = session.send(new Rpc("topology", body, true));
+        Reply reply = session.send(new Rpc("topology", body, true, null));
         if (reply.outcome() == Outcome.OK) {
             informed.put(session.node(), pid);
         }
@@ -93,7 +93,7 @@ final class ReplicatedClients implements WorkloadClients {
         if (error != null) {
             return Reply.fail(error.startsWith("not sent") ? error : "not sent: the node has no topology", null);
         }
-        return Calls.send(run, session, rpc, rpc.changes() ? null : object.value());
+        return Calls.send(run, session, rpc);
     }
 
     @Override
@@ -114,17 +114,17 @@ final class ReplicatedClients implements WorkloadClients {
 
     private Reply read(ClientSession session, Invocation invocation) {
         reads.incrementAndGet();
-        return session.record(invocation, () -> send(session, READ), this::value);
+        return session.record(invocation, () -> send(session, read), this::value);
     }
 
     private Object value(Reply reply) {
-        return Objects.requireNonNullElse(Rpc.field(reply, object.value().name()), List.of());
+        return Objects.requireNonNullElse(read.resultOf(reply), List.of());
     }
 
     private Reply add(ClientSession session) {
         long number = adds.getAndIncrement();
         long value = object.isSet() ? number : session.random().nextInt(object == Replicated.G_COUNTER ? 0 : -5, 5);
-        Rpc rpc = new Rpc(object.add, Map.of(object.argument, value), true);
+        Rpc rpc = new Rpc(object.add, Map.of(object.argument, value), true, null);
         Reply reply = session.record(
                 new Invocation(object.add, null, value, null), () -> asInMaelstrom(send(session, rpc)), ok -> null);
         if (reply.outcome() != Outcome.FAIL) {
@@ -176,7 +176,7 @@ final class ReplicatedClients implements WorkloadClients {
 
     /** Whether nothing is left that could still reach the node. The read is not recorded. */
     private boolean hasConverged(ClientSession session) {
-        Reply reply = send(session, READ);
+        Reply reply = send(session, read);
         return reply.outcome() == Outcome.OK
                 && (value(reply) instanceof List<?> list
                         ? new HashSet<Object>(list).containsAll(elements)

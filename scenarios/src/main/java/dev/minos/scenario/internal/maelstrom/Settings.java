@@ -31,8 +31,16 @@ public record Settings(
     public static final int MAX_STEPS = 100;
     public static final double MIN_RATE = 0.01;
 
-    static final Settings DEFAULT =
-            new Settings(Task.LIN_KV, 5, 0, List.of(IsolationLevel.STRICT_SERIALIZABLE), 4, 16, Topology.GRID);
+    static final Settings DEFAULT = new Settings(
+            Task.LIN_KV,
+            5,
+            0,
+            List.of(IsolationLevel.STRICT_SERIALIZABLE),
+            4,
+            16,
+            Topology.GRID,
+            Limits.NONE,
+            Ending.MAELSTROM);
 
     /**
      * How the run of a set or a counter ends.
@@ -42,27 +50,11 @@ public record Settings(
      *     the figures, and can hide a stale read
      */
     public record Ending(Duration addFor, boolean isEarly) {
-        static final Ending MAELSTROM = new Ending(Duration.ZERO, false);
+        public static final Ending MAELSTROM = new Ending(Duration.ZERO, false);
     }
 
     public Settings {
         levels = List.copyOf(levels);
-    }
-
-    /** Without limits, and with Maelstrom's wait before the final reads. */
-    public Settings(
-            Task task,
-            double rate,
-            double availability,
-            List<IsolationLevel> levels,
-            int maxSteps,
-            int writesPerKey,
-            Topology topology) {
-        this(task, rate, availability, levels, maxSteps, writesPerKey, topology, Limits.NONE, Ending.MAELSTROM);
-    }
-
-    public Settings with(Limits others) {
-        return new Settings(task, rate, availability, levels, maxSteps, writesPerKey, topology, others, ending);
     }
 
     Settings with(Ending other) {

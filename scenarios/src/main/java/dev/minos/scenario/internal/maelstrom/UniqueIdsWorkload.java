@@ -13,8 +13,7 @@ import java.util.Map;
 
 /** {@code unique-ids}: no two responses have the same ID, which may be any JSON value. */
 final class UniqueIdsWorkload implements Protocol {
-    private static final Rpc GENERATE = new Rpc("generate", Map.of(), true);
-    private static final Calls.Field ID = Calls.Field.any("id");
+    private static final Rpc GENERATE = new Rpc("generate", Map.of(), true, Rpc.Field.any("id"));
 
     @Override
     public Map<OperationKind, Integer> mix() {
@@ -35,7 +34,7 @@ final class UniqueIdsWorkload implements Protocol {
     private static Reply generate(WorkloadRun run, ClientSession session) {
         return session.record(
                 new ClientSession.Invocation(GENERATE.f(), null, null, null),
-                () -> Calls.send(run, session, GENERATE, ID),
-                reply -> Rpc.field(reply, ID.name()));
+                () -> Calls.send(run, session, GENERATE),
+                GENERATE::resultOf);
     }
 }

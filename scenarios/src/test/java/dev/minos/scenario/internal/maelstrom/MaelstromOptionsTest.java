@@ -11,6 +11,7 @@ import dev.minos.history.HistoryBuilder;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;
+import dev.minos.scenario.internal.result.Limits;
 import dev.minos.system.Reply;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +21,16 @@ import org.junit.jupiter.api.Test;
 final class MaelstromOptionsTest {
     private static MaelstromOptions options(Task task, int nodes, List<FaultKind> faults, int seconds) {
         return new MaelstromOptions(
-                new Settings(task, 100, 0.5, Settings.levels("read-committed, PL-3"), 3, 9, Topology.TREE3),
+                new Settings(
+                        task,
+                        100,
+                        0.5,
+                        Settings.levels("read-committed, PL-3"),
+                        3,
+                        9,
+                        Topology.TREE3,
+                        Limits.NONE,
+                        Settings.Ending.MAELSTROM),
                 nodes,
                 2 * nodes,
                 4,

@@ -19,7 +19,16 @@ import org.junit.jupiter.api.Test;
 
 final class ReplicatedTest {
     private static CheckResult check(Task task, HistoryBuilder history) {
-        return MaelstromWorkload.of(new Settings(task, 5, 0, Settings.DEFAULT.levels(), 4, 16, Topology.GRID))
+        return MaelstromWorkload.of(new Settings(
+                        task,
+                        5,
+                        0,
+                        Settings.DEFAULT.levels(),
+                        4,
+                        16,
+                        Topology.GRID,
+                        Limits.NONE,
+                        Settings.Ending.MAELSTROM))
                 .check(
                         history.build(),
                         new CheckContext(MaelstromWorkload.MODE, null, Guarantee.NONE, 1, CheckOptions.defaults()));

@@ -27,6 +27,11 @@ import org.jspecify.annotations.Nullable;
 /** A producer and consumer, which starts without keys. It records what the model {@code kafka} reads. One thread. */
 final class KafkaClient implements WorkloadClients.Client {
     private static final Duration MEAN_LIFETIME = Duration.ofSeconds(30);
+    private static final Rpc.Field OFFSET = new Rpc.Field("offset", "an integer", Long.class::isInstance);
+    private static final Rpc.Field MESSAGES =
+            new Rpc.Field("msgs", "an object of lists of [offset, message]", msgs -> isMapOf(msgs, KafkaClient::isLog));
+    private static final Rpc.Field COMMITTED =
+            new Rpc.Field("offsets", "an object of integers", listed -> isMapOf(listed, Long.class::isInstance));
 
     private final KafkaKeys keys;
     private final String mode;
@@ -38,9 +43,6 @@ final class KafkaClient implements WorkloadClients.Client {
     private long restartNanos;
     private boolean hasCommitted;
     private @Nullable String commitError;
-
-    /** What a successful response must have in a field. */
-    private record Rule(String field, String shape, Predicate<@Nullable Object> fits) {}
 
     KafkaClient(ClientSession session, KafkaKeys keys, String mode) {
         this.mode = mode;
@@ -79,12 +81,12 @@ final class KafkaClient implements WorkloadClients.Client {
 
     private Reply send() {
         KafkaKeys.Send send = keys.next(session.random());
+        Rpc rpc = new Rpc("send", Map.of("key", send.key(), "msg", send.message()), true, OFFSET);
         Reply reply = call(
                 new Invocation(SEND, null, List.of(List.of(SEND, send.key(), send.message())), null),
-                new Rpc("send", Map.of("key", send.key(), "msg", send.message()), true),
-                new Rule("offset", "an integer", Long.class::isInstance),
+                rpc,
                 offset -> List.of(List.of(SEND, send.key(), List.of(offset, send.message()))));
-        if (Rpc.field(reply, "offset") instanceof Long offset) {
+        if (rpc.resultOf(reply) instanceof Long offset) {
             keys.acknowledged(send, offset);
         }
         return reply;
@@ -102,19 +104,17 @@ final class KafkaClient implements WorkloadClients.Client {
 
     private Reply poll(Function<Map<String, Long>, List<Object>> step) {
         Map<String, Long> from = new LinkedHashMap<>(offsets);
+        Rpc rpc = new Rpc("poll", Map.of("offsets", from), false, MESSAGES);
         Reply reply = call(
-                new Invocation(POLL, null, List.of(step.apply(from)), mode),
-                new Rpc("poll", Map.of("offsets", from), false),
-                new Rule("msgs", "an object of lists of [offset, message]", msgs -> isMapOf(msgs, KafkaClient::isLog)),
-                msgs -> List.of(List.of(POLL, msgs)));
+                new Invocation(POLL, null, List.of(step.apply(from)), mode), rpc, msgs -> List.of(List.of(POLL, msgs)));
         Map<String, Long> polled = new LinkedHashMap<>();
-        if (Rpc.field(reply, "msgs") instanceof Map<?, ?> msgs) {
+        if (rpc.resultOf(reply) instanceof Map<?, ?> msgs) {
             msgs.forEach((key, log) -> take(String.valueOf(key), log, polled));
         }
         if (polled.isEmpty()) {
             return reply;
         }
-        Rpc commit = new Rpc("commit_offsets", Map.of("offsets", polled), true);
+        Rpc commit = new Rpc("commit_offsets", Map.of("offsets", polled), true, null);
         Reply committed =
                 session.record(new Invocation(COMMIT, null, polled, null), () -> session.send(commit), ok -> null);
         hasCommitted |= committed.outcome() == Outcome.OK;
@@ -141,8 +141,7 @@ final class KafkaClient implements WorkloadClients.Client {
         List<String> assigned = List.copyOf(chosen);
         Reply reply = call(
                 new Invocation(ASSIGN, null, assigned, null),
-                new Rpc("list_committed_offsets", Map.of("keys", assigned), false),
-                new Rule("offsets", "an object of integers", listed -> isMapOf(listed, Long.class::isInstance)),
+                new Rpc("list_committed_offsets", Map.of("keys", assigned), false, COMMITTED),
                 listed -> listed);
         if (reply.outcome() == Outcome.OK) {
             offsets.keySet().retainAll(chosen);
@@ -151,16 +150,11 @@ final class KafkaClient implements WorkloadClients.Client {
         return reply;
     }
 
-    private Reply call(Invocation invocation, Rpc rpc, Rule rule, Function<Object, Object> result) {
+    private Reply call(Invocation invocation, Rpc rpc, Function<Object, Object> result) {
         return session.record(
                 invocation,
-                () -> {
-                    Reply reply = session.send(rpc);
-                    return reply.outcome() != Outcome.OK || rule.fits.test(Rpc.field(reply, rule.field))
-                            ? reply
-                            : rpc.malformed("'" + rule.field + "' must be " + rule.shape);
-                },
-                reply -> result.apply(Objects.requireNonNull(Rpc.field(reply, rule.field))));
+                () -> session.send(rpc),
+                reply -> result.apply(Objects.requireNonNull(rpc.resultOf(reply))));
     }
 
     private static boolean isMapOf(@Nullable Object value, Predicate<@Nullable Object> fits) {
