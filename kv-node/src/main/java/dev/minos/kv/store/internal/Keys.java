@@ -74,6 +74,12 @@ public final class Keys implements State {
         return head == null ? -1 : head.valueBytes();
     }
 
+    @Override
+    public @Nullable Attributes attributes(byte[] key) {
+        Head head = head(key);
+        return head == null ? null : head.attributes();
+    }
+
     /** Loads the stored value only to compare it with one of the same length, so the request bounds the work. */
     @Override
     public boolean holds(byte[] key, Condition condition) {
@@ -103,7 +109,7 @@ public final class Keys implements State {
             attached.merge(before == null ? Change.NO_LEASE : before.lease(), -1, Integer::sum);
             byte[] value = change.value();
             if (value != null) {
-                attached.merge(Attributes.lockLease(attributes(change, before, 0)), weight(value.length), Integer::sum);
+                attached.merge(Attributes.lockLease(attributesAfter(change, before, 0)), weight(value.length), Integer::sum);
             }
             if (before != null) {
                 attached.merge(before.lockLease(), -weight(before.valueBytes()), Integer::sum);
@@ -136,7 +142,7 @@ public final class Keys implements State {
     }
 
     /** Those of a key after a put at a log index. */
-    private static @Nullable Attributes attributes(Change put, @Nullable Head before, long index) {
+    private static @Nullable Attributes attributesAfter(Change put, @Nullable Head before, long index) {
         Attributes given = put.attributes();
         if (given == null) {
             return before == null ? null : before.attributes();
@@ -171,7 +177,7 @@ public final class Keys implements State {
         }
         byte[] value = change.value();
         if (value != null) {
-            Attributes attributes = attributes(change, before, cursor.index());
+            Attributes attributes = attributesAfter(change, before, cursor.index());
             Entry entry = new Entry(value, cursor.index(), change.expiresMillis(), change.lease(), attributes);
             heads.put(key, entry, batch);
             if (survey != null) {

@@ -3,12 +3,15 @@ package dev.minos.kv.store.internal.txn;
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Entry;
 import dev.minos.kv.store.Result.Rejected.Reason;
+import dev.minos.kv.store.internal.consul.Attributes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +29,7 @@ public final class Evaluation {
     private final long index;
     private final int maxValueBytes;
     private final Map<ByteBuffer, Draft> drafts = new LinkedHashMap<>();
+    private final Set<ByteBuffer> deleted = new HashSet<>();
     private final List<OperationResult> results = new ArrayList<>();
     private final boolean succeeded;
     private long readBytes;
@@ -85,6 +89,9 @@ public final class Evaluation {
                     : replace(operation.change());
             drafts.put(ByteBuffer.wrap(key), written);
             writtenBytes += Math.max(0, written.valueBytes);
+            if (written.valueBytes < 0) {
+                deleted.add(ByteBuffer.wrap(key));
+            }
         }
         results.add(new OperationResult(before >= 0, read));
     }
@@ -107,7 +114,9 @@ public final class Evaluation {
 
     private Entry entry(Draft draft) {
         Change change = change(draft);
-        return new Entry(Objects.requireNonNull(change.value()), index, change.expiresMillis(), change.lease());
+        Attributes attributes = change.attributes() != null ? change.attributes() : state.attributes(draft.key);
+        return new Entry(
+                Objects.requireNonNull(change.value()), index, change.expiresMillis(), change.lease(), attributes);
     }
 
     /** After appends, the key keeps its time to live or lease. */
@@ -117,12 +126,17 @@ public final class Evaluation {
             Entry stored = Objects.requireNonNull(state.get(draft.key));
             base = new Change(draft.key, stored.value(), stored.expiresMillis(), stored.lease());
         }
-        if (draft.suffixes.isEmpty()) {
-            return base;
+        byte[] value = base.value();
+        if (!draft.suffixes.isEmpty()) {
+            ByteBuffer whole = ByteBuffer.allocate(draft.valueBytes).put(Objects.requireNonNull(value));
+            draft.suffixes.forEach(whole::put);
+            value = whole.array();
         }
-        ByteBuffer value = ByteBuffer.allocate(draft.valueBytes).put(Objects.requireNonNull(base.value()));
-        draft.suffixes.forEach(value::put);
-        return new Change(draft.key, value.array(), base.expiresMillis(), base.lease());
+        // A key that is deleted and written again is a new key, without the flags and the lock of the old one.
+        boolean isNew =
+                value != null && deleted.contains(ByteBuffer.wrap(draft.key)) && state.attributes(draft.key) != null;
+        Attributes attributes = isNew ? new Attributes(index, 0, 0, null) : base.attributes();
+        return new Change(draft.key, value, base.expiresMillis(), base.lease(), attributes);
     }
 
     /** Whether every compare held. */
