@@ -1,8 +1,9 @@
 package dev.minos.kv.store;
 
+import static dev.minos.kv.store.internal.Spaces.APPLIED;
+
 import dev.minos.kv.store.internal.Commands;
 import dev.minos.kv.store.internal.Costs;
-import dev.minos.kv.store.internal.DiskFullException;
 import dev.minos.kv.store.internal.EventLog;
 import dev.minos.kv.store.internal.Heads;
 import dev.minos.kv.store.internal.Keys;
@@ -21,8 +22,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -33,12 +32,8 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.CompressionType;
 import org.rocksdb.Options;
-import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
-import org.rocksdb.Slice;
-import org.rocksdb.Snapshot;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
@@ -55,14 +50,11 @@ import org.rocksdb.WriteOptions;
  * loop: a replica that took an error for the end would diverge from the others.
  */
 public final class Store implements AutoCloseable {
-    private static final byte[] APPLIED = {Spaces.META, 'a'};
     /**
      * Term, index and the bytes that count towards a quota. Builds that do not maintain that count and the {@link Heads}
      * write only the first two, as does a restore.
      */
     private static final int APPLIED_BYTES = 3 * Long.BYTES;
-    /** For the files that a checkpoint copies, of which the manifest is the largest. */
-    private static final long CHECKPOINT_BYTES = 2 << 20;
 
     private final Options options;
     private final WriteOptions withoutLog;
@@ -210,40 +202,10 @@ public final class Store implements AutoCloseable {
      * @param maxBytes the page ends before its values become larger than this, but has one key at least
      */
     public Page page(byte[] prefix, byte @Nullable [] after, int limit, long maxBytes) {
-        byte[] dataPrefix = Spaces.data(prefix);
-        byte[] behind = after == null ? null : Spaces.data(after);
-        byte[] start = behind == null || Arrays.compareUnsigned(behind, dataPrefix) < 0 ? dataPrefix : behind;
-        Snapshot moment = db.getSnapshot();
-        try (Slice end = new Slice(Spaces.after(dataPrefix));
-                ReadOptions options = new ReadOptions().setSnapshot(moment).setIterateUpperBound(end);
-                RocksIterator stored = db.newIterator(options)) {
-            List<Page.Item> items = new ArrayList<>();
-            long bytes = 0;
-            for (stored.seek(start); stored.isValid(); stored.next()) {
-                byte[] at = stored.key();
-                if (!Spaces.startsWith(at, dataPrefix)) {
-                    break;
-                }
-                if (Arrays.equals(at, behind)) {
-                    continue;
-                }
-                byte[] record = stored.value();
-                bytes += at.length + record.length;
-                if (items.size() == limit || (bytes > maxBytes && !items.isEmpty())) {
-                    return new Page(items, true, index(db.get(options, APPLIED)));
-                }
-                items.add(new Page.Item(Arrays.copyOfRange(at, 1, at.length), Records.entry(record)));
-            }
-            stored.status();
-            return new Page(items, false, index(db.get(options, APPLIED)));
-        } catch (RocksDBException e) {
-            throw new StoreException("a range scan failed", e);
-        } finally {
-            db.releaseSnapshot(moment);
-        }
+        return view(view -> view.page(prefix, after, limit, maxBytes));
     }
 
-    /** Reads one state of the store, for Consul's API. The view is only valid within the call. */
+    /** Reads one state of the store. The view is only valid within the call. */
     public <T> T view(Function<View, T> reader) {
         try (View view = new View(db)) {
             return reader.apply(view);
@@ -256,11 +218,6 @@ public final class Store implements AutoCloseable {
      */
     public <T> T view(byte[] key, boolean isPrefix, BiFunction<View, Long, T> reader) {
         return View.read(db, () -> events.lastDeletion(key, isPrefix, applying), applying, reader);
-    }
-
-    /** Before the first write nothing is behind entry 0, which is Ratis' own. */
-    private static long index(byte @Nullable [] applied) {
-        return Math.max(0, position(applied).index());
     }
 
     /** Changes after a cursor, in order; null when some of them have been compacted. */
@@ -396,7 +353,7 @@ public final class Store implements AutoCloseable {
 
     /** Makes a copy of the whole store (hard links where it can) in a directory that does not exist yet. */
     public void checkpoint(Position position, Path directory) throws IOException {
-        requireRoomForCheckpoint();
+        StoreDump.requireRoomForCheckpoint(db);
         try (Checkpoint checkpoint = Checkpoint.create(db)) {
             // Entries that change no key (elections, members) move the position too.
             db.put(withoutLog, APPLIED, encode(position, quota.counted()));
@@ -404,19 +361,6 @@ public final class Store implements AutoCloseable {
             checkpoint.createCheckpoint(directory.toString());
         } catch (RocksDBException e) {
             throw new IOException("a snapshot into " + directory + " failed: " + e.getMessage(), e);
-        }
-    }
-
-    /** A checkpoint flushes the write buffers. If that fails, RocksDB rejects every write, and the node must stop. */
-    void requireRoomForCheckpoint() throws IOException {
-        try {
-            long needed = db.getLongProperty("rocksdb.cur-size-all-mem-tables") + CHECKPOINT_BYTES;
-            long free = Path.of(db.getName()).toFile().getUsableSpace();
-            if (free < needed) {
-                throw new DiskFullException(free, needed);
-            }
-        } catch (RocksDBException e) {
-            throw new IOException("the store's size cannot be read: " + e.getMessage(), e);
         }
     }
 

@@ -1,7 +1,10 @@
 package dev.minos.kv.store;
 
+import static dev.minos.kv.store.internal.Spaces.APPLIED;
+
 import dev.minos.kv.internal.backup.BackupReader;
 import dev.minos.kv.internal.backup.BackupWriter;
+import dev.minos.kv.store.internal.DiskFullException;
 import dev.minos.kv.store.internal.NativeLibrary;
 import dev.minos.kv.store.internal.Spaces;
 import java.io.IOException;
@@ -28,21 +31,35 @@ public final class StoreDump {
      */
     private static final long INDEX_GAP = 1_000_000_000;
 
-    private static final byte[] APPLIED = {Spaces.META, 'a'};
     private static final byte[] EVENT_STATE = {Spaces.META, 'e'};
     private static final int OPEN_FILES = 32;
     private static final long WRITE_BUFFER_BYTES = 16 << 20;
+    /** For the files that a checkpoint copies, of which the manifest is the largest. */
+    private static final long CHECKPOINT_BYTES = 2 << 20;
 
     private StoreDump() {}
 
     /** Hard-links the store's current state into a directory that does not exist yet. Any thread that reads the store. */
     public static Path freeze(Store store, Path directory) {
         try (Checkpoint checkpoint = Checkpoint.create(store.db())) {
-            store.requireRoomForCheckpoint();
+            requireRoomForCheckpoint(store.db());
             checkpoint.createCheckpoint(directory.toString());
             return directory;
         } catch (IOException | RocksDBException e) {
             throw new StoreException("freezing the store for a backup failed", e);
+        }
+    }
+
+    /** A checkpoint flushes the write buffers. If that fails, RocksDB rejects every write, and the node must stop. */
+    static void requireRoomForCheckpoint(RocksDB db) throws IOException {
+        try {
+            long needed = db.getLongProperty("rocksdb.cur-size-all-mem-tables") + CHECKPOINT_BYTES;
+            long free = Path.of(db.getName()).toFile().getUsableSpace();
+            if (free < needed) {
+                throw new DiskFullException(free, needed);
+            }
+        } catch (RocksDBException e) {
+            throw new IOException("the store's size cannot be read: " + e.getMessage(), e);
         }
     }
 

@@ -34,6 +34,10 @@ public final class Spaces {
     static final byte LOCK_DELAY = 14;
     static final byte LOCK_DELAY_EXPIRY = 15;
 
+    /** Where the store has its position in the log. */
+    @SuppressWarnings("MutablePublicArray") // RocksDB takes only arrays.
+    public static final byte[] APPLIED = {META, 'a'};
+
     private Spaces() {}
 
     public static byte[] data(byte[] key) {

@@ -1,6 +1,7 @@
 package dev.minos.kv.store.internal;
 
 import dev.minos.kv.store.Entry;
+import dev.minos.kv.store.Page;
 import dev.minos.kv.store.StoreException;
 import dev.minos.kv.store.internal.consul.LockSession;
 import dev.minos.kv.store.internal.consul.Source;
@@ -21,7 +22,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
 
-/** The store at one moment, as Consul's API reads it. One thread, which must close it. */
+/** The store at one moment. One thread, which must close it. */
 public final class View implements Source, AutoCloseable {
     private final RocksDB db;
     private final Snapshot moment;
@@ -61,10 +62,10 @@ public final class View implements Source, AutoCloseable {
         }
     }
 
-    /** The log index whose state this is. */
+    /** The log index whose state this is. Before the first write it is 0, since that entry is Ratis' own. */
     private long applied() {
-        byte[] position = record(new byte[] {Spaces.META, 'a'});
-        return position == null ? 0 : ByteBuffer.wrap(position).getLong(Long.BYTES);
+        byte[] position = record(Spaces.APPLIED);
+        return position == null ? 0 : Math.max(0, ByteBuffer.wrap(position).getLong(Long.BYTES));
     }
 
     @Override
@@ -94,6 +95,23 @@ public final class View implements Source, AutoCloseable {
             visitor.accept(key, Records.entry(record));
             return true;
         });
+    }
+
+    /** As {@code Store.page}. */
+    public Page page(byte[] prefix, byte @Nullable [] after, int limit, long maxBytes) {
+        List<Page.Item> items = new ArrayList<>();
+        long[] bytes = {0};
+        boolean[] more = {false};
+        byte[] start = after == null || Arrays.compareUnsigned(after, prefix) < 0 ? prefix : after;
+        scan(Spaces.DATA, prefix, start, (key, record) -> {
+            if (Arrays.equals(key, after)) {
+                return true;
+            }
+            bytes[0] += 1 + key.length + record.length;
+            more[0] = items.size() == limit || (bytes[0] > maxBytes && !items.isEmpty());
+            return !more[0] && items.add(new Page.Item(key, Records.entry(record)));
+        });
+        return new Page(items, more[0], applied());
     }
 
     @Override
@@ -142,8 +160,12 @@ public final class View implements Source, AutoCloseable {
     }
 
     private void scan(byte space, byte[] prefix, Spaces.Visitor visitor) {
+        scan(space, prefix, prefix, visitor);
+    }
+
+    private void scan(byte space, byte[] prefix, byte[] start, Spaces.Visitor visitor) {
         try (Spaces.Range range = new Spaces.Range(db, Spaces.prefixed(space, prefix), moment)) {
-            range.scan((at, record) -> visitor.visit(Arrays.copyOfRange(at, 1, at.length), record));
+            range.scanFrom(Spaces.prefixed(space, start), (at, record) -> visitor.visit(Arrays.copyOfRange(at, 1, at.length), record));
         } catch (RocksDBException e) {
             throw new StoreException("a range scan failed", e);
         }
