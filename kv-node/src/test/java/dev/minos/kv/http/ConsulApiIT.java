@@ -9,27 +9,31 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.kv.Restore;
 import dev.minos.kv.fixture.TestCluster;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Consul's API on three nodes that redirect the requests of our own. */
+/** Consul's API on two nodes that redirect the requests of our own. */
 final class ConsulApiIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static TestCluster cluster;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        cluster = TestCluster.embedded(directory, 3, "--on-follower", "redirect");
+        cluster = TestCluster.embedded(directory, 2, "--on-follower", "redirect", "--election-timeout", "2s..4s");
     }
 
     @AfterAll
@@ -89,6 +93,26 @@ final class ConsulApiIT {
     }
 
     @Test
+    void aDeleteInOurTransactionRemovesFlagsAndLockThoughTheKeyIsPutAgain() throws Exception {
+        put("kv/again?flags=7&acquire=" + session(""), "1");
+        String putAndGet = "{\"op\":\"put\",\"key\":\"again\",\"value\":\"2\"},{\"op\":\"get\",\"key\":\"again\"}]}";
+
+        JsonNode kept = JSON.readTree(cluster.acknowledged("POST", "/txn", "{\"success\":[" + putAndGet)
+                .body());
+        assertEquals(List.of("7"), kept.findValuesAsText("flags"));
+        assertTrue(entry("again").has("Session"));
+
+        JsonNode removed = JSON.readTree(
+                cluster.acknowledged("POST", "/txn", "{\"success\":[{\"op\":\"delete\",\"key\":\"again\"}," + putAndGet)
+                        .body());
+        assertEquals(List.of(), removed.findValuesAsText("flags"));
+        JsonNode entry = entry("again");
+        assertFalse(entry.has("Session"));
+        assertEquals(0, entry.get("Flags").asLong());
+        assertEquals(entry.get("ModifyIndex"), entry.get("CreateIndex"));
+    }
+
+    @Test
     void listsCutKeysAtTheSeparator() throws Exception {
         for (String key : List.of("list/", "list/a", "list/b/", "list/b/1", "list/b/2", "list/c::d", "listed")) {
             put("kv/" + key, "");
@@ -115,6 +139,27 @@ final class ConsulApiIT {
 
         assertEquals(5, tree.size());
         assertEquals(value, new String(tree.get(4).get("Value").binaryValue(), UTF_8));
+    }
+
+    @Test
+    void aPrefixWithManyKeysIsListedAndWaitedOn() throws Exception {
+        for (String folder : List.of("a", "b")) {
+            cluster.acknowledged(
+                    "POST",
+                    "/key",
+                    IntStream.range(0, 600)
+                            .mapToObj(i -> "\"wide/" + folder + "/" + i + "\":\"\"")
+                            .collect(Collectors.joining(",", "{", "}")));
+        }
+        String folders = "kv/wide/?keys&separator=/";
+        assertEquals(1200, JSON.readTree(get("kv/wide/?recurse").body()).size());
+        assertEquals("[\"wide/a/\",\"wide/b/\"]", get(folders).body());
+
+        try (Socket waiting = ask(folders + "&index=" + index(folders))) {
+            put("kv/wide/c", "");
+
+            assertTrue(response(waiting).endsWith("[\"wide/a/\",\"wide/b/\",\"wide/c\"]"));
+        }
     }
 
     @Test
@@ -181,7 +226,7 @@ final class ConsulApiIT {
     void aThousandWaitingClientsHoldNoThreadsAndAreAllWoken() throws Exception {
         put("kv/many/key", "old");
         long index = index("kv/many/key");
-        String leader = cluster.leader();
+        URI leader = cluster.uri(cluster.leader(), "/");
         List<Socket> clients = new ArrayList<>();
         try {
             for (int i = 0; i < 1000; i++) {
@@ -288,12 +333,36 @@ final class ConsulApiIT {
         }
     }
 
-    private static Socket ask(String path) throws IOException {
-        return ask(cluster.follower(), path);
+    @Test
+    @TakesLong
+    void aNodeThatIsCutOffEndsItsQueriesAndSaysHowOldItsStateIs(@TempDir Path directory) throws Exception {
+        try (TestCluster two = TestCluster.embedded(directory, 2, "--election-timeout", "2s..4s")) {
+            two.put("k", "1");
+            String left = two.follower();
+            two.awaitStale(left, "k", "1");
+            try (Socket waiting = ask(two.uri(left, "/"), "kv/k?index=999999")) {
+                two.stop(two.leader());
+                long stopped = System.nanoTime();
+
+                assertTrue(response(waiting).startsWith("HTTP/1.1 500"));
+                for (int i = 0; i < 10; i++) {
+                    long millis = Duration.ofNanos(System.nanoTime() - stopped).toMillis();
+                    HttpResponse<String> stale = two.get(left, "/v1/kv/k?stale&index=999999&wait=200ms");
+                    assertEquals(List.of("false"), stale.headers().allValues("X-Consul-KnownLeader"));
+                    long reported = stale.headers()
+                            .firstValueAsLong("X-Consul-LastContact")
+                            .orElseThrow();
+                    assertTrue(reported >= millis, reported + " ms reported, " + millis + " ms after the leader stopped");
+                }
+            }
+        }
     }
 
-    private static Socket ask(String id, String path) throws IOException {
-        URI node = cluster.uri(id, "/");
+    private static Socket ask(String path) throws IOException {
+        return ask(cluster.uri(cluster.follower(), "/"), path);
+    }
+
+    private static Socket ask(URI node, String path) throws IOException {
         Socket socket = new Socket(node.getHost(), node.getPort());
         socket.setSoTimeout(60_000);
         socket.getOutputStream()

@@ -45,6 +45,15 @@ final class Answers {
         return new String(key, UTF_8);
     }
 
+    /** The most that a key takes in JSON, where a byte may become an escape or U+FFFD. */
+    static long nameBytes(byte[] key) {
+        long bytes = 0;
+        for (byte each : key) {
+            bytes += each < 0 ? 3 : each < ' ' ? 6 : each == '"' || each == '\\' ? 2 : 1;
+        }
+        return bytes;
+    }
+
     static Map<String, Object> entry(byte[] key, Entry entry) {
         Attributes attributes = Attributes.of(entry);
         Map<String, Object> json = new LinkedHashMap<>();

@@ -80,7 +80,7 @@ final class KvRoutes {
     }
 
     private static long bytes(byte[] key, Head head) {
-        return Answers.ENTRY_BYTES + key.length + head.valueBytes() * 4L / 3;
+        return Answers.ENTRY_BYTES + Answers.nameBytes(key) + head.valueBytes() * 4L / 3;
     }
 
     private Query tree(byte[] prefix) {
@@ -96,7 +96,7 @@ final class KvRoutes {
             Folders names = new Folders(prefix.length, separator);
             return (key, head) -> {
                 byte[] name = names.next(key);
-                return name == null ? 0 : KEY_BYTES + name.length;
+                return name == null ? 0 : KEY_BYTES + Answers.nameBytes(name);
             };
         };
         return ofPrefix(prefix, sizes, view -> {
@@ -147,7 +147,7 @@ final class KvRoutes {
             view.heads(prefix, (key, head) -> {
                 index[0] = Math.max(index[0], head.version());
                 bytes[0] += size.applyAsLong(key, head);
-                return true;
+                return bytes[0] <= Query.MOST_BYTES;
             });
             return new Query.Measure(index[0], bytes[0]);
         };

@@ -41,11 +41,8 @@ final class Queries implements AutoCloseable {
     private static final HttpString LAST_CONTACT = new HttpString("X-Consul-LastContact");
     private static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
-    private static final long HEAP = Runtime.getRuntime().maxMemory();
     /** Half of the connections that a node accepts. */
-    private static final long MOST_WAITING = HEAP / (64 << 10);
-    /** Consul has no pages, and a response must show one state. */
-    private static final long MOST_BYTES = HEAP / 10;
+    private static final long MOST_WAITING = Runtime.getRuntime().maxMemory() / (64 << 10);
 
     private static final int SMALL_BYTES = 64 << 10;
 
@@ -53,7 +50,11 @@ final class Queries implements AutoCloseable {
     private final Replies replies;
     private final Reads reads;
     private final Executor executor = ReadThreads.pool("minos-queries", 2);
+    /** A scan of many keys takes seconds, so it must not hold a thread that other requests need. */
+    private final Executor scans = ReadThreads.pool("minos-query-scans", 2);
+
     private final List<Wakeups> wakeups;
+    private final List<LastContact> lastContacts;
     private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
     private final Chore upkeep;
     private volatile boolean isClosed;
@@ -65,11 +66,13 @@ final class Queries implements AutoCloseable {
         this.wakeups = raft.groups().stream()
                 .map(group -> new Wakeups(group, executor))
                 .toList();
+        this.lastContacts = raft.groups().stream().map(LastContact::new).toList();
         LeaderContact contact = new LeaderContact(
                 () -> raft.groups().stream().allMatch(group -> group.leader() != null), System::nanoTime);
         this.upkeep = new Chore("minos-blocking-queries", Duration.ofSeconds(1)) {
             @Override
             protected void look() {
+                lastContacts.forEach(LastContact::millis);
                 boolean isCutOff = contact.isLost();
                 waiters.forEach(waiter -> waiter.inspect(isCutOff));
             }
@@ -92,7 +95,7 @@ final class Queries implements AutoCloseable {
         String text = Parameters.text(target, "wait");
         long wait = text.isEmpty() ? 0 : Parameters.duration(text, "wait time").toNanos();
         if (index == 0) {
-            at(level, query.group(), exchange, () -> send(exchange, query, SMALL_BYTES));
+            send(exchange, query, level);
             return;
         }
         if (waiters.size() >= MOST_WAITING) {
@@ -113,6 +116,14 @@ final class Queries implements AutoCloseable {
         }
     }
 
+    private void send(HttpServerExchange exchange, Query query, Level level) {
+        at(level, query.group(), exchange, () -> threadFor(query).execute(() -> send(exchange, query, SMALL_BYTES)));
+    }
+
+    private Executor threadFor(Query query) {
+        return query.hasManyKeys() ? scans : Runnable::run;
+    }
+
     /** Reads again with more memory if the result turns out to be larger than expected. */
     private void send(HttpServerExchange exchange, Query query, long expectedBytes) {
         Supplier<Response> read = () -> query.read((view, measure) -> {
@@ -126,11 +137,11 @@ final class Queries implements AutoCloseable {
         load(exchange, query.group(), read, new ReadCost(workspace, 2 * expectedBytes), failure -> {
             if (!(failure instanceof Larger larger)) {
                 failed(exchange, query.group(), failure);
-            } else if (larger.bytes <= MOST_BYTES) {
-                Responses.WAITED.execute(() -> send(exchange, query, larger.bytes + larger.bytes / 8));
+            } else if (larger.bytes <= Query.MOST_BYTES) {
+                scans.execute(() -> send(exchange, query, larger.bytes + larger.bytes / 8));
             } else {
-                String message = "the result has about " + larger.bytes + " bytes, and this node sends at most "
-                        + MOST_BYTES + ", a tenth of its heap; read longer prefixes, or pages with GET /key";
+                String message = "the result has more than " + Query.MOST_BYTES
+                        + " bytes, a tenth of this node's heap; read longer prefixes, or pages with GET /key";
                 Replies.bad(exchange, new BadRequestException(413, message));
             }
         });
@@ -157,20 +168,10 @@ final class Queries implements AutoCloseable {
             replies.mark(exchange, group, group.appliedIndex());
             exchange.getResponseHeaders()
                     .put(KNOWN_LEADER, String.valueOf(group.leader() != null))
-                    .put(LAST_CONTACT, lastContactMillis(group));
+                    .put(LAST_CONTACT, lastContacts.get(group.number()).millis());
             return read.get();
         };
         Responses.load(exchange, marked, cost, failed);
-    }
-
-    private static long lastContactMillis(KvGroup group) {
-        if (group.leads()) {
-            return 0;
-        }
-        var role = group.division().getInfo().getRoleInfoProto();
-        return role.hasCandidateInfo()
-                ? role.getCandidateInfo().getLastLeaderElapsedTimeMs()
-                : role.getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs();
     }
 
     void failed(HttpServerExchange exchange, KvGroup group, Throwable failure) {
@@ -200,6 +201,15 @@ final class Queries implements AutoCloseable {
         }
 
         void await() {
+            try {
+                threadFor(query).execute(this::look);
+            } catch (RuntimeException e) {
+                waiters.remove(this);
+                failed(exchange, query.group(), e);
+            }
+        }
+
+        private void look() {
             // Before the read, so that no change falls between the two.
             CompletableFuture<Void> next = wakeups.get(query.group().number()).next(query);
             woken = next;
@@ -209,7 +219,7 @@ final class Queries implements AutoCloseable {
                     next.completeOnTimeout(null, left, TimeUnit.NANOSECONDS).thenRunAsync(this::await, executor);
                     return;
                 }
-                at(level, query.group(), exchange, () -> send(exchange, query, SMALL_BYTES));
+                send(exchange, query, level);
             } catch (RuntimeException e) {
                 failed(exchange, query.group(), e);
             }
@@ -217,8 +227,10 @@ final class Queries implements AutoCloseable {
             waiters.remove(this);
         }
 
+        /** A result that is too large counts as changed, so that it is refused at once. */
         private boolean hasChanged() {
-            return Long.compareUnsigned(query.read((view, measure) -> measure.index()), index) > 0;
+            return query.read((view, measure) ->
+                    Long.compareUnsigned(measure.index(), index) > 0 || measure.bytes() > Query.MOST_BYTES);
         }
 
         /** A node that is cut off hears of no changes, and its client may believe that it still holds a lock. */

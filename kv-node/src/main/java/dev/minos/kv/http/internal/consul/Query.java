@@ -22,14 +22,31 @@ record Query(
         boolean isPrefix,
         BiFunction<View, Long, Measure> measure,
         Function<View, Response> respond) {
+    /** Consul has no pages, and a response must show one state. */
+    static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 10;
+
+    private static final int MANY_KEYS = 1000;
+
     /**
      * @param index Consul's index of the result: it grows when the result changes, and never decreases
-     * @param bytes of the response, roughly
+     * @param bytes of the response, roughly; above {@link #MOST_BYTES}, both numbers may be too low
      */
     record Measure(long index, long bytes) {
         Measure {
             index = Math.max(1, index);
         }
+    }
+
+    boolean hasManyKeys() {
+        byte[] prefix = key;
+        int[] keys = {0};
+        if (prefix != null && isPrefix) {
+            group.read(store -> store.view(view -> {
+                view.heads(prefix, (each, head) -> ++keys[0] < MANY_KEYS);
+                return keys;
+            }));
+        }
+        return keys[0] == MANY_KEYS;
     }
 
     <T> T read(BiFunction<View, Measure, T> reader) {
