@@ -352,7 +352,8 @@ final class ConsulApiIT {
                     long reported = stale.headers()
                             .firstValueAsLong("X-Consul-LastContact")
                             .orElseThrow();
-                    assertTrue(reported >= millis, reported + " ms reported, " + millis + " ms after the leader stopped");
+                    assertTrue(
+                            reported >= millis, reported + " ms reported, " + millis + " ms after the leader stopped");
                 }
             }
         }

@@ -109,7 +109,8 @@ public final class Keys implements State {
             attached.merge(before == null ? Change.NO_LEASE : before.lease(), -1, Integer::sum);
             byte[] value = change.value();
             if (value != null) {
-                attached.merge(Attributes.lockLease(attributesAfter(change, before, 0)), weight(value.length), Integer::sum);
+                attached.merge(
+                        Attributes.lockLease(attributesAfter(change, before, 0)), weight(value.length), Integer::sum);
             }
             if (before != null) {
                 attached.merge(before.lockLease(), -weight(before.valueBytes()), Integer::sum);

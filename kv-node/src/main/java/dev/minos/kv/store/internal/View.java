@@ -165,7 +165,9 @@ public final class View implements Source, AutoCloseable {
 
     private void scan(byte space, byte[] prefix, byte[] start, Spaces.Visitor visitor) {
         try (Spaces.Range range = new Spaces.Range(db, Spaces.prefixed(space, prefix), moment)) {
-            range.scanFrom(Spaces.prefixed(space, start), (at, record) -> visitor.visit(Arrays.copyOfRange(at, 1, at.length), record));
+            range.scanFrom(
+                    Spaces.prefixed(space, start),
+                    (at, record) -> visitor.visit(Arrays.copyOfRange(at, 1, at.length), record));
         } catch (RocksDBException e) {
             throw new StoreException("a range scan failed", e);
         }
