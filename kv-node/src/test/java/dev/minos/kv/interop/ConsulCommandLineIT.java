@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.kv.fixture.TestCluster;
 import dev.minos.kv.interop.Endpoint.Call;
 import dev.minos.testing.Await;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Consul's own command line, against a node that is not the leader. */
+@TakesLong
 final class ConsulCommandLineIT {
     private static final String ALL_BYTES =
             IntStream.range(0, 256).mapToObj(Character::toString).collect(Collectors.joining());
