@@ -81,7 +81,7 @@ public final class ProcessEffect extends NodeEffect {
     private void hit(NodeProcess process, String node) throws IOException {
         switch (verb) {
             case KILL -> process.kill();
-            case PAUSE -> process.pause();
+            case PAUSE -> pause(process, node);
             case STOP -> notes.put(node, "exited with exit code " + process.stop(GRACE));
             case WIPE -> wipe(cluster, node);
             case RESTART -> {
@@ -95,6 +95,19 @@ public final class ProcessEffect extends NodeEffect {
                 process.start();
                 awaitUp(node, UP);
             }
+        }
+    }
+
+    private void pause(NodeProcess process, String node) throws IOException {
+        try {
+            process.pause();
+        } catch (IllegalStateException e) {
+            if (process.isAlive()) {
+                throw e;
+            }
+            // Another fault has killed it since the check.
+            hit.remove(node);
+            notes.put(node, "skipped, already down");
         }
     }
 
