@@ -150,7 +150,8 @@ public final class SearchRecord {
                 "Too little was tested: "
                         + (passed() > 0 && situations.isEmpty()
                                 ? "no fault took effect" + in
-                                : passed() + " of " + count(episodes, "episode") + " passed, and none failed")
+                                : passed() + " of " + count(episodes, "episode") + " passed, and none failed; at least "
+                                        + LEAST_PASSED + ", and a third of all, must pass")
                         + ".";
         };
     }

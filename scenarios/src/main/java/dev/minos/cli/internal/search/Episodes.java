@@ -216,6 +216,9 @@ final class Episodes {
         boolean wasPlain = plain.equals(cluster);
         generator.discourage(episode.drawn().choices(), 5L * REPEAT_PENALTY);
         use(plain);
+        if (!wasPlain && !pace.hasMeasured()) {
+            probes = 0;
+        }
         return !wasPlain;
     }
 }

@@ -214,6 +214,13 @@ final class Search {
             if (cause instanceof RuntimeException unchecked) {
                 throw unchecked;
             }
+            if (cause.getClass() == IOException.class) {
+                // The message may name the nodes' directory, which has moved.
+                String was =
+                        directory.work().resolve("cluster").toAbsolutePath().toString();
+                throw new IOException(
+                        Reason.of(cause).replace(was, directory.kept(number).toString()), cause);
+            }
             throw cause instanceof IOException io ? io : new IOException(cause.getMessage(), cause);
         }
     }
