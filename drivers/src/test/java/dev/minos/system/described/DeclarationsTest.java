@@ -72,7 +72,12 @@ final class DeclarationsTest {
         assertEquals(ReadMode.STANDARD, consul.readModes());
         assertEquals(Port.STANDARD, consul.ports());
         assertEquals(
-                Set.of(Capability.DELETE, Capability.LEADER, Capability.RANGE, Capability.TRANSACTIONS),
+                Set.of(
+                        Capability.DELETE,
+                        Capability.LEADER,
+                        Capability.RANGE,
+                        Capability.TRANSACTIONS,
+                        Capability.SNAPSHOT_LOG),
                 consul.capabilities());
     }
 
