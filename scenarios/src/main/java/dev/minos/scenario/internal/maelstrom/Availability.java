@@ -6,9 +6,11 @@ import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.system.Reply;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** How many requests of a history were served. A cas that finds another value was; an aborted transaction was not. */
@@ -44,13 +46,23 @@ final class Availability {
 
     /** A sentence with the most frequent error, which is what a program that hardly serves has to fix. */
     String text() {
-        Map<String, Integer> errors = new TreeMap<>();
-        IntStream.of(unserved).forEach(i -> errors.merge(error(i), 1, Integer::sum));
+        Map<String, List<String>> errors = IntStream.of(unserved)
+                .mapToObj(this::error)
+                .collect(Collectors.groupingBy(Availability::withoutText, TreeMap::new, Collectors.toList()));
         String share = (history.size() - unserved.length) + " of " + history.size() + " requests were served";
-        return errors.entrySet().stream()
-                .max(Map.Entry.comparingByValue())
-                .map(most -> share + "; " + most.getValue() + " ended with '" + most.getKey() + "'.")
+        return errors.values().stream()
+                .max(Comparator.comparingInt(List::size))
+                .map(most -> share + "; " + most.size() + " ended with '" + common(most) + "'.")
                 .orElse(share + ".");
+    }
+
+    /** The text that a program gives with an error code often has the values of one request. */
+    private static String withoutText(String error) {
+        return error.replaceFirst("(?s)^(error \\d+[^:]*): .*", "$1");
+    }
+
+    private static String common(List<String> errors) {
+        return errors.stream().distinct().count() == 1 ? errors.get(0) : withoutText(errors.get(0));
     }
 
     private String error(int operation) {
