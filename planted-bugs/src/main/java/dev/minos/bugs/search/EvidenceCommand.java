@@ -1,5 +1,6 @@
 package dev.minos.bugs.search;
 
+import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.bugs.Bugs;
 import dev.minos.bugs.PlantedBug;
 import dev.minos.bugs.client.Plain;
@@ -111,7 +112,7 @@ public final class EvidenceCommand implements Callable<Integer> {
         return made;
     }
 
-    /** Whether the scenario that catches a bug has faults, and none inside a node, which Jepsen cannot inject. */
+    /** Whether the scenario that catches a bug has registers and faults, none of them inside a node. */
     private static boolean isForNemesis(String name) throws IOException {
         Scenario scenario;
         try (InputStream file = Bugs.class.getResourceAsStream(name)) {
@@ -119,7 +120,7 @@ public final class EvidenceCommand implements Callable<Integer> {
                     ? Catalogue.scenario(name).orElseThrow()
                     : ScenarioFile.parse(name, new String(file.readAllBytes(), StandardCharsets.UTF_8));
         }
-        return scenario.breaks() && !scenario.nodeOptions().containsKey("failpoints");
+        return scenario.breaks() && scenario.workload().kind().word().equals(WorkloadSource.REGISTERS) && !scenario.nodeOptions().containsKey("failpoints");
     }
 
     private void run(Trials trials, Trial.Part part, Trials.Subject subject, List<Trial> made)
