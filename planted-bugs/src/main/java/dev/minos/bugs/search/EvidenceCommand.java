@@ -1,12 +1,12 @@
 package dev.minos.bugs.search;
 
-import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.bugs.Bugs;
 import dev.minos.bugs.PlantedBug;
 import dev.minos.bugs.client.Plain;
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
+import dev.minos.scenario.internal.generate.WorkloadSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -120,7 +120,9 @@ public final class EvidenceCommand implements Callable<Integer> {
                     ? Catalogue.scenario(name).orElseThrow()
                     : ScenarioFile.parse(name, new String(file.readAllBytes(), StandardCharsets.UTF_8));
         }
-        return scenario.breaks() && scenario.workload().kind().word().equals(WorkloadSource.REGISTERS) && !scenario.nodeOptions().containsKey("failpoints");
+        return scenario.breaks()
+                && scenario.workload().kind().word().equals(WorkloadSource.REGISTERS)
+                && !scenario.nodeOptions().containsKey("failpoints");
     }
 
     private void run(Trials trials, Trial.Part part, Trials.Subject subject, List<Trial> made)

@@ -45,7 +45,7 @@ final class EvidenceTables {
                 + row(
                         "a published bug in a real release",
                         "found, and not in the fixed release",
-                        outcomes(Trial.Part.REAL))
+                        outcomes(Trial.Part.REAL) + "; the next row has the fixed release")
                 + row("false alarms in 20 minutes", "none", outcomes(Trial.Part.ALARMS))
                 + "\n| system | seed | search | episodes | Jepsen's nemesis | first finding | load |\n"
                 + "|---|---|---|---|---|---|---|\n"
@@ -106,9 +106,17 @@ final class EvidenceTables {
         return of(part).isEmpty()
                 ? NOT_MEASURED
                 : of(part).stream()
-                        .map(trial -> trial.subject() + ": " + (trial.found().isEmpty() ? "nothing" : trial.found())
-                                + " in " + Math.round(trial.seconds()) + " s")
+                        .map(trial ->
+                                trial.subject() + ": " + outcome(trial) + " in " + Math.round(trial.seconds()) + " s")
                         .collect(Collectors.joining("; "));
+    }
+
+    private static String outcome(Trial trial) {
+        if (trial.part() != Trial.Part.ALARMS) {
+            return trial.found().isEmpty() ? "nothing" : "found";
+        }
+        String real = trial.found().isEmpty() ? "none" : "none, and a real bug,";
+        return trial.alarms().isEmpty() ? real : String.join("; ", trial.alarms());
     }
 
     private String row(Trial trial) {
@@ -124,7 +132,10 @@ final class EvidenceTables {
     }
 
     private static String time(Trial trial) {
-        return trial.found().isEmpty() ? "nothing in " + trial.limit() + " s" : Math.round(trial.seconds()) + " s";
+        if (trial.found().isEmpty()) {
+            return "nothing in " + trial.limit() + " s";
+        }
+        return (trial.part() == Trial.Part.ALARMS ? "within " : "") + Math.round(trial.seconds()) + " s";
     }
 
     private static String row(String... cells) {
