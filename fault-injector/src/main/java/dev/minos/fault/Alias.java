@@ -19,6 +19,9 @@ public final class Alias {
     /** The leader at the start of the fault phase. */
     public static final String FIRST_LEADER = "first-leader";
 
+    /** The node of a Maelstrom program that has lately exchanged the most messages with the others. */
+    public static final String BUSIEST = "busiest";
+
     private static final String FOLLOWER = "follower-";
 
     private Alias() {}
@@ -45,7 +48,7 @@ public final class Alias {
 
     static boolean is(String word) {
         return isFixed(word)
-                || List.of(IT, OTHERS, PREVIOUS_LEADER, LAST_RESTARTED).contains(word);
+                || List.of(IT, OTHERS, PREVIOUS_LEADER, LAST_RESTARTED, BUSIEST).contains(word);
     }
 
     static List<String> resolve(String alias, Scope scope) throws CannotInjectException {
@@ -67,6 +70,7 @@ public final class Alias {
             case IT, OTHERS -> "no trigger has fired";
             case PREVIOUS_LEADER -> "no leader has been lost in this run";
             case LAST_RESTARTED -> "no node has restarted in this run";
+            case BUSIEST -> "this system's messages are not counted";
             default -> "no node had this role when the fault phase began";
         };
     }

@@ -1,5 +1,6 @@
 package dev.minos.scenario;
 
+import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
@@ -146,7 +147,9 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
      */
     public Fitted of(Scenario written, Function<Fault, @Nullable String> lacks) {
         Function<Fault, @Nullable String> obstacles = fault -> {
-            String obstacle = lacks.apply(fault);
+            String obstacle = Alias.in(fault.line()).contains(Alias.BUSIEST)
+                    ? "targets the busiest node, which is known only for Maelstrom programs"
+                    : lacks.apply(fault);
             return obstacle == null ? FaultSupport.obstacle(fault, capabilities) : obstacle;
         };
         requireWorkload(written);

@@ -14,6 +14,7 @@ import dev.minos.system.SystemUnderTest;
 import dev.minos.system.UnexplainedResponses;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
+import dev.minos.system.internal.spi.ActivitySource;
 import dev.minos.system.internal.spi.FailureSource;
 import dev.minos.system.internal.spi.FigureSource;
 import dev.minos.system.internal.spi.MessageSource;
@@ -35,7 +36,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster of Maelstrom node programs, all of whose messages pass through this process. No node reports a leader. */
-public final class MaelstromSystem implements SystemUnderTest, Cluster, FailureSource, MessageSource, FigureSource {
+public final class MaelstromSystem
+        implements SystemUnderTest, Cluster, FailureSource, MessageSource, FigureSource, ActivitySource {
     public static final Set<Capability> CAPABILITIES = Set.of(Capability.CAS, Capability.TRANSACTIONS);
 
     /** The file beside the nodes' directories that has the first failure with the end of the node's stderr. */
@@ -169,6 +171,11 @@ public final class MaelstromSystem implements SystemUnderTest, Cluster, FailureS
     @Override
     public List<String> failures() {
         return Stream.ofNullable(failure.get()).map(Node.Failure::sentence).toList();
+    }
+
+    @Override
+    public String busiest() {
+        return router.busiest();
     }
 
     @Override

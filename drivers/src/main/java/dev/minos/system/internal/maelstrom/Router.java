@@ -19,6 +19,7 @@ final class Router {
     private final List<String> nodes;
     private final MessageNetwork network;
     private final Journal journal;
+    private final Activity activity;
     private final Map<String, Service> services;
     private final Map<String, Consumer<Message>> receivers = new ConcurrentHashMap<>();
     private final AtomicLong messages = new AtomicLong();
@@ -30,12 +31,17 @@ final class Router {
         this.nodes = List.copyOf(nodes);
         this.network = network;
         this.journal = journal;
+        this.activity = new Activity(nodes, System.nanoTime());
         this.services = Service.all(random);
         services.forEach((name, service) -> receivers.put(name, recorded(request -> serve(service, request))));
     }
 
     List<String> nodes() {
         return nodes;
+    }
+
+    String busiest() {
+        return activity.busiest();
     }
 
     MessageCounts counts() {
@@ -108,7 +114,7 @@ final class Router {
         } else if (dest.equals(node) || services.containsKey(dest)) {
             network.carry(message, this::deliver);
         } else {
-            network.carryOnLink(message, this::deliver, journal::dropped);
+            network.carryOnLink(message, this::deliverOnLink, journal::dropped);
         }
         return null;
     }
@@ -135,6 +141,11 @@ final class Router {
         } else if (!services.containsKey(request.src())) { // Services would respond to each other for ever.
             network.carry(response, this::deliver);
         }
+    }
+
+    private void deliverOnLink(Message message) {
+        activity.delivered(message.origin().sender(), message.dest(), System.nanoTime());
+        deliver(message);
     }
 
     private void deliver(Message message) {

@@ -15,6 +15,8 @@ import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.ActivitySource;
+import dev.minos.system.internal.spi.ForwardingSystem;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -222,6 +224,10 @@ public final class EventMonitor implements Events, AutoCloseable {
         return switch (alias) {
             case Alias.PREVIOUS_LEADER -> elections.previousLeader();
             case Alias.LAST_RESTARTED -> recoveries.lastRestarted();
+            case Alias.BUSIEST ->
+                ForwardingSystem.find(system, ActivitySource.class)
+                        .map(ActivitySource::busiest)
+                        .orElse(null);
             default -> fixed.get(alias);
         };
     }

@@ -72,7 +72,7 @@ public final class FaultLineCheck {
                 .filter(node -> !node.equals(leader))
                 .forEach(node -> aliases.put(Alias.follower(aliases.size()), node));
         SplittableRandom random = new SplittableRandom(seed);
-        for (String alias : List.of(Alias.IT, Alias.PREVIOUS_LEADER, Alias.LAST_RESTARTED)) {
+        for (String alias : List.of(Alias.IT, Alias.PREVIOUS_LEADER, Alias.LAST_RESTARTED, Alias.BUSIEST)) {
             aliases.put(alias, nodes.get(random.nextInt(nodes.size())));
         }
         return aliases::get;
@@ -89,6 +89,7 @@ public final class FaultLineCheck {
                         Alias.OTHERS,
                         Alias.PREVIOUS_LEADER,
                         Alias.LAST_RESTARTED,
+                        Alias.BUSIEST,
                         Alias.FIRST_LEADER,
                         Alias.follower(1)));
         Stream<String> shapes = line.strip().startsWith("partition")

@@ -6,11 +6,10 @@ import dev.minos.fault.Fault;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.Workload;
-import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
+import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.search.SearchRecord;
 import java.io.IOException;
@@ -114,12 +113,8 @@ final class Episodes {
     }
 
     private Scenario withLeastTimeout(Scenario scenario) {
-        Workload drawn = scenario.workload();
-        Duration timeout = Collections.max(List.of(drawn.timeout(), pace.leastTimeout()));
-        return ScenarioBuilder.of(
-                scenario,
-                draft -> draft.workload = new Workload(
-                        drawn.kind(), drawn.keys(), timeout, drawn.groups(), drawn.levels(), drawn.systemModes()));
+        return Workloads.withTimeout(
+                scenario, Collections.max(List.of(scenario.workload().timeout(), pace.leastTimeout())));
     }
 
     /** To measure the failover time, the leader is removed, or each node in turn. Null afterwards. */

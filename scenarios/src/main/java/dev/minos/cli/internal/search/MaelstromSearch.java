@@ -2,12 +2,16 @@ package dev.minos.cli.internal.search;
 
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.run.MaelstromFlags;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.internal.generate.Choices;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.WorkloadSource;
+import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.maelstrom.MaelstromOptions;
 import dev.minos.scenario.internal.maelstrom.Settings;
 import dev.minos.scenario.internal.maelstrom.Task;
+import dev.minos.system.internal.spi.MaelstromTasks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,8 +63,26 @@ final class MaelstromSearch {
                 drawn.add("--topology=" + choices.any(List.of("grid", "line", "tree", "total")));
             }
             MaelstromOptions episode = flags(drawn).options(line -> {});
-            return (task.isOfASet() || isCounter() ? episode.with(ending(choices)) : episode).scenario(choices.seed());
+            Scenario scenario =
+                    (task.isOfASet() || isCounter() ? episode.with(ending(choices)) : episode).scenario(choices.seed());
+            return hasDrawnTimeout(episode, scenario)
+                    ? Workloads.withTimeout(scenario, timeout(episode, failover, choices))
+                    : scenario;
         };
+    }
+
+    /** A share of requests that must be served is meant with Maelstrom's timeout. */
+    private static boolean hasDrawnTimeout(MaelstromOptions episode, Scenario scenario) {
+        WorkloadKind kind = scenario.workload().kind();
+        return !MaelstromTasks.hasOwnMessages(kind.word(), kind.settings())
+                && episode.settings().availability() == 0;
+    }
+
+    /** As in Maelstrom, a request has time for ten messages. Clients must stop in time, too. */
+    private static Duration timeout(MaelstromOptions episode, long failover, Choices choices) {
+        long least = Math.min(10_000, 10 * episode.latency().toMillis());
+        return Duration.ofMillis(
+                Math.max(least, Workloads.timeout(failover, choices).toMillis()));
     }
 
     /** Races need requests that overlap. A set grows with the rate, until a correct program cannot keep up. */

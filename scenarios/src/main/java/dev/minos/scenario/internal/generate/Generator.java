@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.generate;
 
+import dev.minos.fault.Alias;
 import dev.minos.fault.Plan;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Timing;
@@ -103,7 +104,12 @@ public final class Generator {
             int steps = choices.leastTried(
                     "steps " + isMain, isMain ? List.of(2, 1, 3) : List.of(1, 2), isMain ? 0.75 : 0.4);
             PlanGenerator plan = new PlanGenerator(
-                    allowed, cluster, failover.toMillis(), choices, fault -> logLines.getOrDefault(fault, Set.of()));
+                    allowed,
+                    cluster,
+                    failover.toMillis(),
+                    choices,
+                    aimsAtBusiest(clients),
+                    fault -> logLines.getOrDefault(fault, Set.of()));
             String start = lines.isEmpty() ? "0s" : "then " + margin.toMillis() + "ms";
             plan.lines(steps).forEach(line -> lines.add(line.replaceFirst("^0s", start)));
             faults.addAll(plan.drawn());
@@ -115,7 +121,7 @@ public final class Generator {
      * An episode that removes one node for as long as the others need to acknowledge writes without it, which measures
      * the failover time. Null if no fault can do that, or the workload has no failover.
      *
-     * @param node its index, for a system that does not report its leader
+     * @param node its index, for a system that does not report its leader; of a Maelstrom store, 0 is the busiest
      */
     public @Nullable Episode measuring(long number, ClusterSettings cluster, int node) {
         reseed(number);
@@ -133,11 +139,20 @@ public final class Generator {
         if (MaelstromTasks.hasOwnMessages(kind.word(), kind.settings())) {
             return null;
         }
-        String target = repertoire.reportsLeader() ? "first-leader" : "n" + (repertoire.firstNode() + node);
+        String target = repertoire.reportsLeader()
+                ? "first-leader"
+                : node == 0 && aimsAtBusiest(clients) ? Alias.BUSIEST : "n" + (repertoire.firstNode() + node);
         String line = "0s +" + usual + "ms until 30 writes within " + LONGEST_FAILOVER.toSeconds() + "s: "
                 + fault.line(target, target, usual, choices);
         Faults faults = new Faults(List.of(line), List.of(fault));
         return episode(number, cluster, mainWorkload(), clients, faults, USUAL_FAILOVER, Duration.ofMillis(500));
+    }
+
+    /** A Maelstrom store reports no leader, but its messages show one. */
+    private static boolean aimsAtBusiest(Scenario clients) {
+        WorkloadKind kind = clients.workload().kind();
+        return kind.word().equals(MaelstromTasks.WORKLOAD)
+                && !MaelstromTasks.hasOwnMessages(kind.word(), kind.settings());
     }
 
     /** Restarts take most of a search's time, so every workload first gets an episode without them. */

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.generate;
 
+import dev.minos.fault.Alias;
 import dev.minos.fault.Need;
 import dev.minos.fault.Trigger;
 import dev.minos.scenario.internal.generate.FaultTemplate.Effect;
@@ -25,6 +26,7 @@ final class PlanGenerator {
     private final ClusterSettings cluster;
     private final long failover;
     private final Choices choices;
+    private final boolean aimsAtBusiest;
     private final Function<FaultTemplate, Collection<String>> logLines;
     private final List<FaultTemplate> possible;
     private final List<String> nodes;
@@ -47,6 +49,7 @@ final class PlanGenerator {
 
     /**
      * @param failover in milliseconds
+     * @param aimsAtBusiest whether the busiest node stands in for a leader that is not reported
      * @param logLines regular expressions for the rare log lines that have followed a fault
      */
     PlanGenerator(
@@ -54,11 +57,13 @@ final class PlanGenerator {
             ClusterSettings cluster,
             long failover,
             Choices choices,
+            boolean aimsAtBusiest,
             Function<FaultTemplate, Collection<String>> logLines) {
         this.repertoire = repertoire;
         this.cluster = cluster;
         this.failover = failover;
         this.choices = choices;
+        this.aimsAtBusiest = aimsAtBusiest;
         this.logLines = logLines;
         this.possible = repertoire.faults().stream().filter(cluster::supports).toList();
         // Roles in place of names, so that a plan does the same on a cluster in which another node leads.
@@ -82,7 +87,7 @@ final class PlanGenerator {
         FaultTemplate background = choices.chance(0.35) ? background() : null;
         Relation next = steps == 1 ? null : relation();
         FaultTemplate first = fault(next == Relation.TRIGGERED ? PlanGenerator::causesEvents : any -> true);
-        Step step = add(background == null ? "0s" : "with 200ms", "", first, firstNode(), next);
+        Step step = add(background == null ? "0s" : "with 200ms", "", first, firstNode(first), next);
         for (int i = 1; next != null; i++) {
             Relation relation = next;
             next = i + 1 == steps ? null : relation();
@@ -131,7 +136,16 @@ final class PlanGenerator {
                 FaultTemplate::weight);
     }
 
-    private String firstNode() {
+    /** Not beside the name of another node, which may be the same one. */
+    private boolean canAimAtBusiest(FaultTemplate fault) {
+        return aimsAtBusiest && nodes.size() > 1 && !namesTwo(fault);
+    }
+
+    private String firstNode(FaultTemplate fault) {
+        // A name hits the leader too, one time in three.
+        if (canAimAtBusiest(fault) && choices.leastTried("target", List.of(0, 1), 1) == 0) {
+            return Alias.BUSIEST;
+        }
         return repertoire.reportsLeader() && choices.leastTried("target", List.of(0, 1), 0.8) == 0
                 ? nodes.get(0)
                 : other(repertoire.reportsLeader() ? nodes.get(0) : "");
@@ -177,6 +191,9 @@ final class PlanGenerator {
         boolean canAimAtLeader = repertoire.reportsLeader() && nodes.size() > 1 && !namesTwo(fault);
         if (canAimAtLeader && choices.chance(0.45)) {
             return "leader";
+        }
+        if (canAimAtBusiest(fault) && choices.chance(0.45)) {
+            return Alias.BUSIEST;
         }
         return nodes.contains(before.node()) && !fault.equals(before.fault()) && choices.chance(0.25)
                 ? before.node()

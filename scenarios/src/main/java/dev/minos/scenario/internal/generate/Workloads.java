@@ -8,6 +8,7 @@ import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Capability;
 import java.time.Duration;
@@ -69,13 +70,21 @@ public final class Workloads {
     }
 
     /** A client that gives up early keeps sending during a fault; a patient one gets the responses that come after it. */
-    private static Duration timeout(long failover, Choices choices) {
+    public static Duration timeout(long failover, Choices choices) {
         boolean isShort =
                 choices.leastTried("timeout", List.of("short", "long"), 0.5).equals("short");
         return Duration.ofMillis(
                 isShort
                         ? Math.max(250, choices.between(failover * 0.25, failover * 0.5))
                         : Math.max(250, Math.min(10_000, choices.between(failover * 2.0, failover * 5.0))));
+    }
+
+    public static Scenario withTimeout(Scenario scenario, Duration timeout) {
+        Workload old = scenario.workload();
+        return ScenarioBuilder.of(
+                scenario,
+                draft -> draft.workload =
+                        new Workload(old.kind(), old.keys(), timeout, old.groups(), old.levels(), old.systemModes()));
     }
 
     private static Scenario of(int nodes, Workload workload, Map<String, Expectation> expectations) {
