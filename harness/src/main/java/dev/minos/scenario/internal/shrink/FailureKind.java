@@ -130,7 +130,9 @@ public record FailureKind(
         String mode = result.mode();
         if (INVENTED_VALUES.contains(anomaly)) {
             return new FailureKind(
-                    mode + "/invented-value", mode + " reads return a value that had not been written", mode);
+                    mode + "/invented-value",
+                    mode + " reads return a value that had not been written, or whose write had failed",
+                    mode);
         }
         if (result.subject().linearizability()) {
             return new FailureKind(mode + "/order", "linearizability violation in " + mode + " reads", mode);

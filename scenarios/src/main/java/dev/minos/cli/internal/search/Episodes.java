@@ -31,6 +31,9 @@ final class Episodes {
     /** A cluster's settings are kept until its start has cost less than a fifth of its time, but at least this long. */
     private static final int LEAST_PER_CLUSTER = 6;
 
+    /** Of the failover time, without a reported leader. More nodes are removed only while none has mattered. */
+    private static final int MEASUREMENTS = 3;
+
     private static final int MAX_REGRESSIONS = 5;
     private static final int MAX_ATTEMPTS = 50;
     /** How many draws each repetition of a known failure counts for. */
@@ -119,7 +122,7 @@ final class Episodes {
 
     /** To measure the failover time, the leader is removed, or each node in turn. Null afterwards. */
     private Generator.@Nullable Episode measuring(long number, ClusterSettings settings) {
-        int needed = scope.repertoire().reportsLeader() ? 1 : settings.nodes();
+        int needed = scope.repertoire().reportsLeader() ? 1 : pace.hasMeasured() ? MEASUREMENTS : settings.nodes();
         return isResumed || settings.nodes() < 3 || probes >= needed
                 ? null
                 : generator.measuring(number, settings, probes++);

@@ -93,7 +93,7 @@ public final class Scope {
                 sizes,
                 isOwn ? Repertoire.SETTINGS : fitting.options(),
                 fitting.capabilities().contains(Capability.LEADER),
-                system.carriesMessages() ? 0 : 1);
+                system.carriesMessages());
     }
 
     private List<Integer> sizes(Fitting fitting, @Nullable Integer wanted) {

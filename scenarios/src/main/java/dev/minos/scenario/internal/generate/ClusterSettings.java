@@ -64,6 +64,10 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
 
     /** Disks and clocks that can fail make nodes slower, so not every cluster has them. */
     private static Set<Need> needs(Repertoire repertoire, Choices choices) {
+        if (repertoire.carriesMessages()) {
+            // Losing and reordering their messages costs nothing.
+            return Set.of(Need.PACKETS);
+        }
         List<List<Need>> possible = new ArrayList<>();
         for (List<Need> needs : List.of(List.<Need>of(), List.of(Need.DISK, Need.PACKETS), List.of(Need.CLOCK))) {
             List<Need> used = needs.stream()

@@ -13,7 +13,7 @@ import java.util.Set;
  * @param workloads by name
  * @param sizes numbers of nodes, the most usual first
  * @param options the node options that the system has, among {@link #SETTINGS}
- * @param firstNode the number in the name of the first node
+ * @param carriesMessages whether the nodes are Maelstrom programs
  */
 public record Repertoire(
         Map<String, WorkloadSource> workloads,
@@ -22,7 +22,7 @@ public record Repertoire(
         List<Integer> sizes,
         Set<String> options,
         boolean reportsLeader,
-        int firstNode) {
+        boolean carriesMessages) {
     public static final List<Integer> SIZES = List.of(3, 5, 1);
 
     /** The node options that are varied, or that faults need. */
@@ -53,16 +53,21 @@ public record Repertoire(
                 SIZES,
                 SETTINGS,
                 true,
-                1);
+                false);
     }
 
     /** @param nodes 0 for any number */
     public Repertoire forCluster(int nodes, boolean hasLeader) {
         return new Repertoire(
-                workloads, faults, events, nodes == 0 ? sizes : List.of(nodes), options, hasLeader, firstNode);
+                workloads, faults, events, nodes == 0 ? sizes : List.of(nodes), options, hasLeader, carriesMessages);
     }
 
     public Repertoire withFaults(List<FaultTemplate> others) {
-        return new Repertoire(workloads, others, events, sizes, options, reportsLeader, firstNode);
+        return new Repertoire(workloads, others, events, sizes, options, reportsLeader, carriesMessages);
+    }
+
+    /** The number in the name of the first node. */
+    int firstNode() {
+        return carriesMessages ? 0 : 1;
     }
 }

@@ -2,20 +2,21 @@ package dev.minos.cli.internal.search;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.cli.internal.run.SystemChoice;
+import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.scenario.Catalogue;
-import dev.minos.scenario.Fitting;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.FaultFamily;
+import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -24,16 +25,20 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class MaelstromSearchTest {
-    /** A hundred, with a failover time of one second. */
-    private static List<Scenario> episodes(String... options) {
-        Repertoire repertoire = new Repertoire(
+    private static Repertoire repertoire(List<FaultTemplate> faults, String... options) {
+        return new Repertoire(
                 Map.of("clients", new MaelstromSearch(List.of(options)).clients()),
-                FaultFamily.PARTITION.templates(),
+                faults,
                 Set.of(),
                 List.of(3),
                 Set.of(),
                 false,
-                0);
+                true);
+    }
+
+    /** A hundred, with a failover time of one second. */
+    private static List<Scenario> episodes(String... options) {
+        Repertoire repertoire = repertoire(FaultFamily.PARTITION.templates(), options);
         Generator generator = new Generator(repertoire, 1);
         return IntStream.rangeClosed(1, 100)
                 .mapToObj(number -> generator
@@ -80,13 +85,23 @@ final class MaelstromSearchTest {
     }
 
     @Test
-    void otherSystemsRefuseTheBusiestNode() throws IOException {
+    void everyClusterCanLoseAndReorderMessages() {
+        Generator generator = new Generator(repertoire(FaultFamily.allTemplates()), 1);
+        for (int number = 1; number <= 10; number++) {
+            assertEquals(Set.of(Need.PACKETS), generator.cluster(number).needs());
+        }
+    }
+
+    @Test
+    void otherSystemsLeaveOutAFaultOfTheBusiestNode() throws IOException {
         SystemChoice own = SystemChoice.of(SystemChoice.MINOS);
         Scenario scenario = Catalogue.scenario("isolated-leader")
                 .orElseThrow()
-                .following("mine", Plan.parse(List.of("0s +1s isolate busiest")));
+                .following("mine", Plan.parse(List.of("0s +1s isolate busiest", "2s +1s isolate n1")));
 
-        Exception refusal = assertThrows(Fitting.UnfitException.class, () -> own.fitted(scenario, line -> {}));
-        assertTrue(String.valueOf(refusal.getMessage()).contains("only for Maelstrom programs"), refusal::getMessage);
+        List<String> told = new ArrayList<>();
+
+        assertEquals(1, own.fitted(scenario, told::add).plan().steps().size());
+        assertEquals(List.of("mine without 'isolate busiest'"), told);
     }
 }
