@@ -98,6 +98,24 @@ final class SearchIT {
     }
 
     @Test
+    void theFaultsWaitUntilAProgramServes() throws IOException {
+        String refusesAtFirst = PROGRAM.replace("values = {}", "values, refusals = {}, iter(range(300))")
+                .replace(
+                        "    if kind in (",
+                        "    if kind != 'init' and next(refusals, None) is not None:\n"
+                                + "        reply.update(type='error', code=11)\n"
+                                + "    elif kind in (");
+        Files.writeString(directory.resolve("map.py"), refusesAtFirst);
+
+        // One episode of one fault of at most 2.4 s, after 3 s of refusals.
+        minos(
+                2,
+                search + "--nodes 1 --rate 100 --key-count 1 --faults pause --time 1s --out "
+                        + directory.resolve("late"),
+                "1 of 1 episode passed");
+    }
+
+    @Test
     @TakesLong
     void anEarlierFindingIsNotTriedAgainOutsideTheNewOptions() {
         String shared = search + "--faults pause --out " + directory.resolve("runs");

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** A scenario while something of it is being changed; what each part means is said there. Belongs to one thread. */
 public final class ScenarioBuilder {
     public String name;
+    public String description;
     public int nodes;
     public Workload workload;
     public Timing timing;
@@ -32,6 +33,7 @@ public final class ScenarioBuilder {
 
     private ScenarioBuilder(Scenario scenario) {
         name = scenario.name();
+        description = scenario.description();
         nodes = scenario.nodes();
         workload = scenario.workload();
         timing = scenario.timing();
@@ -51,7 +53,7 @@ public final class ScenarioBuilder {
         change.accept(draft);
         return new Scenario(
                 draft.name,
-                scenario.description(),
+                draft.description,
                 draft.nodes,
                 draft.workload,
                 draft.timing,

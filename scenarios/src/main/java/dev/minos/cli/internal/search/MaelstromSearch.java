@@ -4,6 +4,7 @@ import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.run.MaelstromFlags;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.WorkloadKind;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.generate.Choices;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.WorkloadSource;
@@ -65,24 +66,28 @@ final class MaelstromSearch {
             MaelstromOptions episode = flags(drawn).options(line -> {});
             Scenario scenario =
                     (task.isOfASet() || isCounter() ? episode.with(ending(choices)) : episode).scenario(choices.seed());
-            return hasDrawnTimeout(episode, scenario)
-                    ? Workloads.withTimeout(scenario, timeout(episode, failover, choices))
-                    : scenario;
+            WorkloadKind kind = scenario.workload().kind();
+            if (MaelstromTasks.hasOwnMessages(kind.word(), kind.settings())) {
+                return scenario;
+            }
+            // The faults of a generated scenario wait for the first writes, and so for the first election.
+            Scenario store = ScenarioBuilder.of(scenario, draft -> draft.description = Workloads.DESCRIPTION);
+            // A share of requests that must be served is meant with Maelstrom's timeout.
+            return episode.settings().availability() > 0
+                    ? store
+                    : Workloads.withTimeout(store, timeout(episode, failover, choices));
         };
     }
 
-    /** A share of requests that must be served is meant with Maelstrom's timeout. */
-    private static boolean hasDrawnTimeout(MaelstromOptions episode, Scenario scenario) {
-        WorkloadKind kind = scenario.workload().kind();
-        return !MaelstromTasks.hasOwnMessages(kind.word(), kind.settings())
-                && episode.settings().availability() == 0;
-    }
-
-    /** As in Maelstrom, a request has time for ten messages. Clients must stop in time, too. */
+    /**
+     * Programs time their own retries and errors for clients that wait a second, so only some episodes have less, and only
+     * to keep sending during a failover. As in Maelstrom, a request has time for ten messages, up to 10 s.
+     */
     private static Duration timeout(MaelstromOptions episode, long failover, Choices choices) {
-        long least = Math.min(10_000, 10 * episode.latency().toMillis());
-        return Duration.ofMillis(
-                Math.max(least, Workloads.timeout(failover, choices).toMillis()));
+        long drawn = Workloads.timeout(failover, choices).toMillis();
+        boolean mayBeShort = drawn < failover && choices.any(List.of(true, false));
+        long least = Math.max(mayBeShort ? 0 : 1_000, 10 * episode.latency().toMillis());
+        return Duration.ofMillis(Math.max(drawn, Math.min(10_000, least)));
     }
 
     /** Races need requests that overlap. A set grows with the rate, until a correct program cannot keep up. */

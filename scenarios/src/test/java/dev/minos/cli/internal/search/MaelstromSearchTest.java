@@ -66,6 +66,10 @@ final class MaelstromSearchTest {
             LongSummaryStatistics timeouts = timeouts("--workload=" + workload);
             assertTrue(timeouts.getMin() <= 500 && timeouts.getMax() >= 2_000, timeouts::toString);
         }
+        assertTrue(episodes().stream()
+                        .filter(one -> one.workload().timeout().toMillis() >= 1_000)
+                        .count()
+                > 50);
     }
 
     @Test
