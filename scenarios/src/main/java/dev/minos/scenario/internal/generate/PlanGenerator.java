@@ -123,12 +123,14 @@ final class PlanGenerator {
     }
 
     private FaultTemplate leastTried(String subject, List<FaultTemplate> faults) {
-        // Only some clusters have the means for a family, so it weighs more where they do.
+        // Only some clusters have the means for a family, so it weighs more where they do. Every Maelstrom cluster has
+        // them, and there the weight goes only to the background: alone, such faults change no leader.
+        int withMeans = repertoire.carriesMessages() && subject.equals("fault") ? 1 : 3;
         FaultFamily family = choices.leastTried(
                 subject + " family with " + cluster.needs().stream().sorted().toList(),
                 faults.stream().map(FaultFamily::of).distinct().toList(),
                 FaultFamily::text,
-                one -> one.weight() * (one.templates().get(0).needs().isEmpty() ? 1 : 3));
+                one -> one.weight() * (one.templates().get(0).needs().isEmpty() ? 1 : withMeans));
         return choices.leastTried(
                 subject,
                 faults.stream().filter(family.templates()::contains).toList(),
