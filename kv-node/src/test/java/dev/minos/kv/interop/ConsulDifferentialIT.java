@@ -6,6 +6,7 @@ import dev.minos.kv.fixture.TestCluster;
 import dev.minos.kv.interop.Comparison.Answers;
 import dev.minos.kv.interop.Endpoint.Answer;
 import dev.minos.kv.interop.Endpoint.Call;
+import dev.minos.testing.TakesLong;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The same random requests get the same answers from a real Consul and from a node. After each write all keys are
  * compared. {@code -Dminos.consul.seed} is the first seed, and {@code -Dminos.consul.seeds} their number.
  */
+@TakesLong
 final class ConsulDifferentialIT {
     private static final long FIRST_SEED = Long.getLong("minos.consul.seed", 1);
     private static final int SEEDS = Integer.getInteger("minos.consul.seeds", 3);
@@ -39,7 +41,7 @@ final class ConsulDifferentialIT {
                 try {
                     run(both, seed);
                 } catch (AssertionError | CompletionException e) {
-                    String again = "Reproduce with -Dminos.consul.seed=" + seed;
+                    String again = "Reproduce with -Dminos.long=true -Dminos.consul.seed=" + seed;
                     throw new AssertionError(e.getMessage() + "\n" + both.recent() + "\n" + again, e);
                 }
             }
