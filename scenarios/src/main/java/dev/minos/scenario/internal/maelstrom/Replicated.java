@@ -78,6 +78,11 @@ enum Replicated implements Protocol {
         int[] failed = IntStream.of(finals)
                 .filter(i -> history.outcome(i) != Outcome.OK)
                 .toArray();
+        if (failed.length == finals.length && result.validity() == Validity.INVALID) {
+            // The set rule has judged a read from before the recovery, which may be stale.
+            return CheckResult.unknown("no final read succeeded; that of " + history.node(failed[0]) + " ended with '"
+                    + history.error(failed[0]) + "'");
+        }
         if (failed.length > 0) {
             result = result.withWarning(failed.length + " of " + finals.length + " final reads failed, that of "
                     + history.node(failed[0]) + " with '" + history.error(failed[0]) + "'");

@@ -43,6 +43,15 @@ final class ReplicatedTest {
     }
 
     @Test
+    void aStaleReadIsNoViolationIfEveryFinalReadFails() {
+        HistoryBuilder history = History.builder();
+        history.invoke(0, "broadcast", null, 7L).ok(0);
+        history.invoke(1, "read", null, null).ok(1, List.of());
+        history.invokeFinalRead(1, null).fail(1, "timeout");
+        assertEquals(Validity.UNKNOWN, check(Task.BROADCAST, history).validity());
+    }
+
+    @Test
     void anIncompleteFinalReadFailsOnlyIfItIsTheLast() {
         for (boolean isLast : List.of(false, true)) {
             HistoryBuilder history = History.builder();
