@@ -104,7 +104,8 @@ public final class MaelstromSystem
         }
         long start = System.nanoTime();
         boolean isStarting = !Waiting.until(this::isReady, INIT_PATIENCE.minus(GLANCE));
-        while (isStarting && System.nanoTime() - start < patience.toNanos()) {
+        long limitNanos = Math.max(patience.toNanos(), INIT_PATIENCE.toNanos() * nodes.size());
+        while (isStarting && System.nanoTime() - start < limitNanos) {
             isStarting = isStillStarting();
         }
         Duration waited = Duration.ofNanos(System.nanoTime() - start);
