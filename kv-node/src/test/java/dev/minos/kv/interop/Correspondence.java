@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.kv.interop.Endpoint.Call;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongUnaryOperator;
@@ -87,8 +88,8 @@ final class Correspondence {
                 () -> path + ": " + consul + "=" + node + " is not between " + lower + " and " + higher);
     }
 
-    private static TreeSet<String> fields(JsonNode object) {
-        TreeSet<String> names = new TreeSet<>();
+    private static Set<String> fields(JsonNode object) {
+        Set<String> names = new TreeSet<>();
         object.fieldNames().forEachRemaining(names::add);
         return names;
     }
