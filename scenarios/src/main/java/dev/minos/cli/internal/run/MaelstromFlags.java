@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -39,11 +40,17 @@ public final class MaelstromFlags {
     private @Nullable Integer nodeCount;
 
     @Option(
-            names = {"-n", "--node", "--nodes"},
+            names = "--nodes",
             paramLabel = "NAME",
             split = ",",
             description = "Node names, of which only the number is used; --node-count overrides it. Default: none.")
     private List<String> names = new ArrayList<>();
+
+    @Option(
+            names = {"-n", "--node"},
+            paramLabel = "NAME",
+            description = "One more name for --nodes; may be repeated. Default: none.")
+    private List<String> moreNames = new ArrayList<>();
 
     @Option(
             names = "--concurrency",
@@ -146,7 +153,7 @@ public final class MaelstromFlags {
         Task task = task();
         int nodes = nodes();
         within("--node-count", nodes, 1, MAX_NODES);
-        if (nodeCount == null && !names.isEmpty() && !names.equals(MaelstromSystem.names(nodes))) {
+        if (nodeCount == null && !names().isEmpty() && !names().equals(MaelstromSystem.names(nodes))) {
             told.accept("the nodes are named " + String.join(", ", MaelstromSystem.names(nodes)));
         }
         if (rate != 0) {
@@ -203,7 +210,11 @@ public final class MaelstromFlags {
     }
 
     private int nodes() {
-        return nodeCount != null ? nodeCount : names.isEmpty() ? 5 : names.size();
+        return nodeCount != null ? nodeCount : names().isEmpty() ? 5 : names().size();
+    }
+
+    private List<String> names() {
+        return Stream.concat(names.stream(), moreNames.stream()).toList();
     }
 
     Latency latency() {
