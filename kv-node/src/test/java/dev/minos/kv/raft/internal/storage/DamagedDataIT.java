@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -212,11 +213,7 @@ final class DamagedDataIT {
 
     /** A record as Ratis begins it: a length, and part of what it announces. */
     private static void appendHalfARecord(Path home, int bytes) throws IOException {
-        byte[] log = Files.readAllBytes(openSegment(home));
-        int end = log.length;
-        while (end > 0 && log[end - 1] == 0) {
-            end--;
-        }
+        int end = endOfRecords(Files.readAllBytes(openSegment(home)));
         try (RandomAccessFile file = new RandomAccessFile(openSegment(home).toFile(), "rw")) {
             file.seek(end);
             file.write(0xf0);
@@ -230,14 +227,22 @@ final class DamagedDataIT {
     /** Leaves out the padding and this many bytes before it. */
     private static void shorten(Path path, long by) throws IOException {
         byte[] all = Files.readAllBytes(path);
-        int end = all.length;
-        while (name(path).startsWith("log_") && end > 0 && all[end - 1] == 0) {
-            end--;
-        }
+        int end = name(path).startsWith("log_") ? endOfRecords(all) : all.length;
         unlink(path);
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
             file.write(all, 0, (int) Math.max(0, end - by));
         }
+    }
+
+    /** Follows the lengths of the records, because a checksum can end in zeros like the padding after it. */
+    private static int endOfRecords(byte[] log) throws IOException {
+        int end = "RaftLog1".length();
+        while (end < log.length && log[end] != 0) {
+            CodedInputStream record = CodedInputStream.newInstance(log, end, log.length - end);
+            int length = record.readRawVarint32();
+            end += record.getTotalBytesRead() + length + Integer.BYTES;
+        }
+        return end;
     }
 
     private static void flip(Path path, int at) throws IOException {
