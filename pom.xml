@@ -205,6 +205,8 @@
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
+            <!-- With invokedynamic, each new shape of concatenation generates classes in every process that reaches it. -->
+            <compilerArgs><arg>-XDstringConcat=inline</arg></compilerArgs>
           </configuration>
           <executions>
             <execution>

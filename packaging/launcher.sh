@@ -4,7 +4,7 @@
 #   MINOS_JAVA_OPTS  more options for the JVM of the command
 #   MINOS_CLASSPATH  more classes: your own system or workload
 #
-# Call find_java, configure, optionally make_archives, and then launch.
+# Call find_java, configure, optionally make_short_archive and make_archives, and then launch.
 
 refuse() { echo "minos: $1" >&2; exit 3; }
 
@@ -14,7 +14,8 @@ find_java() {
     java=$JAVA_HOME/bin/java
     [[ -x $java ]] || refuse "JAVA_HOME is $JAVA_HOME, but there is no $java."
   else
-    java=$(command -v java) || refuse "no Java found: install a $1 17 or newer, or set JAVA_HOME."
+    hash java 2>/dev/null || refuse "no Java found: install a $1 17 or newer, or set JAVA_HOME."
+    java=${BASH_CMDS[java]}
   fi
 }
 
@@ -29,56 +30,94 @@ require_java_17() {
 }
 
 # configure DIRECTORY JAR...: sets the class path, the JVM options and the names of the class archives in DIRECTORY.
-# The archives halve the start-up time of commands and nodes, and are optional. They belong to one JVM, so their names
-# hold a checksum of its path and age.
+# The archives are optional, and more than halve the start-up time. They belong to one JVM, so their names hold its inode and
+# age. Every process that this script starts costs a short command some per cent of its time.
 configure() {
-  local real jvm IFS=:
+  local jvm euro=$'\xe2\x82\xac' IFS=:
   archives=$1
   shift
   classpath="$*"
-  real=$(readlink -f "$java")
-  jvm=$(printf '%s %s' "$real" "$(stat -c %Y "$real" 2>/dev/null || echo 0)" | cksum)
-  commands=$archives/commands-${jvm%% *}.jsa
-  nodes=$archives/nodes-${jvm%% *}.jsa
-  [[ -f $commands ]] || require_java_17 "$real"
+  jvm=$(exec stat -L -c %i-%Y "$java" 2>/dev/null) || jvm=0
+  short=$archives/short-$jvm.jsa
+  commands=$archives/commands-$jvm.jsa
+  nodes=$archives/nodes-$jvm.jsa
+  [[ -f $short || -f $commands ]] || require_java_17 "$(readlink -f "$java")"
+  common=(-XX:MaxRAMPercentage=50 -Xshare:auto -Xlog:disable -Xlog:all=error:stderr -Xlog:cds=off)
   # The columns of a long history are arrays of many megabytes: they start where the collector does not copy them.
-  options=(-XX:+UseSerialGC -XX:PretenureSizeThreshold=1m -XX:MaxRAMPercentage=50 -Xshare:auto -Xlog:disable -Xlog:all=error:stderr -Xlog:cds=off)
+  serial=(-XX:+UseSerialGC -XX:PretenureSizeThreshold=1m)
   # Without a UTF-8 locale the JVM would replace every non-ASCII letter of its arguments and paths.
-  [[ $(locale charmap 2>/dev/null) == UTF-8 ]] || export LC_ALL=C.UTF-8
+  ((${#euro} == 1)) || export LC_ALL=C.UTF-8
 }
 
-# Makes the class archives that are missing. A file NAME.none records that this JVM cannot make one.
+# is_missing ARCHIVE: whether to make it now. A file ARCHIVE.none records that this JVM cannot.
+is_missing() {
+  [[ ! -f $1 && ! -f $1.none && -w $archives ]] || return 1
+  if [[ -t 2 && -z ${announced:-} ]]; then echo "minos: preparing a faster start (once) ..." >&2; fi
+  announced=1
+}
+
+# keep MADE ARCHIVE
+keep() {
+  if [[ -f $1 ]]; then mv -f "$1" "$2"; else touch "$2.none" 2>/dev/null || true; fi
+}
+
+# The archive of --version, check and kv. It replaces the JDK's own, so that it can hold picocli's old class files and, for
+# G1, the objects that the JDK would otherwise create at every start.
+make_short_archive() {
+  is_missing "$short" || return 0
+  local work
+  work=$(mktemp -d "$archives/training.XXXXXX" 2>/dev/null) || return 0
+  {
+    MINOS_HOME=$work "$java" -Xshare:off -XX:TieredStopAtLevel=1 "-XX:DumpLoadedClassList=$work/classes" -cp "$classpath" \
+      dev.minos.cli.Rehearsal "$work" &&
+      "$java" "${common[@]}" -XX:+UseG1GC -Xshare:dump "-XX:SharedClassListFile=$work/classes" \
+        "-XX:SharedArchiveFile=$work/made" -cp "$classpath" || rm -f "$work/made"
+  } >>"$archives/archive.log" 2>&1 </dev/null
+  keep "$work/made" "$short"
+  rm -rf "$work"
+}
+
+# The archives of the other commands and of nodes.
 make_archives() {
-  [[ -w $archives ]] || return 0
-  local log=$archives/archive.log part=$commands.$$
-  if [[ ! -f $commands && ! -f $commands.none ]]; then
-    if [[ -t 2 ]]; then echo "minos: preparing a faster start (once) ..." >&2; fi
-    "$java" "-XX:ArchiveClassesAtExit=$part" "${options[@]}" -cp "$classpath" dev.minos.cli.Main warm-up >"$log" 2>&1 || true
-    if [[ -f $part ]]; then mv -f "$part" "$commands"; else touch "$commands.none" 2>/dev/null || true; fi
+  local log=$archives/archive.log main=("${common[@]}" "${serial[@]}" -cp "$classpath" dev.minos.cli.Main)
+  if is_missing "$commands"; then
+    "$java" "-XX:ArchiveClassesAtExit=$commands.$$" "${main[@]}" warm-up >>"$log" 2>&1 || true
+    keep "$commands.$$" "$commands"
   fi
-  if [[ ! -f $nodes && ! -f $nodes.none ]]; then
-    "$java" "${options[@]}" -cp "$classpath" dev.minos.cli.Main warm-up --nodes "$nodes" >>"$log" 2>&1 ||
-      touch "$nodes.none" 2>/dev/null || true
+  if is_missing "$nodes"; then
+    "$java" "${main[@]}" warm-up --nodes "$nodes" >>"$log" 2>&1 || touch "$nodes.none" 2>/dev/null || true
   fi
 }
 
-# is_large ARGUMENT...: whether the paths among them hold more than 400 MB of text, or one is a pipe.
-is_large() {
+# measure ARGUMENT...: sets $bytes to the amount of text in the paths among them, and $largest to that in one file. A pipe
+# counts as large.
+measure() {
   local word paths=()
+  bytes=0 largest=0
   for word; do
     if [[ $word != -* && -e $word ]]; then paths+=("$word"); fi
   done
-  ((${#paths[@]} > 0)) &&
-    { find -H "${paths[@]}" -printf '%y %s %f\n' 2>/dev/null || true; } |
-    awk '{ sum += /^p/ ? 1e9 : /\.gz$/ ? 10 * $2 : $2 } END { exit sum < 4e8 }'
+  ((${#paths[@]} > 0)) || return 0
+  for word in $(exec find -H "${paths[@]}" -type p -printf '1000000000 ' -o -name '*.gz' -printf '%s0 ' -o -printf '%s ' 2>/dev/null); do
+    bytes=$((bytes + 10#$word)) largest=$((10#$word > largest ? 10#$word : largest))
+  done
 }
 
 # Most checks are over before the optimizing compiler has paid for itself: it would double their CPU time. So unless the input
 # is large, it gets only the engines, which may run long on any input, and the searches among them later than usual. It gives
 # up at once on a method whose node limit is 0; the last pattern that matches counts.
+# Short histories do without it, and so without the counters that slow all other code, unless the user expects a long search.
 tune_check() {
   local limit=-XX:CompileCommand=MaxNodeLimit later=-XX:CompileCommand=CompileThresholdScaling
-  if is_large "$@"; then return; fi
+  measure "$@"
+  if ((bytes > 400000000)); then return; fi
+  if ((bytes < 4000000)); then
+    collector=(-XX:+UseG1GC)
+    if ((largest < 64000)) && [[ ! " $*" =~ \ --(timeout|exhaustive|engine) ]]; then
+      options+=(-XX:TieredStopAtLevel=1)
+      return
+    fi
+  fi
   options+=(-XX:CompileCommand=quiet "$limit,*::*,0" "$limit,dev.minos.checker.*::*,80000"
     "$limit,dev.minos.checker.txn.*::*,0" "$limit,dev.minos.checker.txn.internal.search.*::*,80000"
     "$later,*.internal.search.*::*,10.0")
@@ -86,8 +125,13 @@ tune_check() {
 
 # launch ARGUMENT...: replaces this shell with the command.
 launch() {
-  local main=dev.minos.cli.Main archive=$commands
-  options+=("-Dminos.node.archive=$nodes")
+  local main=dev.minos.cli.Main archive=$commands collector=("${serial[@]}") options=("-Dminos.node.archive=$nodes")
+  if [[ ${1:-} =~ ^(--version|check|kv)$ ]]; then
+    if [[ -f $short ]]; then archive=$short; fi
+    # Moving the archive to a random address would take a third of the time. These commands listen on no port.
+    options+=(-XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0)
+    if [[ $1 != check ]]; then collector=(-XX:+UseG1GC -XX:TieredStopAtLevel=1); fi
+  fi
   if [[ ${1:-} == node && ${2:-} != help ]]; then # straight to the node, which halves its start-up time
     main=dev.minos.kv.NodeMain
     archive=$nodes
@@ -103,5 +147,5 @@ launch() {
   if [[ -f $archive ]]; then options+=("-XX:SharedArchiveFile=$archive"); fi
 
   # shellcheck disable=SC2086 # the options are words on purpose
-  exec "$java" "${options[@]}" ${MINOS_JAVA_OPTS:-} -cp "$classpath${MINOS_CLASSPATH:+:$MINOS_CLASSPATH}" "$main" "$@"
+  exec "$java" "${common[@]}" "${collector[@]}" "${options[@]}" ${MINOS_JAVA_OPTS:-} -cp "$classpath${MINOS_CLASSPATH:+:$MINOS_CLASSPATH}" "$main" "$@"
 }

@@ -18,6 +18,7 @@ import dev.minos.cli.internal.check.HistoryJudge.Depth;
 import dev.minos.cli.internal.check.TransactionChoice;
 import dev.minos.cli.internal.model.InitialOption;
 import dev.minos.cli.internal.model.ModelChoice;
+import dev.minos.cli.internal.support.PlainArguments;
 import dev.minos.cli.internal.support.Terminal;
 import dev.minos.history.Format;
 import dev.minos.history.ReadOptions;
@@ -25,12 +26,15 @@ import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -53,7 +57,7 @@ public final class CheckCommand implements Callable<Integer> {
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(1);
 
     @Spec
-    private CommandSpec spec = CommandSpec.create();
+    private @Nullable CommandSpec spec;
 
     @Parameters(
             paramLabel = "PATH",
@@ -197,26 +201,61 @@ public final class CheckCommand implements Callable<Integer> {
             description = "Command of another checker to time with --bench; {file} is replaced by the history.")
     private @Nullable String peer;
 
+    /** Null if picocli must read these arguments. */
+    static @Nullable CheckCommand of(PlainArguments arguments) {
+        CheckCommand command = new CheckCommand();
+        return arguments.command("check") && command.read(arguments) ? command : null;
+    }
+
+    private boolean read(PlainArguments arguments) {
+        model = arguments.value("--model");
+        consistency = arguments.values("--consistency");
+        initial = arguments.value("--initial");
+        nilRead = arguments.value("--nil-read", nilRead);
+        failOnVacuous = arguments.flag("--fail-on-vacuous");
+        independent = arguments.flag("--independent");
+        singleKey = arguments.flag("--single-key");
+        mode = arguments.value("--mode");
+        format = arguments.value("--format", format);
+        failedCas = arguments.value("--failed-cas");
+        timeout = arguments.value("--timeout", timeout);
+        exhaustive = arguments.flag("--exhaustive");
+        json = arguments.flag("--json");
+        paths = new ArrayList<>();
+        for (String path : arguments.parameters()) {
+            try {
+                paths.add(Path.of(path));
+            } catch (InvalidPathException e) {
+                return false;
+            }
+        }
+        return !paths.isEmpty();
+    }
+
     @Override
     public Integer call() throws IOException {
+        CommandLine line = Objects.requireNonNull(spec).commandLine();
+        return call(line.getOut(), line.getErr());
+    }
+
+    int call(PrintWriter out, PrintWriter err) throws IOException {
         boolean showsProgress =
-                !json && bench == 0 && Terminal.standardOutput(out()).rewritable();
-        try (CheckProgress progress = showsProgress ? CheckProgress.on(out()) : CheckProgress.none()) {
+                !json && bench == 0 && Terminal.standardOutput(out).rewritable();
+        try (CheckProgress progress = showsProgress ? CheckProgress.on(out) : CheckProgress.none()) {
             HistoryJudge judge = judge(progress);
             List<Path> files = files();
             if (bench > 0) {
-                return bench(judge, files);
+                return bench(judge, files, out);
             }
             if (peer != null) {
                 throw usage("--peer needs --bench.");
             }
-            CheckSession.Output output =
-                    new CheckSession.Output(out(), spec.commandLine().getErr(), json, witness);
+            CheckSession.Output output = new CheckSession.Output(out, err, json, witness);
             return new CheckSession(judge, output, report == null ? null : new CheckReport(report, files)).run(files);
         }
     }
 
-    private int bench(HistoryJudge judge, List<Path> files) throws IOException {
+    private int bench(HistoryJudge judge, List<Path> files, PrintWriter out) throws IOException {
         if (!consistency.isEmpty() || (model != null && TransactionChoice.MODELS.contains(model))) {
             throw usage("--bench times only checks of linearizability.");
         }
@@ -224,7 +263,7 @@ public final class CheckCommand implements Callable<Integer> {
             throw usage("--report and --bench exclude each other.");
         }
         try {
-            new CheckBench(judge, bench, peer == null ? null : new PeerCommand(peer), timeout(), out()).run(files);
+            new CheckBench(judge, bench, peer == null ? null : new PeerCommand(peer), timeout(), out).run(files);
             return ExitCode.AS_EXPECTED;
         } catch (IllegalArgumentException e) {
             throw usage(String.valueOf(e.getMessage()));
@@ -324,11 +363,9 @@ public final class CheckCommand implements Callable<Integer> {
         return duration;
     }
 
-    private PrintWriter out() {
-        return spec.commandLine().getOut();
-    }
-
-    private ParameterException usage(String sentence) {
-        return new ParameterException(spec.commandLine(), sentence);
+    private RuntimeException usage(String sentence) {
+        return spec == null
+                ? new UsageException(Main.withAdvice(sentence, "minos check"))
+                : new ParameterException(spec.commandLine(), sentence);
     }
 }

@@ -3,11 +3,15 @@ package dev.minos.cli;
 import dev.minos.cli.internal.command.MaelstromArguments;
 import dev.minos.cli.internal.command.Subcommands;
 import dev.minos.cli.internal.support.Failure;
+import dev.minos.cli.internal.support.PlainArguments;
+import dev.minos.cli.internal.support.PlainCommand;
+import dev.minos.cli.kv.internal.PlainKv;
 import dev.minos.scenario.MinosVersion;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
@@ -45,11 +49,74 @@ public final class Main implements Runnable {
         Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-        System.exit(execute(out, err, arguments));
+        PlainCommand plain = plain(arguments);
+        int code = execute(plain, out, err, arguments);
+        if (plain != null) { // other commands may have shutdown hooks that send requests
+            stopHttpClients();
+        }
+        System.exit(code);
+    }
+
+    /**
+     * The JVM waits 300 ms at its exit for a thread in a system call. The JDK's HTTP client has one, and before Java 21 only
+     * an interrupt ends it.
+     */
+    private static void stopHttpClients() {
+        Thread[] threads = new Thread[Thread.activeCount()];
+        for (int i = Thread.enumerate(threads) - 1; i >= 0; i--) {
+            if (threads[i].getName().endsWith("-SelectorManager")) {
+                threads[i].interrupt();
+            }
+        }
     }
 
     /** Runs one command line and returns its exit code. */
     static int execute(PrintWriter out, PrintWriter err, String... typed) {
+        return execute(plain(typed), out, err, typed);
+    }
+
+    private static int execute(@Nullable PlainCommand plain, PrintWriter out, PrintWriter err, String[] typed) {
+        int code;
+        try {
+            code = plain == null ? parseAndExecute(out, err, typed) : plain.run(out, err);
+        } catch (Exception | Error e) {
+            // The JVM's own exit code for this would be 1, and 1 says that consistency was violated.
+            code = failed(e, err);
+        }
+        out.flush();
+        err.flush();
+        return code;
+    }
+
+    /** Null if picocli must read the command line. */
+    private static @Nullable PlainCommand plain(String... words) {
+        switch (words.length == 0 ? "" : words[0]) {
+            case "--version":
+                // The manifest has been read already, whereas looking for a resource searches the JDK's modules.
+                String version = Main.class.getPackage().getImplementationVersion();
+                return words.length > 1 || version == null
+                        ? null
+                        : (out, err) -> {
+                            out.println("minos " + version);
+                            return ExitCode.AS_EXPECTED;
+                        };
+            case "check":
+                CheckCommand check = CheckCommand.of(new PlainArguments(words));
+                return check == null ? null : check::call;
+            case "kv":
+                return PlainKv.of(words);
+            default:
+                return null;
+        }
+    }
+
+    private static int failed(Throwable exception, PrintWriter err) {
+        Failure failure = Failure.of(exception);
+        err.println("minos: " + failure.sentence());
+        return failure.exitCode();
+    }
+
+    private static int parseAndExecute(PrintWriter out, PrintWriter err, String... typed) {
         String[] arguments = MaelstromArguments.translated(List.of(typed), note -> err.println("minos: " + note))
                 .toArray(String[]::new);
         CommandLine line = Subcommands.addTo(new CommandLine(new Main()), List.of(arguments))
@@ -59,24 +126,9 @@ public final class Main implements Runnable {
                 // An argument may be a value that begins so.
                 .setExpandAtFiles(false)
                 .setParameterExceptionHandler((exception, unused) -> wrongUsage(exception))
-                .setExecutionExceptionHandler((exception, command, unused) -> {
-                    Failure failure = Failure.of(exception);
-                    command.getErr().println("minos: " + failure.sentence());
-                    return failure.exitCode();
-                });
+                .setExecutionExceptionHandler((exception, command, unused) -> failed(exception, command.getErr()));
         configureSubcommands(line);
-        int code;
-        try {
-            code = line.execute(arguments);
-        } catch (Error e) {
-            // The JVM's own exit code for this would be 1, and 1 says that consistency was violated.
-            Failure failure = Failure.of(e);
-            err.println("minos: " + failure.sentence());
-            code = failure.exitCode();
-        }
-        out.flush();
-        err.flush();
-        return code;
+        return line.execute(arguments);
     }
 
     private static void configureSubcommands(CommandLine command) {
@@ -96,10 +148,10 @@ public final class Main implements Runnable {
 
     private static int wrongUsage(ParameterException exception) {
         CommandLine command = exception.getCommandLine();
-        String sentence = sentence(exception);
         command.getErr()
-                .println("minos: " + sentence + " See '"
-                        + command.getCommandSpec().qualifiedName() + " --help'.");
+                .println("minos: "
+                        + withAdvice(
+                                sentence(exception), command.getCommandSpec().qualifiedName()));
         return ExitCode.USAGE;
     }
 
@@ -114,7 +166,13 @@ public final class Main implements Runnable {
         } else if (exception instanceof MissingParameterException) {
             text = text.replace("Missing required", "Missing");
         }
-        text = text.lines().findFirst().orElse(text).strip();
-        return text.endsWith("?") || text.endsWith(".") || text.endsWith("…") ? text : text + ".";
+        return text;
+    }
+
+    /** The first line of a complaint about the usage of a command, and where to read more. */
+    static String withAdvice(String complaint, String command) {
+        String text = complaint.lines().findFirst().orElse(complaint).strip();
+        boolean ends = text.endsWith("?") || text.endsWith(".") || text.endsWith("…");
+        return text + (ends ? "" : ".") + " See '" + command + " --help'.";
     }
 }

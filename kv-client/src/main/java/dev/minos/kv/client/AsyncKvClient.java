@@ -7,10 +7,8 @@ import dev.minos.kv.client.internal.call.Settings;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,16 +26,13 @@ public final class AsyncKvClient {
     private final Settings settings;
     private final HttpClient http;
     private final Endpoints endpoints;
-    private final Lanes lanes;
+    private final Lanes lanes = new Lanes();
     private final Leases leases;
 
     AsyncKvClient(Settings settings, HttpClient http) {
         this.settings = settings;
         this.http = http;
         this.endpoints = new Endpoints(settings.endpoints());
-        byte[] name = new byte[8];
-        new SecureRandom().nextBytes(name);
-        this.lanes = new Lanes(HexFormat.of().formatHex(name));
         this.leases = new Leases(this);
     }
 

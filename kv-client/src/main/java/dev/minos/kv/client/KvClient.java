@@ -1,6 +1,7 @@
 package dev.minos.kv.client;
 
 import dev.minos.kv.client.internal.call.Endpoints;
+import dev.minos.kv.client.internal.call.NoTls;
 import dev.minos.kv.client.internal.call.Settings;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +64,8 @@ public final class KvClient implements AutoCloseable {
                 .connectTimeout(builder.connectTimeout);
         if (builder.tls != null) {
             http.sslContext(builder.tls);
+        } else if (builder.endpoints.stream().allMatch(node -> node.getScheme().equals("http"))) {
+            http.sslContext(NoTls.context()).sslParameters(new SSLParameters());
         }
         Settings settings =
                 new Settings(builder.endpoints, builder.token, builder.level, builder.deadline, builder.attemptTimeout);

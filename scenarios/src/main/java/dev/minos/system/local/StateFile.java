@@ -1,11 +1,15 @@
 package dev.minos.system.local;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.minos.fault.Proc;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
@@ -32,7 +36,6 @@ public final class StateFile {
     /** The directory in place of {@code ~/.minos}. */
     public static final String HOME = "MINOS_HOME";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration CLAIM_PATIENCE = Duration.ofSeconds(1);
 
     private final Path directory;
@@ -126,8 +129,10 @@ public final class StateFile {
     }
 
     private @Nullable State parsed() throws IOException {
-        try {
-            JsonNode json = JSON.readTree(file().toFile());
+        try (InputStream in = Files.newInputStream(file());
+                JsonParser parser = new JsonFactory().createParser(in)) {
+            parser.nextToken();
+            JsonNode json = tree(parser);
             Map<String, String> http = new LinkedHashMap<>();
             json.path("http")
                     .properties()
@@ -148,6 +153,19 @@ public final class StateFile {
             }
             return null;
         }
+    }
+
+    /** Objects and their scalars as text. An {@code ObjectMapper} would double the time of {@code minos kv get}. */
+    private static JsonNode tree(JsonParser parser) throws IOException {
+        if (!parser.isExpectedStartObjectToken()) {
+            return new TextNode(parser.skipChildren().getValueAsString(""));
+        }
+        ObjectNode object = JsonNodeFactory.instance.objectNode();
+        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            parser.nextToken();
+            object.set(name, tree(parser));
+        }
+        return object;
     }
 
     private Path lockFile() {
@@ -199,7 +217,8 @@ public final class StateFile {
     }
 
     void write(State state) throws IOException {
-        ObjectNode json = JSON.createObjectNode()
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
                 .put("pid", state.pid())
                 .put("started", state.started())
                 .put("control", state.control())

@@ -3,6 +3,7 @@ package dev.minos.checker.internal.generic;
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.budget.SearchBudget;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -20,7 +21,18 @@ public final class ModelProof<S> {
     private final Set<Configuration<S>> seen = new HashSet<>();
     private final boolean[] fitted;
 
-    private record Configuration<S>(long done, S state) {}
+    /** Its methods are written out for the same reason as those of the search's {@code Signature}. */
+    private record Configuration<S>(long done, S state) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Configuration<?> that && done == that.done && Objects.equals(state, that.state);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * Long.hashCode(done) + Objects.hashCode(state);
+        }
+    }
 
     public ModelProof(Model<S> model, ModelHistory history, SearchBudget budget) {
         this.model = model;

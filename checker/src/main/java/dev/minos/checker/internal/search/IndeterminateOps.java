@@ -22,8 +22,6 @@ public final class IndeterminateOps {
     /** The effect of a class whose value nobody ever asks for. */
     static final int UNSEEN = -2;
 
-    private record Signature(byte guard, int guarded, int effect) {}
-
     int count;
     byte[] guard = new byte[4];
     int[] guarded = new int[4];

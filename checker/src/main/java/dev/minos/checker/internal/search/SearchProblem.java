@@ -45,8 +45,6 @@ public final class SearchProblem {
     /** Some mutator is guarded by a difference, as a delete that found something is. */
     final boolean negativeMutators;
 
-    private record Kind(byte guard, int guarded, int effect) {}
-
     public SearchProblem(KeyHistory original) {
         this.h = FailedCasObservations.withoutTrivial(original);
         this.negatives = h.hasNegatives();
@@ -66,20 +64,21 @@ public final class SearchProblem {
 
     /** True if some mutator has a negative guard. */
     private boolean findKinds() {
-        Map<Kind, Integer> known = new HashMap<>();
+        Map<Signature, Integer> known = new HashMap<>();
         boolean negative = false;
         for (int op = 0; op < h.size; op++) {
             if (h.effect[op] != KEEP) {
                 negative |= h.guard[op] == DIFFERS;
                 if (h.required(op)) {
                     int guarded = h.guard[op] == ANY ? 0 : h.guarded[op];
-                    kind[op] = known.computeIfAbsent(new Kind(h.guard[op], guarded, h.effect[op]), k -> known.size());
+                    kind[op] =
+                            known.computeIfAbsent(new Signature(h.guard[op], guarded, h.effect[op]), k -> known.size());
                 }
             }
         }
         kinds = known.size();
         for (int id = 0; id < optionals.count; id++) {
-            Kind same = new Kind(optionals.guard[id], optionals.guarded[id], optionals.effect[id]);
+            Signature same = new Signature(optionals.guard[id], optionals.guarded[id], optionals.effect[id]);
             kindOfClass[id] = known.getOrDefault(same, -1);
         }
         return negative;

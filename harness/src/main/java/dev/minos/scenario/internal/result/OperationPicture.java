@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -73,16 +72,15 @@ public final class OperationPicture {
         }
         for (Operation operation : inOrder) {
             String role = roles.getOrDefault(operation.index(), "");
-            String line = String.format(
-                    Locale.ROOT,
-                    "%-" + names + "s  %s  %-" + labels + "s  %s",
-                    name(operation),
-                    picture.bar(operation),
-                    label.apply(operation),
-                    role);
+            String line = padded(name(operation), names) + picture.bar(operation) + "  "
+                    + padded(label.apply(operation), labels) + role;
             lines.add(line.stripTrailing());
         }
         return lines;
+    }
+
+    private static String padded(String text, int width) {
+        return text + " ".repeat(width - text.length() + 2);
     }
 
     private String bar(Operation operation) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.minos.history.HistoryFormatException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -25,17 +26,20 @@ import java.util.function.Consumer;
  * because a run that was killed has a verdict and a page too. Any other damage is reported with file and line.
  */
 public final class RunFiles {
-    private static final ObjectMapper JSON = JsonMapper.builder()
-            .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .defaultSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY))
-            .build();
+    /** Created on first use: a check of a directory without runs never needs it. */
+    private static final class Mapper {
+        static final ObjectMapper JSON = JsonMapper.builder()
+                .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
+                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .defaultSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY))
+                .build();
+    }
 
     private RunFiles() {}
 
     public static JsonNode object(Path file) throws IOException {
         try {
-            return Files.isRegularFile(file) ? JSON.readTree(file.toFile()) : JSON.missingNode();
+            return Files.isRegularFile(file) ? Mapper.JSON.readTree(file.toFile()) : MissingNode.getInstance();
         } catch (JacksonException e) {
             throw notJson(file, e.getLocation() == null ? 1 : e.getLocation().getLineNr(), e);
         }
@@ -57,7 +61,7 @@ public final class RunFiles {
             int number = 1;
             for (String line = reader.readLine(); line != null; line = reader.readLine(), number++) {
                 try {
-                    consumer.accept(JSON.readTree(line));
+                    consumer.accept(Mapper.JSON.readTree(line));
                 } catch (JacksonException e) {
                     if (reader.readLine() != null) {
                         throw notJson(file, number, e);
@@ -69,13 +73,14 @@ public final class RunFiles {
 
     /** An object whose fields are the components of the record. Both are promised to users, so neither is renamed. */
     public static JsonNode fields(Record record) {
-        return JSON.valueToTree(record);
+        return Mapper.JSON.valueToTree(record);
     }
 
     /** Absent fields are zero or empty. Throws {@link IllegalArgumentException} if a field has another type. */
     static <T extends Record> T record(JsonNode fields, Class<T> type) {
         try {
-            return JSON.treeToValue(fields.isMissingNode() || fields.isNull() ? JSON.createObjectNode() : fields, type);
+            return Mapper.JSON.treeToValue(
+                    fields.isMissingNode() || fields.isNull() ? Mapper.JSON.createObjectNode() : fields, type);
         } catch (JacksonException e) {
             throw new IllegalArgumentException(e.getOriginalMessage(), e);
         }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Checks files one after the other and prints each result as soon as it is known. One thread. */
+/** Checks files, and prints each result as soon as it and those before it are known. One thread. */
 public final class CheckSession {
     private final HistoryJudge judge;
     private final Output output;
@@ -28,9 +28,11 @@ public final class CheckSession {
     /** Returns the exit code. */
     public int run(List<Path> files) {
         List<Integer> codes = new ArrayList<>();
-        for (Path file : files) {
-            codes.add(check(file, codes.size() + 1, files.size()));
-            output.out().flush();
+        try (Lookahead lookahead = new Lookahead(judge, files)) {
+            for (Path file : files) {
+                codes.add(check(file, lookahead.next(), codes.size() + 1, files.size()));
+                output.out().flush();
+            }
         }
         if (report != null) {
             codes.add(write(report));
@@ -38,12 +40,12 @@ public final class CheckSession {
         return JudgedHistory.worst(codes);
     }
 
-    private int check(Path file, int number, int files) {
+    private int check(Path file, @Nullable JudgedHistory known, int number, int files) {
         CheckProgress progress = judge.progress();
         progress.begin(file, number, files);
         JudgedHistory judged;
         try {
-            judged = judge.judge(file);
+            judged = known != null ? known : judge.judge(file);
         } catch (HistoryFormatException e) {
             return unchecked(file, String.valueOf(e.getMessage()), ExitCode.UNREADABLE_INPUT);
         } catch (IOException e) {

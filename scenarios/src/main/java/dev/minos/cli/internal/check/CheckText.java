@@ -9,10 +9,9 @@ import dev.minos.scenario.internal.result.OperationPicture;
 import dev.minos.scenario.internal.result.RunVerdict;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What was found of a file, as a person reads it. */
+/** What was found of a file, as a person reads it. It avoids {@code String.format}, whose locale data is slow to load. */
 public final class CheckText {
     private static final int KEYS_NAMED = 5;
 
@@ -23,13 +22,8 @@ public final class CheckText {
     }
 
     public void print(JudgedHistory judged) {
-        out.printf(
-                Locale.ROOT,
-                "%s: %s, %s (%s)%n",
-                judged.file(),
-                count(judged.operations(), "operation"),
-                count(judged.keys(), "key"),
-                judged.format());
+        out.println(judged.file() + ": " + count(judged.operations(), "operation") + ", " + count(judged.keys(), "key")
+                + " (" + judged.format() + ")");
         for (String note : judged.notes()) {
             out.println("  note: " + note);
         }
@@ -50,17 +44,11 @@ public final class CheckText {
     private void print(JudgedHistory judged, JudgedMode mode, int width) {
         String expected =
                 judged.isOfRun() ? ", expected: " + mode.result().expectation().text() : "";
-        out.printf(
-                Locale.ROOT,
-                "  %s%s  (%.1f ms, %s%s)%n",
-                width == 0
-                        ? ""
-                        : name(mode.mode())
-                                + " ".repeat(width - name(mode.mode()).length() + 2),
-                word(judged, mode),
-                mode.result().size().millis(),
-                mode.engines().isEmpty() ? (mode.unknown() ? "no engine" : judged.model()) : mode.engines(),
-                expected);
+        String name = name(mode.mode());
+        long tenths = Math.round(10 * mode.result().size().millis());
+        String engines = mode.engines().isEmpty() ? (mode.unknown() ? "no engine" : judged.model()) : mode.engines();
+        out.println("  " + (width == 0 ? "" : name + " ".repeat(width - name.length() + 2)) + word(judged, mode) + "  ("
+                + tenths / 10 + "." + tenths % 10 + " ms, " + engines + expected + ")");
         if (mode.unknown()) {
             out.println("    " + mode.reason());
         }
@@ -134,6 +122,10 @@ public final class CheckText {
     }
 
     static String count(long n, String noun) {
-        return String.format(Locale.ROOT, "%,d %s%s", n, noun, n == 1 ? "" : "s");
+        StringBuilder digits = new StringBuilder().append(n);
+        for (int at = digits.length() - 3; at > 0; at -= 3) {
+            digits.insert(at, ',');
+        }
+        return digits + " " + noun + (n == 1 ? "" : "s");
     }
 }

@@ -86,6 +86,11 @@ public record HistoryJudge(
 
     private static final int READS_LOOKED_AT = 100;
 
+    /** The same with other options and no progress line. */
+    HistoryJudge silent(CheckOptions other) {
+        return new HistoryJudge(reading, models, transactions, other, mode, depth, failOnVacuous, CheckProgress.none());
+    }
+
     /** A pipe can be read once only, and its beginning tells the format. */
     public JudgedHistory judge(Path file) throws IOException {
         if (!Files.exists(file) || Files.isRegularFile(file) || Files.isDirectory(file)) {

@@ -44,7 +44,7 @@ public record TransactionChoice(List<IsolationLevel> levels, Bank.Options bank) 
         if (!levels.isEmpty() && (model == null || model.equals(BANK))) {
             throw new IllegalArgumentException("--consistency applies only to the models list-append and rw-register");
         }
-        if (!bank.equals(Bank.Options.defaults()) && !BANK.equals(model)) {
+        if ((bank.total() != null || bank.negativeBalances()) && !BANK.equals(model)) {
             throw new IllegalArgumentException("--total and --negative-balances apply only to the model bank");
         }
         if (BANK.equals(model) && models.initial() != null) {

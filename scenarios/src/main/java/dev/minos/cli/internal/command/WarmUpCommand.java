@@ -1,7 +1,8 @@
 package dev.minos.cli.internal.command;
 
+import dev.minos.cli.CheckCommand;
 import dev.minos.cli.ExitCode;
-import dev.minos.cli.internal.check.CheckRehearsal;
+import dev.minos.cli.internal.check.SampleHistories;
 import dev.minos.fault.Trees;
 import dev.minos.kv.NodeArchive;
 import dev.minos.scenario.Catalogue;
@@ -10,12 +11,15 @@ import dev.minos.system.local.LocalCluster;
 import dev.minos.system.local.StateFile;
 import java.io.File;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -40,7 +44,9 @@ final class WarmUpCommand implements Callable<Integer> {
     private static void rehearse() throws IOException, InterruptedException {
         Path home = Files.createTempDirectory("minos-warm-up-");
         try {
-            CheckRehearsal.run(home);
+            new CommandLine(new CheckCommand())
+                    .setOut(new PrintWriter(Writer.nullWriter()))
+                    .execute(SampleHistories.writeTo(home.resolve("histories")).toString());
             LocalCluster.Plan plan = new LocalCluster.Plan(1, null, Map.of("failpoints", "true"), Set.of());
             try (LocalCluster cluster = LocalCluster.start(plan, StateFile.in(home), line -> {})) {
                 StateFile.in(home).read(); // as whoever looks for the cluster does

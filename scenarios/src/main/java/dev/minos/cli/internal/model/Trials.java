@@ -48,7 +48,7 @@ final class Trials {
         this.history = history;
         this.format = format;
         this.partition = history.byKey();
-        this.options = options.withEngine(Engine.AUTO).withGracePeriod(null);
+        this.options = options.withEngine(Engine.AUTO);
         this.keys = verdict.keys();
         Duration least = options.gracePeriod() == null ? LEAST : LEAST_IF_NOT_EXHAUSTIVE;
         this.deadline = System.nanoTime()
@@ -91,10 +91,16 @@ final class Trials {
     /** The result of each key, in the order of {@link History#byKey}; empty if the trial could not be made. */
     List<KeyResult> check(History some, Model<?> model) {
         long left = deadline - System.nanoTime();
+        // No trial needs a minimal counterexample. With one key, a grace period shortens nothing else.
+        Duration grace = some.byKey().size() == 1 ? Duration.ZERO : null;
         try {
             return left <= 0
                     ? List.of()
-                    : Linearizability.check(some, options.withModel(model).withTimeout(Duration.ofNanos(left)))
+                    : Linearizability.check(
+                                    some,
+                                    options.withModel(model)
+                                            .withGracePeriod(grace)
+                                            .withTimeout(Duration.ofNanos(left)))
                             .keys();
         } catch (IllegalArgumentException unfit) {
             return List.of();

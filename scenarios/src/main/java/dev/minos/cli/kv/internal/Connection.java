@@ -2,6 +2,7 @@ package dev.minos.cli.kv.internal;
 
 import dev.minos.cli.UnreadableInputException;
 import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.support.PlainArguments;
 import dev.minos.fault.Durations;
 import dev.minos.kv.client.KvClient;
 import dev.minos.system.PemTls;
@@ -64,6 +65,15 @@ public final class Connection {
             paramLabel = "10s",
             description = "Time limit, including retries. Default: " + DEFAULT_TIMEOUT + ".")
     private @Nullable String timeout;
+
+    /** Takes the usual options without picocli. */
+    static Connection of(PlainArguments arguments) {
+        Connection connection = new Connection();
+        connection.endpoints = arguments.values("--endpoint");
+        connection.token = arguments.value("--token");
+        connection.timeout = arguments.value("--timeout");
+        return connection;
+    }
 
     /** Takes each option that was not given here from the nearest enclosing command that has it. */
     Connection inheriting(CommandSpec command) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.support.PlainArguments;
 import dev.minos.kv.client.Bytes;
 import dev.minos.kv.client.Entry;
 import dev.minos.kv.client.KvClient;
@@ -13,10 +14,13 @@ import dev.minos.kv.client.UnknownOutcomeException;
 import dev.minos.kv.client.WriteResult;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -36,20 +40,45 @@ abstract class KvSubcommand implements Callable<Integer> {
     private boolean json;
 
     @Spec
-    private CommandSpec spec = CommandSpec.create();
+    private @Nullable CommandSpec spec;
+
+    private PrintWriter out = new PrintWriter(Writer.nullWriter());
+    private PrintWriter err = out;
+    private List<String> words = List.of();
 
     /** Does it; the exit code. */
     abstract int with(KvClient client) throws IOException, InterruptedException;
 
+    /** Takes the arguments without picocli. Returns whether it could. */
+    final boolean read(Connection given, PlainArguments arguments) {
+        connection = given;
+        json = arguments.flag("--json");
+        return readOwn(arguments);
+    }
+
+    boolean readOwn(PlainArguments arguments) {
+        return false;
+    }
+
     @Override
     public final Integer call() throws IOException, InterruptedException {
+        CommandLine line = Objects.requireNonNull(spec).commandLine();
+        connection.inheriting(spec);
+        return call(line.getOut(), line.getErr(), line.getParseResult().originalArgs());
+    }
+
+    final int call(PrintWriter output, PrintWriter errors, List<String> typed)
+            throws IOException, InterruptedException {
+        out = output;
+        err = errors;
+        words = typed;
         // Java has put this character in place of each byte that is no UTF-8: another key would be written than was
         // meant.
         if (words().stream().anyMatch(word -> word.indexOf(NO_TEXT) >= 0)) {
             throw new UsageException(
                     "An argument is not valid UTF-8; pass binary values with --file or on standard input.");
         }
-        try (KvClient client = connection.inheriting(spec).open()) {
+        try (KvClient client = connection.open()) {
             int code = with(client);
             // What was asked for has happened: to say that it has not would make people ask again.
             return outputFailed()
@@ -74,7 +103,7 @@ abstract class KvSubcommand implements Callable<Integer> {
 
     /** What names keys and values on the command line. */
     List<String> words() {
-        return spec.commandLine().getParseResult().originalArgs();
+        return words;
     }
 
     boolean json() {
@@ -82,7 +111,7 @@ abstract class KvSubcommand implements Callable<Integer> {
     }
 
     PrintWriter out() {
-        return spec.commandLine().getOut();
+        return out;
     }
 
     /** Streams for people keep their errors to themselves: a full disk, or a pipe that nobody reads any more. */
@@ -91,7 +120,7 @@ abstract class KvSubcommand implements Callable<Integer> {
     }
 
     int fail(Exception e, int code) {
-        spec.commandLine().getErr().println("minos: " + Connection.sentence(e));
+        note(Connection.sentence(e));
         return code;
     }
 
@@ -101,7 +130,7 @@ abstract class KvSubcommand implements Callable<Integer> {
     }
 
     void note(String sentence) {
-        spec.commandLine().getErr().println("minos: " + sentence);
+        err.println("minos: " + sentence);
     }
 
     static ObjectNode object() {

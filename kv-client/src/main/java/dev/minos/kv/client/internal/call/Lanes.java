@@ -1,7 +1,9 @@
 package dev.minos.kv.client.internal.call;
 
+import java.security.SecureRandom;
+import java.util.HexFormat;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives writes their idempotency keys. The cluster remembers the last 64 sequences of a session, so a session that many
@@ -9,14 +11,12 @@ import java.util.concurrent.atomic.AtomicInteger;
  * a time, and a client has as many lanes as it ever had writes at once. Any thread.
  */
 public final class Lanes {
-    private final String client;
-    private final AtomicInteger made = new AtomicInteger();
     private final ConcurrentLinkedDeque<Lane> free = new ConcurrentLinkedDeque<>();
 
-    /** @param client nobody else's name, of letters and digits */
-    public Lanes(String client) {
-        this.client = client;
-    }
+    /** Null until the first write, so that a process that only reads does not load the security providers. */
+    private @Nullable String client;
+
+    private int made;
 
     /** One session; used by one write at a time. */
     public static final class Lane {
@@ -35,7 +35,16 @@ public final class Lanes {
 
     public Lane take() {
         Lane lane = free.pollFirst();
-        return lane != null ? lane : new Lane(client + "-" + made.incrementAndGet());
+        return lane != null ? lane : new Lane(nextSession());
+    }
+
+    private synchronized String nextSession() {
+        if (client == null) {
+            byte[] name = new byte[8];
+            new SecureRandom().nextBytes(name);
+            client = HexFormat.of().formatHex(name);
+        }
+        return client + "-" + ++made;
     }
 
     /** After the last attempt, whatever came of it: a late one is recognised by its lower sequence. */

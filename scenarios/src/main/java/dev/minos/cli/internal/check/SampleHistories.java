@@ -1,18 +1,12 @@
 package dev.minos.cli.internal.check;
 
-import dev.minos.checker.CheckOptions;
-import dev.minos.cli.internal.model.ModelChoice;
-import dev.minos.history.ReadOptions;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
-/** Checks a few tiny histories, so that the launcher's class archive has the classes of {@code minos check}. */
-public final class CheckRehearsal {
+/** A few tiny histories. Checking them loads the classes of {@code minos check} for the launcher's class archives. */
+public final class SampleHistories {
     private static final String STALE_READ = """
             {"type":"invoke","process":0,"f":"write","key":"k","value":1}
             {"type":"ok","process":0,"f":"write","key":"k","value":1}
@@ -53,32 +47,22 @@ public final class CheckRehearsal {
              {"type":"ok","value":[["r",1,1]]}]
             """;
 
-    private CheckRehearsal() {}
+    private SampleHistories() {}
 
-    /** Writes its files into a directory that the caller removes. Returns the exit code of the check. */
-    public static int run(Path directory) throws IOException {
-        List<Path> files = new ArrayList<>();
-        for (String text : List.of(
+    /** Creates the directory, and returns it. */
+    public static Path writeTo(Path directory) throws IOException {
+        Files.createDirectories(directory);
+        List<String> texts = List.of(
                 STALE_READ,
+                STALE_READ.replace("null", "1"),
                 REPEATED_VALUES.replace("LAST", "1"),
                 REPEATED_VALUES.replace("LAST", "2"),
                 LOST_APPEND,
                 WRITE_SKEW,
-                BLIND_WRITES)) {
-            files.add(Files.writeString(directory.resolve("rehearsal-" + files.size() + ".log"), text));
+                BLIND_WRITES);
+        for (int i = 0; i < texts.size(); i++) {
+            Files.writeString(directory.resolve(i + ".log"), texts.get(i));
         }
-        HistoryJudge judge = new HistoryJudge(
-                ReadOptions.detect(),
-                ModelChoice.DEFAULTS,
-                TransactionChoice.DEFAULTS,
-                CheckOptions.defaults(),
-                null,
-                HistoryJudge.Depth.VERDICT,
-                false,
-                CheckProgress.none());
-        PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
-        new CheckSession(judge, new CheckSession.Output(nowhere, nowhere, true, false), null).run(files);
-        return new CheckSession(judge, new CheckSession.Output(nowhere, nowhere, false, false), null)
-                .run(HistoryFiles.in(directory));
+        return directory;
     }
 }

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.history.Histories;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import dev.minos.cli.CheckCommand;
+import picocli.CommandLine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,17 +16,18 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class CheckRehearsalTest {
+class SampleHistoriesTest {
     @Test
     void itsHistoriesAreReadAndSomeAreViolated(@TempDir Path directory) throws IOException {
-        assertEquals(1, CheckRehearsal.run(directory));
+        CommandLine check = new CommandLine(new CheckCommand()).setOut(new PrintWriter(Writer.nullWriter()));
+        assertEquals(1, check.execute(SampleHistories.writeTo(directory).toString()));
         try (Stream<Path> files = Files.list(directory)) {
             List<Path> sorted = files.sorted().toList();
             List<Integer> sizes = new ArrayList<>();
             for (Path file : sorted) {
                 sizes.add(Histories.read(file).size());
             }
-            assertEquals(List.of(2, 5, 5, 2, 3, 3), sizes);
+            assertEquals(List.of(2, 2, 5, 5, 2, 3, 3), sizes);
         }
     }
 }
