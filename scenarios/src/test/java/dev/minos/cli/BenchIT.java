@@ -76,6 +76,19 @@ final class BenchIT {
     }
 
     @Test
+    void eachRoundMeasuresAFreshClusterAtEachAge() throws IOException {
+        JsonNode young = kv(
+                        "--parts=young", "--nodes=1", "--clients=2", "--ages=1s,200ms", "--rounds=2", "--warm-up=200ms")
+                .path("minos")
+                .path("young");
+        assertEquals(List.of("200", "1000"), young.findValuesAsText("ageMillis"));
+        for (JsonNode cell : young) {
+            assertEquals(2, cell.path("perSecond").size(), cell::toString);
+            cell.path("perSecond").forEach(round -> assertTrue(round.asDouble() > 0, cell::toString));
+        }
+    }
+
+    @Test
     void theTestbedIsMeasuredBesideABareLoadAndItsJudgementBesideTheRun() throws IOException {
         String said = bench(List.of("testbed", "--clients", "2", "--time", "1s", "--warm-up", "500ms"));
         Matcher figures = Pattern.compile(
@@ -90,9 +103,9 @@ final class BenchIT {
 
     @Test
     void aRestartUnderLoadIsComparedWithTheStartOfALoneNode() throws IOException {
-        String said = bench(List.of("testbed", "--parts", "restart"));
+        String said = bench(List.of("testbed", "--parts", "restart", "--rounds", "1"));
         String row =
-                "\\| kill-leader: slowest restart \\| [\\d.]+ s \\| start of a single node: [\\d.]+ s \\| [\\d.]+ \\|.*";
+                "\\| kill-leader: slowest restart \\| [\\d.]+ s \\| start of a single node: [\\d.]+ s \\(.* to .*\\) \\| [\\d.]+ \\|.*";
         assertTrue(said.lines().anyMatch(line -> line.matches(row)), said);
     }
 

@@ -43,6 +43,11 @@ abstract class BenchCluster implements AutoCloseable {
 
     abstract String name();
 
+    /** The name, with the version if that is not this build's. */
+    String version() throws IOException {
+        return name();
+    }
+
     /** What starts a node. */
     abstract List<String> command(String node, Path data);
 

@@ -1,6 +1,7 @@
 package dev.minos.cli.bench.internal;
 
 import dev.minos.fault.Tools;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +39,18 @@ final class EtcdCluster extends BenchCluster {
     @Override
     String name() {
         return "etcd";
+    }
+
+    @Override
+    String version() throws IOException {
+        Process process = new ProcessBuilder(program.toString(), "--version")
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
+            return out.lines().findFirst().orElse(name()).replace(" Version:", "");
+        } finally {
+            process.destroy();
+        }
     }
 
     @Override

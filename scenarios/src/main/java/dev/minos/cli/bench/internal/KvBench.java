@@ -26,6 +26,7 @@ final class KvBench {
         LOAD,
         FAILOVER,
         START,
+        YOUNG,
         /** Of Minos alone. */
         WORST_CASE
     }
@@ -78,6 +79,10 @@ final class KvBench {
         for (int i = 0; i < valueBytes; i++) {
             value[i] = (byte) ('a' + letters.nextInt('z' - 'a' + 1));
         }
+    }
+
+    YoungBench young(List<Duration> ages) {
+        return new YoungBench(plan, ages, value, tell);
     }
 
     Outcome run(Maker maker) throws IOException, InterruptedException {

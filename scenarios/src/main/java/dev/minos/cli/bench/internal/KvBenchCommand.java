@@ -1,5 +1,6 @@
 package dev.minos.cli.bench.internal;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
 import dev.minos.fault.Durations;
@@ -74,12 +75,29 @@ public final class KvBenchCommand implements Callable<Integer> {
     private int trials = 20;
 
     @Option(
+            names = "--ages",
+            paramLabel = "2s,10s,60s",
+            split = ",",
+            hideParamSyntax = true,
+            defaultValue = "2s,10s,60s",
+            description = "Ages at which the part young measures a cluster. Default: ${DEFAULT-VALUE}.")
+    private List<String> ages = List.of("2s", "10s", "60s");
+
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            defaultValue = "3",
+            description = "Number of fresh clusters per store in the part young. Default: ${DEFAULT-VALUE}.")
+    private int rounds = 3;
+
+    @Option(
             names = "--parts",
-            paramLabel = "load,failover,start,worst-case",
+            paramLabel = "load,failover,start,young,worst-case",
             split = ",",
             hideParamSyntax = true,
             description =
-                    "Parts to measure; worst-case times a small write beside the most expensive requests. Default: all.")
+                    "Parts to measure; young measures writes on fresh clusters, and worst-case times a small write beside"
+                            + " the most expensive requests. Default: all.")
     private List<String> parts = List.of();
 
     @Option(
@@ -105,6 +123,8 @@ public final class KvBenchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         KvBench.Plan plan = plan();
+        List<Duration> measuredAges =
+                ages.stream().map(age -> duration("--ages", age)).toList();
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter progress = json ? spec.commandLine().getErr() : out;
         KvBench bench = new KvBench(plan, VALUE_BYTES, line -> {
@@ -115,13 +135,27 @@ public final class KvBenchCommand implements Callable<Integer> {
                 + Files.getFileStore(plan.below()).type() + "; "
                 + Runtime.getRuntime().availableProcessors() + " cores, shared with the clients");
         List<KvBench.Outcome> outcomes = new ArrayList<>();
-        outcomes.add(bench.run(MinosCluster::new));
-        if (versus != null) {
-            outcomes.add(bench.run(EtcdCluster::new));
+        List<KvBench.Maker> stores =
+                versus == null ? List.of(MinosCluster::new) : List.of(MinosCluster::new, EtcdCluster::new);
+        for (KvBench.Maker store : stores) {
+            outcomes.add(bench.run(store));
+        }
+        YoungBench young = bench.young(measuredAges);
+        boolean hasYoung = plan.parts().contains(KvBench.Part.YOUNG);
+        if (hasYoung) {
+            young.run(stores, rounds);
         }
         if (json) {
-            out.println(Table.json(outcomes));
-        } else {
+            ObjectNode root = Table.json(outcomes);
+            young.addTo(root);
+            out.println(root);
+            return ExitCode.AS_EXPECTED;
+        }
+        if (hasYoung) {
+            out.println();
+            young.lines().forEach(out::println);
+        }
+        if (!hasYoung || plan.parts().size() > 1) {
             out.println();
             out.println("Throughput in requests/s (p50 and p99 latency in ms):");
             Table.load(outcomes).forEach(out::println);
@@ -144,6 +178,9 @@ public final class KvBenchCommand implements Callable<Integer> {
         }
         if (nodes < 1 || nodes > 9 || trials < 1 || trials > 1000) {
             throw new UsageException("--nodes expects 1 to 9, --trials 1 to 1000.");
+        }
+        if (rounds < 1 || ages.isEmpty()) {
+            throw new UsageException("--rounds expects at least 1, and --ages at least one time.");
         }
         if (!Files.isDirectory(below)) {
             throw new UsageException("There is no directory " + below + ".");
@@ -184,8 +221,8 @@ public final class KvBenchCommand implements Callable<Integer> {
                             KvBench.Part.valueOf(part.toUpperCase(Locale.ROOT).replace('-', '_')))
                     .collect(Collectors.toCollection(() -> EnumSet.noneOf(KvBench.Part.class)));
         } catch (IllegalArgumentException e) {
-            throw new UsageException(
-                    "--parts is '" + String.join(",", parts) + "', expected some of load,failover,start,worst-case.");
+            throw new UsageException("--parts is '" + String.join(",", parts)
+                    + "', expected some of load,failover,start,young,worst-case.");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.minos.cli.bench.internal;
 
+import dev.minos.cli.bench.internal.targets.Spread;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -62,6 +63,6 @@ final class SmallWrites {
         millis.sort(null);
         int count = millis.size();
         double p99 = millis.get((int) Math.ceil(0.99 * count) - 1);
-        return new Figures(name, count, failed, Table.median(millis), p99, millis.get(count - 1));
+        return new Figures(name, count, failed, new Spread(millis).median(), p99, millis.get(count - 1));
     }
 }

@@ -2,6 +2,7 @@ package dev.minos.cli.bench.internal;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.minos.cli.bench.internal.targets.Spread;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -101,7 +102,7 @@ final class Table {
             row.append(String.format(
                     Locale.ROOT,
                     " %.0f (%.0f, %.0f), of %d |",
-                    median(sorted),
+                    new Spread(sorted).median(),
                     sorted.get(0),
                     sorted.get(sorted.size() - 1),
                     sorted.size()));
@@ -134,12 +135,7 @@ final class Table {
                 figures.failed() == 0 ? "" : ", " + figures.failed() + " failed");
     }
 
-    static double median(List<Double> sorted) {
-        int middle = sorted.size() / 2;
-        return sorted.size() % 2 == 1 ? sorted.get(middle) : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
-    }
-
-    static String json(List<KvBench.Outcome> outcomes) {
+    static ObjectNode json(List<KvBench.Outcome> outcomes) {
         ObjectNode root = JSON.createObjectNode();
         for (KvBench.Outcome outcome : outcomes) {
             ObjectNode store = root.putObject(outcome.store());
@@ -168,6 +164,6 @@ final class Table {
             outcome.nodeStart().forEach(store.putArray("nodeStartMillis")::add);
             outcome.clusterStart().forEach(store.putArray("clusterOfFiveStartMillis")::add);
         }
-        return root.toString();
+        return root;
     }
 }

@@ -45,6 +45,13 @@ public final class TestbedBenchCommand implements Callable<Integer> {
     private List<String> parts = List.of();
 
     @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            defaultValue = "3",
+            description = "Number of runs for healthy and restart. Default: ${DEFAULT-VALUE}.")
+    private int rounds = 3;
+
+    @Option(
             names = "--against",
             paramLabel = "DIR",
             description = "Source tree or unpacked distribution of the build to compare 'quick' with.")
@@ -87,6 +94,9 @@ public final class TestbedBenchCommand implements Callable<Integer> {
         RecordedLoad.Times times = new RecordedLoad.Times(duration("--warm-up", warmUp), duration("--time", time));
         if (clients.isEmpty() || clients.stream().anyMatch(number -> number < 1 || number > MOST_CLIENTS)) {
             throw new UsageException("--clients expects numbers from 1 to " + MOST_CLIENTS + ".");
+        }
+        if (rounds < 1) {
+            throw new UsageException("--rounds expects at least 1.");
         }
         if (!Files.isDirectory(below)) {
             throw new UsageException("There is no directory " + below + ".");
@@ -132,13 +142,13 @@ public final class TestbedBenchCommand implements Callable<Integer> {
                 err.flush();
             });
             if (chosen.contains("healthy")) {
-                comparison.healthy();
+                comparison.healthy(rounds);
             }
             if (chosen.contains("quick")) {
                 comparison.quick(other);
             }
             if (chosen.contains("restart")) {
-                comparison.restart(loneStarts(directory.path()));
+                comparison.restart(loneStarts(directory.path()), rounds);
             }
             comparison.lines().forEach(out::println);
             out.flush();

@@ -6,9 +6,9 @@ import java.util.Locale;
  * One row of the comparison: a figure of this build, the figure that it is compared with, and the target for their ratio.
  *
  * @param format of one figure with its unit
- * @param reference NaN when it was not measured
+ * @param reference empty when it was not measured
  */
-record Ratio(String name, String format, double measured, String referenceName, double reference, Target target) {
+record Ratio(String name, String format, Spread measured, String referenceName, Spread reference, Target target) {
     static final String HEADER = "| figure | this build | compared with | ratio | target |\n|---|---|---|---|---|";
 
     /** The range in which a ratio should lie. */
@@ -25,21 +25,14 @@ record Ratio(String name, String format, double measured, String referenceName, 
     }
 
     String row() {
-        double ratio = measured / reference;
+        double ratio = measured.median() / reference.median();
         String verdict = ratio >= target.least && ratio <= target.most ? ": met" : ": missed";
         return String.join(
                 " | ",
                 "| " + name,
-                figure(measured),
-                referenceName + ": " + figure(reference),
+                measured.text(format),
+                referenceName + ": " + reference.text(format),
                 Double.isFinite(ratio) ? String.format(Locale.ROOT, "%.2f", ratio) : "",
                 target.text + (Double.isNaN(ratio) || target.text.isEmpty() ? "" : verdict) + " |");
-    }
-
-    private String figure(double value) {
-        if (Double.isNaN(value)) {
-            return "not measured";
-        }
-        return Double.isInfinite(value) ? "not within the run" : String.format(Locale.ROOT, format, value);
     }
 }

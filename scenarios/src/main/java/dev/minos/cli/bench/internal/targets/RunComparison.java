@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.ToDoubleFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Runs built-in scenarios one after the other, and compares their figures with those of etcd or another build. One thread. */
@@ -38,54 +38,60 @@ public final class RunComparison {
     }
 
     /** The same scenario, so the same number of nodes and the same writers, on our nodes and on etcd. */
-    public void healthy() throws IOException, InterruptedException {
-        Run ours = run(own, "this build", "healthy");
-        Run etcd = null;
-        if (Tools.find("etcd").isPresent()) {
-            etcd = run(own, "etcd", "healthy", "--system", "etcd");
-        } else {
+    public void healthy(int rounds) throws IOException, InterruptedException {
+        List<Run> ours = new ArrayList<>();
+        List<Run> etcd = new ArrayList<>();
+        for (int round = 0; round < rounds; round++) {
+            ours.add(run(own, "this build", "healthy"));
+            if (Tools.find("etcd").isPresent()) {
+                etcd.add(run(own, "etcd", "healthy", "--system", "etcd"));
+            }
+        }
+        if (etcd.isEmpty()) {
             notes.add("There is no etcd on the PATH to compare 'healthy' with.");
         }
         Pair pair = new Pair(ours, "etcd", etcd);
-        ratios.add(pair.ratio("healthy: acknowledged writes", "%,.0f", Run::writes, Target.atLeast(0.5)));
+        ratios.add(pair.ratio("healthy: acknowledged writes", "%,.0f", Run::writes, Target.atLeast(1)));
         ratios.add(pair.ratio(
-                "healthy: median write", "%.1f ms", run -> median(run.figures.writeMillis()), Target.atMost(2)));
+                "healthy: median write", "%.1f ms", run -> median(run.figures.writeMillis()), Target.atMost(1.2)));
         ratios.add(pair.ratio(
                 "healthy: median consistent read", "%.1f ms", run -> median(run.figures.readMillis()), Target.NONE));
     }
 
     /** Each build runs its own version of the suite. */
     public void quick(@Nullable Launcher other) throws IOException, InterruptedException {
-        Run theirs = null;
+        List<Run> theirs = List.of();
         if (other == null) {
             notes.add("Name another build with --against to compare 'quick' with.");
         } else {
             // A source tree is built at its first start, which is not to be timed.
             other.run(List.of("--version"), directory.resolve("version.log"));
-            theirs = run(other, "the other build", "quick");
+            theirs = List.of(run(other, "the other build", "quick"));
         }
         ownQuick = run(own, "this build", "quick");
-        Pair pair = new Pair(ownQuick, "other build", theirs);
+        Pair pair = new Pair(List.of(ownQuick), "other build", theirs);
         ratios.add(pair.ratio("quick: wall time", "%.1f s", Run::seconds, Target.atMost(0.5)));
         ratios.add(pair.ratio("quick: acknowledged writes", "%,.0f", Run::writes, Target.atLeast(3)));
     }
 
     /**
-     * The slowest restart under load in {@code kill-leader}, taken from {@link #quick} if that has run.
+     * The slowest restart under load in {@code kill-leader}, of which {@link #quick}, if it has run, is the first round.
      *
      * @param loneSeconds of several starts of a single node
      */
-    public void restart(List<Double> loneSeconds) throws IOException, InterruptedException {
-        Run run = ownQuick == null ? run(own, "this build", "kill-leader") : ownQuick;
-        double slowest =
-                run.figures.restartSeconds().stream().max(Double::compare).orElse(Double.NaN);
+    public void restart(List<Double> loneSeconds, int rounds) throws IOException, InterruptedException {
+        List<Double> slowest = new ArrayList<>();
+        for (int round = 0; round < rounds; round++) {
+            Run run = round == 0 && ownQuick != null ? ownQuick : run(own, "this build", "kill-leader");
+            run.figures.restartSeconds().stream().max(Double::compare).ifPresent(slowest::add);
+        }
         ratios.add(new Ratio(
                 "kill-leader: slowest restart",
                 "%.2f s",
-                slowest,
+                new Spread(slowest),
                 "start of a single node",
-                median(loneSeconds),
-                Target.atMost(3)));
+                new Spread(loneSeconds),
+                Target.atMost(2)));
     }
 
     /** A Markdown table, followed by what a reader must know about it. */
@@ -110,10 +116,10 @@ public final class RunComparison {
         return new Run(RunFigures.below(out), exit.wallTime().toNanos() / 1e9);
     }
 
-    private record Pair(Run ours, String name, @Nullable Run reference) {
-        Ratio ratio(String figure, String format, ToDoubleFunction<Run> of, Target target) {
-            double theirs = reference == null ? Double.NaN : of.applyAsDouble(reference);
-            return new Ratio(figure, format, of.applyAsDouble(ours), name, theirs, target);
+    private record Pair(List<Run> ours, String name, List<Run> reference) {
+        Ratio ratio(String figure, String format, Function<Run, Double> of, Target target) {
+            Spread theirs = new Spread(reference.stream().map(of).toList());
+            return new Ratio(figure, format, new Spread(ours.stream().map(of).toList()), name, theirs, target);
         }
     }
 }

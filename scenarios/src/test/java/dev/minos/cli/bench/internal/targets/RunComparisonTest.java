@@ -8,6 +8,7 @@ import dev.minos.cli.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,25 +60,36 @@ final class RunComparisonTest {
     void eachRatioIsHeldAgainstItsTarget() throws Exception {
         RunComparison comparison = new RunComparison(build(prepare("n2"), 0), directory, step -> {});
         comparison.quick(build(prepare("n2"), 1));
-        comparison.restart(List.of(0.9, 0.6, 0.75));
+        comparison.restart(List.of(0.9, 0.6, 0.75), 1);
         List<String> lines = comparison.lines();
         assertEquals(
                 List.of(
                         "| quick: acknowledged writes | 2 | other build: 2 | 1.00 | at least 3.0: missed |",
-                        "| kill-leader: slowest restart | 1.50 s | start of a single node: 0.75 s | 2.00 | at most 3.0: met |",
+                        "| kill-leader: slowest restart | 1.50 s | start of a single node: 0.75 s (0.60 s to 0.90 s) | 2.00 | at most 2.0: met |",
                         "'quick' with the other build did not end as expected (exit code 1)."),
                 lines.subList(3, lines.size()));
+    }
+
+    @Test
+    void severalRoundsGiveAMedianAndARange() throws Exception {
+        List<String> steps = new ArrayList<>();
+        RunComparison comparison = new RunComparison(build(prepare("n2"), 0), directory, steps::add);
+        comparison.restart(List.of(1.0, 0.25), 2);
+        assertEquals(2, steps.size());
+        assertEquals(
+                "| kill-leader: slowest restart | 1.50 s (1.50 s to 1.50 s) | start of a single node: 0.63 s (0.25 s to 1.00 s) | 2.40 | at most 2.0: missed |",
+                comparison.lines().get(2));
     }
 
     @Test
     void whatWasNotMeasuredOrNeverHappenedMeetsNoTarget() throws Exception {
         RunComparison comparison = new RunComparison(build(prepare("n3"), 0), directory, step -> {});
         comparison.quick(null);
-        comparison.restart(List.of(1.0));
+        comparison.restart(List.of(1.0), 1);
         assertEquals(
                 List.of(
                         "| quick: acknowledged writes | 2 | other build: not measured |  | at least 3.0 |",
-                        "| kill-leader: slowest restart | not within the run | start of a single node: 1.00 s |  | at most 3.0: missed |"),
+                        "| kill-leader: slowest restart | not within the run | start of a single node: 1.00 s |  | at most 2.0: missed |"),
                 comparison.lines().subList(3, 5));
     }
 
