@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.protocol.RaftPeer;
@@ -46,7 +48,10 @@ public final class ReadIndex {
     /** Every so many rounds all followers are asked, to find the fastest ones again. */
     private static final int ROUNDS_PER_CHOICE = 64;
 
+    private static final long READER_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final CommitNotices notices = new CommitNotices();
+    private final Map<RaftPeerId, Long> lastReadNanos = new ConcurrentHashMap<>();
     private final Object lock = new Object();
     private @Nullable LeaderState leadership;
     private final Map<RaftPeerId, LogAppender> appenders = new HashMap<>();
@@ -160,8 +165,17 @@ public final class ReadIndex {
             }
         }
         if (appender != null) {
+            lastReadNanos.put(appender.getFollowerId(), System.nanoTime());
             notices.request(appender, index);
+            // Entries may have been held back for a batch.
+            appender.notifyLogAppender();
         }
+    }
+
+    /** On the leader: whether a follower has lately served a consistent read, which waits for every committed entry. */
+    public boolean servesReads(RaftPeerId follower) {
+        Long last = lastReadNanos.get(follower);
+        return last != null && System.nanoTime() - last < READER_NANOS;
     }
 
     /** This node leads no more: nobody is asked on its behalf, and whoever waits shall look for the new leader at once. */
@@ -189,7 +203,13 @@ public final class ReadIndex {
         synchronized (lock) {
             all = List.copyOf(appenders.values());
         }
-        all.forEach(LogAppender::triggerHeartbeat);
+        long committed = log.getLastCommittedIndex();
+        for (LogAppender appender : all) {
+            appender.triggerHeartbeat();
+            if (appender.getFollower().getMatchIndex() < committed) {
+                notices.request(appender, committed);
+            }
+        }
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.minos.kv.raft.internal.transport;
 import dev.minos.kv.internal.cluster.ClusterIdentity;
 import dev.minos.kv.internal.cluster.Envelopes;
 import dev.minos.kv.internal.cluster.StampingRpc;
+import dev.minos.kv.raft.internal.read.ReadIndex;
 import java.lang.reflect.Method;
 import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +16,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
@@ -38,6 +40,7 @@ public final class NodeAppender extends GrpcLogAppender {
     private final ChunkBuffers buffers;
     private final AtomicLong chunks = new AtomicLong();
     private final AppenderSignal signal = new AppenderSignal();
+    private final Pacing pacing = new Pacing(this::mayWait, System::nanoTime);
     private volatile boolean isNewListener;
     private volatile boolean sendsSnapshot;
     private boolean hadNothingToSend;
@@ -100,7 +103,9 @@ public final class NodeAppender extends GrpcLogAppender {
      */
     @Override
     public void notifyLogAppender() {
-        if (sendsSnapshot || getLeaderState().isFollowerBootstrapping(getFollower()) || hasWork()) {
+        if (sendsSnapshot
+                || getLeaderState().isFollowerBootstrapping(getFollower())
+                || (!pacing.isPaused() && hasWork())) {
             signal.signal();
         }
     }
@@ -108,7 +113,17 @@ public final class NodeAppender extends GrpcLogAppender {
     /** Without a stream to the follower and without entries, Ratis would spin until the next heartbeat is due. */
     @Override
     public long getWaitTimeMs() {
-        return Math.max(super.getWaitTimeMs(), hadNothingToSend ? IDLE_WAIT_MILLIS : 0);
+        long pause = pacing.pauseMillis();
+        return pause > 0 ? pause : Math.max(super.getWaitTimeMs(), hadNothingToSend ? IDLE_WAIT_MILLIS : 0);
+    }
+
+    private boolean mayWait() {
+        RaftConfiguration members = getServer().getRaftConf();
+        ReadIndex reads = group.reads();
+        return Pacing.isSpare(getFollowerId(), getServer().getId(), members.getCurrentPeers(), reads::matchIndex)
+                && members.getPreviousPeers().isEmpty()
+                && getHeartbeatWaitTimeMs() > 0
+                && !reads.servesReads(getFollowerId());
     }
 
     private boolean hasWork() {
@@ -127,6 +142,9 @@ public final class NodeAppender extends GrpcLogAppender {
         hadNothingToSend = request == null;
         if (request == null) {
             return null;
+        }
+        if (request.getEntriesCount() > 0) {
+            pacing.sent();
         }
         AppendEntriesRequestProto.Builder changed = request.toBuilder();
         if (isNewListener) {

@@ -100,6 +100,25 @@ final class ReadIndexTest {
         assertFalse(n2.triggered || n3.triggered);
     }
 
+    @Test
+    void aReadingFollowerIsSentItsEntriesAtOnce() {
+        index.announceCommit("n2", 4);
+        assertTrue(n2.woken && index.servesReads(n2.id));
+        assertFalse(n3.woken || index.servesReads(n3.id));
+    }
+
+    @Test
+    void aFollowerThatLacksTheLastEntryHearsOfItsCommitWhenItHasIt() {
+        n1.commit = 5;
+        n2.match = 4;
+        n2.next = 6;
+        index.announceCommit(n1.division);
+        n2.triggered = false;
+        n2.match = 5;
+        n2.replies(AppendResult.SUCCESS, 5, 0);
+        assertTrue(n2.triggered);
+    }
+
     private void confirmFirstRoundBy(Appender follower) {
         CompletableFuture<Long> read = index.start(n1.division);
         follower.replies(AppendResult.SUCCESS, 5, follower.nextCallId++);
@@ -239,6 +258,7 @@ final class ReadIndexTest {
         final RaftPeerId id;
         long nextCallId;
         boolean triggered;
+        boolean woken;
         long commit;
         long match;
         long next;
@@ -256,6 +276,10 @@ final class ReadIndexTest {
                 case "getFollower" -> follower;
                 case "getCallId" -> nextCallId;
                 case "getCallIdComparator" -> Comparator.<Long>naturalOrder();
+                case "notifyLogAppender" -> {
+                    woken = true;
+                    yield null;
+                }
                 case "triggerHeartbeat" -> {
                     triggered = true;
                     yield null;
