@@ -21,11 +21,13 @@ import dev.minos.kv.http.internal.watch.WatchHandler;
 import dev.minos.kv.internal.memory.Heap;
 import dev.minos.kv.internal.server.Listener;
 import dev.minos.kv.raft.GroupClosedException;
+import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.security.Tls;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.server.handlers.HttpContinueReadHandler;
 import io.undertow.util.Headers;
+import io.undertow.util.SameThreadExecutor;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -39,8 +41,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves a node over HTTP. Sockets are served by two I/O threads, which never wait; every request is handled on a
- * worker thread, because Raft and the disk may block for a moment.
+ * Serves a node over HTTP. Sockets are served by two I/O threads, which never wait; requests are handled on worker
+ * threads, because Raft and the disk may block for a moment. Only a small write of one key stays on its I/O thread, which
+ * queues it for the log.
  */
 public final class HttpServer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HttpServer.class);
@@ -172,7 +175,25 @@ public final class HttpServer implements AutoCloseable {
                 route.body(),
                 ClientTimeouts.LONGEST,
                 body -> exchange.dispatch(
-                        exchange.getConnection().getWorker(), () -> run(exchange, target, route, body, now)));
+                        now != null && isPlainWrite(target, route, body) && takesWriteAtOnce(now.raft())
+                                ? SameThreadExecutor.INSTANCE
+                                : exchange.getConnection().getWorker(),
+                        () -> run(exchange, target, route, body, now)));
+    }
+
+    /** It needs no memory budget, and without a lease its checks read nothing from the disk. */
+    private static boolean isPlainWrite(Target target, Route route, byte[] body) {
+        return route.access() == Route.Access.WRITE
+                && route.path().equals("/key/{key}")
+                && body.length <= BodyReader.UNCOUNTED
+                && target.bytes("lease") == null;
+    }
+
+    /** Whether a write is only queued or redirected. */
+    private boolean takesWriteAtOnce(RaftNode raft) {
+        KvGroup group = raft.groups().get(0);
+        return raft.groups().size() == 1
+                && (group.leads() ? !group.isBacklogged() : settings.onFollower() == OnFollower.REDIRECT);
     }
 
     private void run(HttpServerExchange exchange, Target target, Route route, byte[] body, @Nullable Serving now) {

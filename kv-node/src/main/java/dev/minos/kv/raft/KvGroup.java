@@ -46,10 +46,11 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
+import org.xnio.XnioIoThread;
 
 /**
- * One Raft group, as this node takes part in it: its leader, its log and its store are its own. Any thread; but
- * {@link #write} blocks while Ratis' log queue is full, so it is not for threads that serve sockets.
+ * One Raft group, as this node takes part in it: its leader, its log and its store are its own. Any thread.
+ * {@link #write} blocks while Ratis' log queue is full, except on an I/O thread, which leaves that to another.
  */
 public final class KvGroup {
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
@@ -148,8 +149,15 @@ public final class KvGroup {
         return heavy.submit(command, () -> checked.write(command, check, conflicts, executor));
     }
 
+    /** Whether writes must come from threads that can block, so that those waiting for the log stay bounded. */
+    public boolean isBacklogged() {
+        return entries.isBacklogged();
+    }
+
     private CompletableFuture<Result> propose(Command command) {
-        return propose(command, () -> true);
+        return XnioIoThread.currentThread() == null
+                ? propose(command, () -> true)
+                : HeavyWrites.on(proposals, () -> propose(command, () -> true));
     }
 
     private CompletableFuture<Result> propose(Command command, BooleanSupplier isCurrent) {

@@ -124,7 +124,8 @@ public final class HeavyWrites {
         return on(Runnable::run, propose).whenComplete((result, failure) -> budget.release(cost));
     }
 
-    private static CompletableFuture<Result> on(Executor executor, Supplier<CompletableFuture<Result>> task) {
+    /** Starts a task on an executor; fails definitely if that is shut down. */
+    public static CompletableFuture<Result> on(Executor executor, Supplier<CompletableFuture<Result>> task) {
         try {
             return CompletableFuture.supplyAsync(task, executor).thenCompose(result -> result);
         } catch (RejectedExecutionException e) {

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class WriteBatcher {
     private static final int MOST_WRITES = 128;
     private static final int MOST_BYTES = 64 << 10;
+    private static final int BACKLOG_ENTRIES = 16;
 
     private final Function<Command, CompletableFuture<Result>> proposer;
     private final Duration longestWait;
@@ -70,6 +71,11 @@ public final class WriteBatcher {
         return member.answer
                 .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(WriteBatcher::fail);
+    }
+
+    /** Whether more entries are under way than small writes cause while the log keeps up. */
+    public synchronized boolean isBacklogged() {
+        return underWay >= BACKLOG_ENTRIES;
     }
 
     private void limitWaitOf(Company company) {

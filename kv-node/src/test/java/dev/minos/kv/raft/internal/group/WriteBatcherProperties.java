@@ -1,5 +1,6 @@
 package dev.minos.kv.raft.internal.group;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -109,6 +110,21 @@ final class WriteBatcherProperties {
             }
             entry.succeed();
         }
+    }
+
+    @Test
+    void unansweredEntriesAreABacklogUntilTheyAreAnswered() {
+        WriteBatcher entries = entries(LONG);
+        entries.add(write(0, 0, null));
+        assertFalse(entries.isBacklogged());
+        for (int value = 1; value < 100; value++) {
+            entries.add(write(0, value, null));
+        }
+        assertTrue(entries.isBacklogged());
+        while (!proposed.isEmpty()) {
+            proposed.remove().succeed();
+        }
+        assertFalse(entries.isBacklogged());
     }
 
     @Test
