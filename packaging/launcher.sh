@@ -136,12 +136,18 @@ launch() {
     main=dev.minos.kv.NodeMain
     archive=$nodes
     options+=(-Xms64m -Xmx256m -XX:+ExitOnOutOfMemoryError) # what docs/reference/node.md advises
+    if (($(nproc 2>/dev/null || echo 4) < 4)); then # as NodeJvm.servingFlags, which says why
+      options+=(-XX:TieredStopAtLevel=1 -XX:Tier0InvokeNotifyFreqLog=5 -XX:Tier3InvocationThreshold=60
+        -XX:Tier3MinInvocationThreshold=30 -XX:Tier3CompileThreshold=1000 -XX:Tier3BackEdgeThreshold=2000)
+    fi
     shift
   fi
   # The optimizing compiler would take a tenth of two cores and more from the nodes, for the code of clients that mostly wait.
   # With 200 times the usual thresholds for calls it still gets the checker's loops (docs/evidence/benchmarks.md, `bench testbed`).
   if [[ ${1:-} =~ ^(run|replay|shrink|maelstrom)$ || "${1:-} ${2:-}" == "bench testbed" ]]; then
     options+=(-XX:Tier4InvocationThreshold=1000000 -XX:Tier4MinInvocationThreshold=120000 -XX:Tier4CompileThreshold=3000000)
+    # The loops of libraries are left to the quick compiler, as in tune_check.
+    options+=(-XX:CompileCommand=quiet '-XX:CompileCommand=MaxNodeLimit,*::*,0' '-XX:CompileCommand=MaxNodeLimit,dev.minos.*::*,80000')
   fi
   if [[ ${1:-} == check && " $* " != *" --bench"* ]]; then tune_check "${@:2}"; fi
   if [[ -f $archive ]]; then options+=("-XX:SharedArchiveFile=$archive"); fi

@@ -22,21 +22,23 @@ public final class NodeJvm {
             "-Xlog:disable", HAS_AOT_CACHE ? "-Xlog:all=error,aot*=off,cds*=off:stderr" : "-Xlog:all=error:stderr");
 
     /**
-     * Nodes of a test live for less than the optimising compiler takes, and several share a few cores. They get the quick
-     * compiler alone, early and with little inlining: a run is too short for its request path to reach the usual
-     * thresholds. Garbage is not collected before they serve.
+     * The quick compiler alone, and early: the request path is compiled within the first seconds, and without the counters
+     * that the optimising compiler needs. The launcher has the same flags for {@code minos node}.
      */
-    private static final List<String> SHORT_LIVED = List.of(
-            "-Xms32m",
-            "-Xmx128m",
-            "-Xmn24m",
+    private static final List<String> QUICK_COMPILER = List.of(
             "-XX:TieredStopAtLevel=1",
             "-XX:Tier0InvokeNotifyFreqLog=5",
             "-XX:Tier3InvocationThreshold=60",
             "-XX:Tier3MinInvocationThreshold=30",
             "-XX:Tier3CompileThreshold=1000",
-            "-XX:C1MaxInlineSize=12",
-            "-XX:C1MaxInlineLevel=2");
+            "-XX:Tier3BackEdgeThreshold=2000");
+
+    /** With fewer cores the optimising compiler takes its time from requests, for more than a minute. */
+    private static final int CORES_FOR_OPTIMISING = 4;
+
+    /** Nodes of a test live for seconds, which inlining does not repay. Garbage is not collected before they serve. */
+    private static final List<String> SHORT_LIVED =
+            List.of("-Xms32m", "-Xmx128m", "-Xmn24m", "-XX:C1MaxInlineSize=12", "-XX:C1MaxInlineLevel=2");
 
     /** Several JVMs that take turns on a core miss the TLB less often with their heap and code in huge pages. */
     private static final String HUGE_PAGES = "-XX:+UseTransparentHugePages";
@@ -55,11 +57,14 @@ public final class NodeJvm {
         return flags;
     }
 
-    /** For a node under sustained load: the optimising compiler pays off, and so does more heap. */
+    /** For a node under sustained load: more heap, and the optimising compiler where it has a core to itself. */
     public static List<String> servingFlags(Path archive) {
         List<String> flags = new ArrayList<>(flags(archive));
         flags.removeAll(SHORT_LIVED);
         flags.remove(HUGE_PAGES);
+        if (Runtime.getRuntime().availableProcessors() >= CORES_FOR_OPTIMISING) {
+            flags.removeAll(QUICK_COMPILER);
+        }
         flags.addAll(0, List.of("-Xms64m", "-Xmx256m"));
         return flags;
     }
@@ -74,6 +79,7 @@ public final class NodeJvm {
 
     private static List<String> base() {
         List<String> flags = new ArrayList<>(SHORT_LIVED);
+        flags.addAll(QUICK_COMPILER);
         flags.addAll(List.of(
                 "-XX:MaxDirectMemorySize=128m", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError"));
         if (hasHugePages()) {
