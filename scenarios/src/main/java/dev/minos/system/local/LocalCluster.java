@@ -6,14 +6,12 @@ import dev.minos.fault.Injection;
 import dev.minos.fault.Injector;
 import dev.minos.fault.Need;
 import dev.minos.fault.Trees;
-import dev.minos.system.Build;
 import dev.minos.system.MinosSystem;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.Rig;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.compose.ComposeSystem;
 import dev.minos.system.internal.minos.ComposedMinos;
-import dev.minos.system.internal.minos.NodeCommandLine;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -108,12 +106,7 @@ public final class LocalCluster implements AutoCloseable {
     public static LocalCluster start(Plan plan, StateFile file, Consumer<String> tell)
             throws IOException, InterruptedException {
         Maker maker = directory -> new MinosSystem(
-                plan.nodes(),
-                directory,
-                plan.nodeOptions(),
-                new SecureRandom().nextLong(),
-                Rig.of(plan.needs()),
-                NodeCommandLine.serving(Build.own()));
+                plan.nodes(), directory, plan.nodeOptions(), new SecureRandom().nextLong(), Rig.of(plan.needs()));
         return start(maker, plan.data(), file, tell);
     }
 

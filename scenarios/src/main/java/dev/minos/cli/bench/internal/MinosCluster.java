@@ -1,7 +1,8 @@
 package dev.minos.cli.bench.internal;
 
+import dev.minos.kv.NodeJvm;
+import dev.minos.kv.NodeMain;
 import dev.minos.system.Build;
-import dev.minos.system.internal.minos.NodeCommandLine;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ final class MinosCluster extends BenchCluster {
 
     /** Nodes with the JVM flags for long service. */
     MinosCluster(int size, Path directory, byte[] value) throws IOException {
-        this(size, directory, value, NodeCommandLine.jvm(NodeCommandLine.serving(Build.own())));
+        this(size, directory, value, servingProgram());
     }
 
     /** @param program the command that starts a node, without its settings */
@@ -26,6 +27,15 @@ final class MinosCluster extends BenchCluster {
         super(size, directory);
         this.value = value.clone();
         this.program = List.copyOf(program);
+    }
+
+    private static List<String> servingProgram() {
+        Build build = Build.own();
+        List<String> words = new ArrayList<>();
+        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        words.addAll(NodeJvm.servingFlags(build.archive()));
+        words.addAll(List.of("-cp", build.classPath(), NodeMain.class.getName()));
+        return words;
     }
 
     @Override

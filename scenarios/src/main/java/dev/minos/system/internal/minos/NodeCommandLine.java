@@ -24,18 +24,11 @@ public record NodeCommandLine(
         }
     }
 
-    /** The same build for nodes that serve a user: they get the JVM flags of {@code minos node}, not those of a test. */
-    public static Build serving(Build build) {
-        return new Build(build.classPath(), build.archive(), NodeJvm.servingFlags(build.archive()));
-    }
-
     /** What starts a node of a build on this machine. */
     public static List<String> jvm(Build build) {
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        if (!build.equals(serving(build))) {
-            words.addAll(NodeJvm.flags(build.archive()));
-        }
+        words.addAll(NodeJvm.flags(build.archive()));
         words.addAll(build.flags());
         words.addAll(List.of("-cp", build.classPath(), NodeMain.class.getName()));
         return words;
