@@ -59,10 +59,14 @@ public final class NodeJvm {
 
     /** For a node under sustained load: more heap, and the optimising compiler where it has a core to itself. */
     public static List<String> servingFlags(Path archive) {
+        return servingFlags(archive, Runtime.getRuntime().availableProcessors());
+    }
+
+    static List<String> servingFlags(Path archive, int cores) {
         List<String> flags = new ArrayList<>(flags(archive));
         flags.removeAll(SHORT_LIVED);
         flags.remove(HUGE_PAGES);
-        if (Runtime.getRuntime().availableProcessors() >= CORES_FOR_OPTIMISING) {
+        if (cores >= CORES_FOR_OPTIMISING) {
             flags.removeAll(QUICK_COMPILER);
         }
         flags.addAll(0, List.of("-Xms64m", "-Xmx256m"));
