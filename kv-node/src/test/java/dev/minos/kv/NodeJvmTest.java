@@ -18,7 +18,8 @@ final class NodeJvmTest {
     /** Otherwise the benchmark would measure other nodes than {@code minos node} starts. */
     @Test
     void theLauncherAddsTheSameFlagsBelowTheSameNumberOfCores() throws IOException {
-        Matcher launcher = Pattern.compile("\\$\\(nproc[^)]*\\) < (\\d+)\\)\\); then[^\\n]*\\s+options\\+=\\(([^)]*)\\)")
+        Matcher launcher = Pattern.compile(
+                        "\\$\\(nproc[^)]*\\) < (\\d+)\\)\\); then[^\\n]*\\s+options\\+=\\(([^)]*)\\)")
                 .matcher(Files.readString(Path.of("../packaging/launcher.sh")));
         assertTrue(launcher.find());
         int cores = Integer.parseInt(launcher.group(1));

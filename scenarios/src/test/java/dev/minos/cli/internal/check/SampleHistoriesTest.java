@@ -2,12 +2,11 @@ package dev.minos.cli.internal.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.minos.cli.CheckCommand;
 import dev.minos.history.Histories;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
-import dev.minos.cli.CheckCommand;
-import picocli.CommandLine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 class SampleHistoriesTest {
     @Test
