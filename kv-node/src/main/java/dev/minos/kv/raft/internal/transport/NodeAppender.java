@@ -58,10 +58,14 @@ public final class NodeAppender extends GrpcLogAppender {
             RaftServer.Division division, LeaderState leader, FollowerInfo follower, Observers observers) {
         Observers.Group group = observers.of(division.getMemberId().getGroupId());
         long term = division.getInfo().getCurrentTerm();
-        Consumer<AppendEntriesReplyProto> replies =
-                observers.isFirst(division.getMemberId().getGroupId())
-                        ? reply -> observers.gate().replied(follower.getId().toString(), term, reply)
-                        : reply -> {};
+        boolean isFirst = observers.isFirst(division.getMemberId().getGroupId());
+        BackoffReset backoff = new BackoffReset(follower.getErrorState(), System::nanoTime);
+        Consumer<AppendEntriesReplyProto> replies = reply -> {
+            backoff.replied();
+            if (isFirst) {
+                observers.gate().replied(follower.getId().toString(), term, reply);
+            }
+        };
         NodeAppender appender =
                 new NodeAppender(division, new ObservedLeader(leader, group.reads(), replies), follower, observers);
         group.reads().appending(leader, appender);
