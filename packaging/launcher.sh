@@ -4,7 +4,8 @@
 #   MINOS_JAVA_OPTS  more options for the JVM of the command
 #   MINOS_CLASSPATH  more classes: your own system or workload
 #
-# Call find_java, configure, optionally make_short_archive and make_archives, and then launch.
+# Set $home to the directory of the tree or distribution. Call find_java, configure, optionally make_short_archive and
+# make_archives, and then launch.
 
 refuse() { echo "minos: $1" >&2; exit 3; }
 
@@ -149,6 +150,7 @@ launch() {
     # The loops of libraries are left to the quick compiler, as in tune_check.
     options+=(-XX:CompileCommand=quiet '-XX:CompileCommand=MaxNodeLimit,*::*,0' '-XX:CompileCommand=MaxNodeLimit,dev.minos.*::*,80000')
   fi
+  if [[ ${1:-} == bench ]]; then options+=("-Dminos.installation=${home:?}"); fi
   if [[ ${1:-} == check && " $* " != *" --bench"* ]]; then tune_check "${@:2}"; fi
   if [[ -f $archive ]]; then options+=("-XX:SharedArchiveFile=$archive"); fi
 

@@ -1,11 +1,13 @@
 package dev.minos.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.cli.internal.check.SampleHistories;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -73,6 +75,37 @@ final class BenchIT {
         assertMeasured(minos, 8);
         assertEquals(1, minos.path("failoverMillis").size());
         assertTrue(minos.path("nodeStartMillis").path(0).asDouble() > 0, minos::toString);
+    }
+
+    /** Stands in for the script, which belongs to no module, and for Porcupine. */
+    private static Path program(Path file, String text) throws IOException {
+        Files.writeString(file, "#!/bin/sh\n" + text + "\n");
+        assertTrue(file.toFile().setExecutable(true));
+        return file;
+    }
+
+    @Test
+    void commandsAreTimedBesideTheirPeersUnlessTheyFail(@TempDir Path home) throws IOException {
+        program(
+                home.resolve("minos"),
+                "exec '" + Path.of(System.getProperty("java.home"), "bin", "java") + "' -XX:TieredStopAtLevel=1 -cp '"
+                        + System.getProperty("java.class.path") + "' dev.minos.cli.Main \"$@\"");
+        SampleHistories.writeTo(home.resolve("test_data/jepsen"));
+        Path peer = program(home.resolve("peer"), "test -d test_data");
+        List<String> words = List.of("commands", "--rounds=1", "--porcupine=" + peer);
+        System.setProperty("minos.installation", home.toString());
+        try {
+            String table = bench(words);
+            Pattern row = Pattern.compile("\\| [\\d,]+ ms \\| [\\w ]+: [\\d,]+ ms \\| [\\d.]+ \\| at most");
+            assertEquals(4, row.matcher(table).results().count(), table);
+
+            program(peer, "echo broken; exit 1");
+            String failure =
+                    assertThrows(AssertionError.class, () -> bench(words)).getMessage();
+            assertTrue(failure.contains("'peer -test.run TestEtcdJepsen' exited with code 1"), failure);
+        } finally {
+            System.clearProperty("minos.installation");
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.minos.cli.bench;
 
+import dev.minos.cli.bench.internal.CommandsBenchCommand;
 import dev.minos.cli.bench.internal.KvBenchCommand;
 import dev.minos.cli.bench.internal.NetworkBenchCommand;
 import dev.minos.cli.bench.internal.TestbedBenchCommand;
@@ -14,13 +15,18 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         description = "Run benchmarks (docs/evidence/benchmarks.md).",
-        subcommands = {KvBenchCommand.class, NetworkBenchCommand.class, TestbedBenchCommand.class})
+        subcommands = {
+            CommandsBenchCommand.class,
+            KvBenchCommand.class,
+            NetworkBenchCommand.class,
+            TestbedBenchCommand.class
+        })
 public final class BenchCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Name a benchmark: kv, network or testbed.");
+        throw new ParameterException(spec.commandLine(), "Name a benchmark: commands, kv, network or testbed.");
     }
 }

@@ -2,6 +2,7 @@ package dev.minos.system.local;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -38,6 +39,21 @@ final class StateFileTest {
         file.write(running);
         assertEquals(Optional.of(running), file.read());
         file.delete();
+        assertEquals(Optional.empty(), file.read());
+    }
+
+    @Test
+    void aFileThatWasCutShortIsDamagedAndAnEmptyOneNamesNoCluster() throws IOException {
+        StateFile file = new StateFile(directory);
+        file.write(state(OWN, StateFile.State.startOf(OWN)));
+        Path stored = directory.resolve("cluster.json");
+        String whole = Files.readString(stored).strip();
+        for (int length = 1; length < whole.length(); length++) {
+            Files.writeString(stored, whole.substring(0, length));
+            String message = assertThrows(IOException.class, file::read).getMessage();
+            assertTrue(message.startsWith(stored + " is damaged"), message);
+        }
+        Files.writeString(stored, "");
         assertEquals(Optional.empty(), file.read());
     }
 

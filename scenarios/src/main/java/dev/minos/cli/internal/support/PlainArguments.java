@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the usual command lines of the commands that scripts call often, because building picocli's model takes longer than
  * they run. A command takes the options that it knows. If anything like an option remains (an unknown or repeated one,
- * {@code --}, a value that begins with a dash), picocli reads the line instead, so it alone reports errors of syntax.
+ * {@code --}, a value with a leading dash or a quote), picocli reads the line instead, so it alone reports errors of syntax.
  */
 public final class PlainArguments {
     /** Null where a word has been taken. */
@@ -42,7 +42,7 @@ public final class PlainArguments {
     public @Nullable String value(String name) {
         for (int i = 0; i + 1 < words.length; i++) {
             String value = words[i + 1];
-            if (name.equals(words[i]) && value != null && !value.startsWith("-")) {
+            if (name.equals(words[i]) && value != null && !value.startsWith("-") && value.indexOf('"') < 0) {
                 words[i] = null;
                 words[i + 1] = null;
                 return value;

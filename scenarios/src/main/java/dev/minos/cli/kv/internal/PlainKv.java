@@ -12,7 +12,22 @@ public final class PlainKv {
     /** Null if picocli must read these arguments. */
     public static @Nullable PlainCommand of(String... words) {
         KvSubcommand command = read(new PlainArguments(words));
-        return command == null ? null : (out, err) -> command.call(out, err, List.of(words));
+        if (command == null) {
+            return null;
+        }
+        return (out, err) -> {
+            openJars();
+            return command.call(out, err, List.of(words));
+        };
+    }
+
+    /** The JDK's HTTP client searches every jar for a logging service. Another core can open them in the meantime. */
+    private static void openJars() {
+        Thread thread = new Thread(
+                () -> ClassLoader.getSystemResource("META-INF/services/" + System.LoggerFinder.class.getName()),
+                "minos-open-jars");
+        thread.setDaemon(true);
+        thread.start();
     }
 
     static @Nullable KvSubcommand read(PlainArguments arguments) {
@@ -20,6 +35,9 @@ public final class PlainKv {
             return null;
         }
         Connection connection = Connection.of(arguments);
+        if (connection == null) {
+            return null;
+        }
         KvSubcommand command;
         if (arguments.command("get")) {
             command = new GetCommand();

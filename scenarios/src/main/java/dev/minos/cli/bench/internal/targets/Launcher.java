@@ -12,8 +12,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Starts the {@code minos} command of some build as a process of its own, so that each run starts cold, as a user's does. */
+/** Starts some build's {@code minos} command, or a peer, as a process of its own, so that each run starts cold, as a user's does. */
 public record Launcher(List<String> command) {
+    static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
     private static final Duration TIMEOUT = Duration.ofMinutes(20);
     private static final Duration CLEAN_UP = Duration.ofSeconds(15);
     /** Higher exit codes mean that there is no verdict. */
@@ -31,7 +34,7 @@ public record Launcher(List<String> command) {
     /** This build, with the JVM options of this process. */
     public static Launcher own(String mainClass) {
         List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(JAVA);
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass));
         return new Launcher(command);
@@ -49,28 +52,41 @@ public record Launcher(List<String> command) {
 
     /** @throws IOException when the command ends without a verdict, with the end of its output */
     Exit run(List<String> arguments, Path log) throws IOException, InterruptedException {
+        return run(arguments, Path.of("."), log);
+    }
+
+    Exit run(List<String> arguments, Path workingDirectory, Path log) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(command);
         words.addAll(arguments);
         long began = System.nanoTime();
         Process process = new ProcessBuilder(words)
+                .directory(workingDirectory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
         Thread hook = new Thread(() -> stop(process), "minos-bench-child");
         Runtime.getRuntime().addShutdownHook(hook);
-        String name = "'minos " + String.join(" ", arguments) + "'";
         try {
             if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-                throw new IOException(name + " did not finish within " + TIMEOUT.toMinutes() + " minutes.");
+                throw new IOException(name(arguments) + " did not finish within " + TIMEOUT.toMinutes() + " minutes.");
             }
         } finally {
             stop(process);
             remove(hook);
         }
         if (process.exitValue() > LAST_VERDICT) {
-            throw new IOException(name + " exited with code " + process.exitValue() + ":\n" + tail(log));
+            throw failure(arguments, process.exitValue(), log);
         }
         return new Exit(process.exitValue(), Duration.ofNanos(System.nanoTime() - began));
+    }
+
+    IOException failure(List<String> arguments, int code, Path log) throws IOException {
+        return new IOException(name(arguments) + " exited with code " + code + ":\n" + tail(log));
+    }
+
+    private String name(List<String> arguments) {
+        Object program = command.size() == 1 ? Path.of(command.get(0)).getFileName() : "minos";
+        return "'" + program + " " + String.join(" ", arguments) + "'";
     }
 
     /** A run that is terminated stops its nodes. */
