@@ -115,7 +115,7 @@ tune_check() {
   if ((bytes < 4000000)); then
     collector=(-XX:+UseG1GC)
     if ((largest < 64000)) && [[ ! " $*" =~ \ --(timeout|exhaustive|engine) ]]; then
-      options+=(-XX:TieredStopAtLevel=1)
+      options+=(-XX:TieredStopAtLevel=1 -XX:C1MaxInlineSize=12 -XX:C1MaxInlineLevel=2)
       return
     fi
   fi

@@ -13,7 +13,6 @@ import dev.minos.history.History;
 import dev.minos.history.Partition;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -89,7 +88,8 @@ public final class PartCheck {
     private void run(int[] parts, Effort effort) {
         int[] order = Arrays.stream(parts)
                 .boxed()
-                .sorted(Comparator.comparingInt(part -> -partition.operations(part)))
+                // The lambdas of Comparator are serializable, which keeps them out of the class archive.
+                .sorted((one, other) -> Integer.compare(partition.operations(other), partition.operations(one)))
                 .mapToInt(part -> part)
                 .toArray();
         int threads = effort == Effort.LITTLE && history.size() < WORTH_A_THREAD ? 1 : options.threads();

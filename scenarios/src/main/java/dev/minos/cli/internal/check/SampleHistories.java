@@ -28,6 +28,20 @@ public final class SampleHistories {
             INFO  jepsen.util - 0 :ok :read LAST
             """;
 
+    /** Failures and timeouts. With enough of them before a violation, it is minimized step by step and hints are tried. */
+    private static final String UNDER_FAULTS = """
+            INFO  jepsen.util - 0 :invoke :write 3
+            INFO  jepsen.util - 1 :invoke :cas [4 3]
+            INFO  jepsen.util - CRASHED :invoke :cas [3 4]
+            INFO  jepsen.util - 0 :ok :write 3
+            INFO  jepsen.util - 1 :fail :cas [4 3]
+            INFO  jepsen.util - CRASHED :info :cas :timed-out
+            INFO  jepsen.util - 0 :invoke :read nil
+            INFO  jepsen.util - 0 :ok :read 4
+            INFO  jepsen.util - 1 :invoke :read nil
+            INFO  jepsen.util - 1 :fail :read :timed-out
+            """;
+
     private static final String LOST_APPEND = """
             {:process 0, :type :invoke, :f :append, :key "0", :value "x"}
             {:process 0, :type :ok, :f :append, :key "0", :value "x"}
@@ -52,6 +66,10 @@ public final class SampleHistories {
     /** Creates the directory, and returns it. */
     public static Path writeTo(Path directory) throws IOException {
         Files.createDirectories(directory);
+        StringBuilder faults = new StringBuilder();
+        for (int process = 10; process < 30; process++) {
+            faults.append(UNDER_FAULTS.replace("CRASHED", String.valueOf(process)));
+        }
         List<String> texts = List.of(
                 STALE_READ,
                 STALE_READ.replace("null", "1"),
@@ -59,7 +77,9 @@ public final class SampleHistories {
                 REPEATED_VALUES.replace("LAST", "2"),
                 LOST_APPEND,
                 WRITE_SKEW,
-                BLIND_WRITES);
+                BLIND_WRITES,
+                faults + REPEATED_VALUES.replace("LAST", "3"),
+                faults + REPEATED_VALUES.replace("LAST", "nil"));
         for (int i = 0; i < texts.size(); i++) {
             Files.writeString(directory.resolve(i + ".log"), texts.get(i));
         }
