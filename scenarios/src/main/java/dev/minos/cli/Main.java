@@ -1,11 +1,11 @@
 package dev.minos.cli;
 
 import dev.minos.cli.internal.command.MaelstromArguments;
+import dev.minos.cli.internal.command.PlainKv;
 import dev.minos.cli.internal.command.Subcommands;
 import dev.minos.cli.internal.support.Failure;
 import dev.minos.cli.internal.support.PlainArguments;
 import dev.minos.cli.internal.support.PlainCommand;
-import dev.minos.cli.kv.internal.PlainKv;
 import dev.minos.scenario.MinosVersion;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

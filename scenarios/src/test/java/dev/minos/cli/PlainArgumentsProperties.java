@@ -3,10 +3,10 @@ package dev.minos.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import dev.minos.cli.internal.command.PlainKv;
 import dev.minos.cli.internal.command.Subcommands;
 import dev.minos.cli.internal.support.PlainArguments;
 import dev.minos.cli.kv.internal.Connection;
-import dev.minos.cli.kv.internal.PlainKv;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;

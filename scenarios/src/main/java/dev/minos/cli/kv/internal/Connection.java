@@ -67,7 +67,7 @@ public final class Connection {
     private @Nullable String timeout;
 
     /** Takes the usual options without picocli. Null if a value could be the name of a subcommand, and so be missing. */
-    static @Nullable Connection of(PlainArguments arguments) {
+    public static @Nullable Connection of(PlainArguments arguments) {
         Connection connection = new Connection();
         connection.endpoints = arguments.values("--endpoint");
         connection.token = arguments.value("--token");

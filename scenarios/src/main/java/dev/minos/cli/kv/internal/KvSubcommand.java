@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** What the commands have in common: the connection, the two ways to print, and what a failure becomes. */
-abstract class KvSubcommand implements Callable<Integer> {
+public abstract class KvSubcommand implements Callable<Integer> {
     /** The key is absent, a condition did not hold: an answer, and not the one that was hoped for. */
     static final int NO = 1;
 
@@ -50,7 +50,7 @@ abstract class KvSubcommand implements Callable<Integer> {
     abstract int with(KvClient client) throws IOException, InterruptedException;
 
     /** Takes the arguments without picocli. Returns whether it could. */
-    final boolean read(Connection given, PlainArguments arguments) {
+    public final boolean read(Connection given, PlainArguments arguments) {
         connection = given;
         json = arguments.flag("--json");
         return readOwn(arguments);
@@ -67,7 +67,7 @@ abstract class KvSubcommand implements Callable<Integer> {
         return call(line.getOut(), line.getErr(), line.getParseResult().originalArgs());
     }
 
-    final int call(PrintWriter output, PrintWriter errors, List<String> typed)
+    public final int call(PrintWriter output, PrintWriter errors, List<String> typed)
             throws IOException, InterruptedException {
         out = output;
         err = errors;

@@ -1,7 +1,13 @@
-package dev.minos.cli.kv.internal;
+package dev.minos.cli.internal.command;
 
 import dev.minos.cli.internal.support.PlainArguments;
 import dev.minos.cli.internal.support.PlainCommand;
+import dev.minos.cli.kv.internal.CasCommand;
+import dev.minos.cli.kv.internal.Connection;
+import dev.minos.cli.kv.internal.DeleteCommand;
+import dev.minos.cli.kv.internal.GetCommand;
+import dev.minos.cli.kv.internal.KvSubcommand;
+import dev.minos.cli.kv.internal.PutCommand;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
