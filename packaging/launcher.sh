@@ -46,8 +46,18 @@ configure() {
   common=(-XX:MaxRAMPercentage=50 -Xshare:auto -Xlog:disable -Xlog:all=error:stderr -Xlog:cds=off)
   # The columns of a long history are arrays of many megabytes: they start where the collector does not copy them.
   serial=(-XX:+UseSerialGC -XX:PretenureSizeThreshold=1m)
-  # Without a UTF-8 locale the JVM would replace every non-ASCII letter of its arguments and paths.
-  ((${#euro} == 1)) || export LC_ALL=C.UTF-8
+  g1=(-XX:+UseG1GC)
+  # With two collectors the JVM would fail with exit code 1.
+  if [[ "${MINOS_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" =~ -XX:\+Use[[:alnum:]]+GC ]]; then
+    serial=() g1=()
+  fi
+  # Without a UTF-8 locale the JVM would replace every non-ASCII letter of its arguments and paths. Bash can tell that
+  # without starting a process, unless single categories are set: the JVM rejects them all if one is not installed.
+  if [[ -z ${LC_ALL:-} && -n ${!LC_*} ]]; then
+    [[ $(locale charmap 2>&1) == UTF-8 ]] || export LC_ALL=C.UTF-8
+  elif ((${#euro} != 1)); then
+    export LC_ALL=C.UTF-8
+  fi
 }
 
 # is_missing ARCHIVE: whether to make it now. A file ARCHIVE.none records that this JVM cannot.
@@ -55,6 +65,14 @@ is_missing() {
   [[ ! -f $1 && ! -f $1.none && -w $archives ]] || return 1
   if [[ -t 2 && -z ${announced:-} ]]; then echo "minos: preparing a faster start (once) ..." >&2; fi
   announced=1
+}
+
+# on_interrupt SCRATCH: a JVM handles these signals itself, so Bash would record a failure and go on to run the command.
+on_interrupt() {
+  scratch=$1
+  trap 'rm -rf "$scratch"; exit 129' HUP
+  trap 'rm -rf "$scratch"; exit 130' INT
+  trap 'rm -rf "$scratch"; exit 143' TERM
 }
 
 # keep MADE ARCHIVE
@@ -68,38 +86,42 @@ make_short_archive() {
   is_missing "$short" || return 0
   local work
   work=$(mktemp -d "$archives/training.XXXXXX" 2>/dev/null) || return 0
+  on_interrupt "$work"
   {
     MINOS_HOME=$work "$java" -Xshare:off -XX:TieredStopAtLevel=1 "-XX:DumpLoadedClassList=$work/classes" -cp "$classpath" \
       dev.minos.cli.Rehearsal "$work" &&
-      "$java" "${common[@]}" -XX:+UseG1GC -Xshare:dump "-XX:SharedClassListFile=$work/classes" \
-        "-XX:SharedArchiveFile=$work/made" -cp "$classpath" || rm -f "$work/made"
-  } >>"$archives/archive.log" 2>&1 </dev/null
+      "$java" "${common[@]}" "${g1[@]}" -Xshare:dump "-XX:SharedClassListFile=$work/classes" \
+        "-XX:SharedArchiveFile=$work/made" -cp "$classpath"
+  } >>"$archives/archive.log" 2>&1 </dev/null || rm -f "$work/made"
   keep "$work/made" "$short"
   rm -rf "$work"
 }
 
 # The archives of the other commands and of nodes.
 make_archives() {
-  local log=$archives/archive.log main=("${common[@]}" "${serial[@]}" -cp "$classpath" dev.minos.cli.Main)
+  local log=$archives/archive.log minos=("${common[@]}" "${serial[@]}" -cp "$classpath" dev.minos.cli.Main)
   if is_missing "$commands"; then
-    "$java" "-XX:ArchiveClassesAtExit=$commands.$$" "${main[@]}" warm-up >>"$log" 2>&1 || true
+    on_interrupt "$commands.$$"
+    "$java" "-XX:ArchiveClassesAtExit=$commands.$$" "${minos[@]}" warm-up >>"$log" 2>&1 || true
     keep "$commands.$$" "$commands"
   fi
   if is_missing "$nodes"; then
-    "$java" "${main[@]}" warm-up --nodes "$nodes" >>"$log" 2>&1 || touch "$nodes.none" 2>/dev/null || true
+    on_interrupt "$commands.$$"
+    "$java" "${minos[@]}" warm-up --nodes "$nodes" >>"$log" 2>&1 || touch "$nodes.none" 2>/dev/null || true
   fi
 }
 
 # measure ARGUMENT...: sets $bytes to the amount of text in the paths among them, and $largest to that in one file. A pipe
-# counts as large.
+# counts as large, and a link in a directory as medium.
 measure() {
   local word paths=()
   bytes=0 largest=0
   for word; do
-    if [[ $word != -* && -e $word ]]; then paths+=("$word"); fi
+    if [[ -e $word ]]; then paths+=("${word/#-/./-}"); fi
   done
   ((${#paths[@]} > 0)) || return 0
-  for word in $(exec find -H "${paths[@]}" -type p -printf '1000000000 ' -o -name '*.gz' -printf '%s0 ' -o -printf '%s ' 2>/dev/null); do
+  for word in $(exec find -H "${paths[@]}" -type p -printf '1000000000 ' -o -type l -xtype f -printf '4000000 ' \
+    -o -name '*.gz' -printf '%s0 ' -o -printf '%s ' 2>/dev/null); do
     bytes=$((bytes + 10#$word)) largest=$((10#$word > largest ? 10#$word : largest))
   done
 }
@@ -113,7 +135,7 @@ tune_check() {
   measure "$@"
   if ((bytes > 400000000)); then return; fi
   if ((bytes < 4000000)); then
-    collector=(-XX:+UseG1GC)
+    collector=("${g1[@]}")
     if ((largest < 64000)) && [[ ! " $*" =~ \ --(timeout|exhaustive|engine) ]]; then
       options+=(-XX:TieredStopAtLevel=1 -XX:C1MaxInlineSize=12 -XX:C1MaxInlineLevel=2)
       return
@@ -131,7 +153,7 @@ launch() {
     if [[ -f $short ]]; then archive=$short; fi
     # Moving the archive to a random address would take a third of the time. These commands listen on no port.
     options+=(-XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0)
-    if [[ $1 != check ]]; then collector=(-XX:+UseG1GC -XX:TieredStopAtLevel=1); fi
+    if [[ $1 != check ]]; then collector=("${g1[@]}") options+=(-XX:TieredStopAtLevel=1); fi
   fi
   if [[ ${1:-} == node && ${2:-} != help ]]; then # straight to the node, which halves its start-up time
     main=dev.minos.kv.NodeMain

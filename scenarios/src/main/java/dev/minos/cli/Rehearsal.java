@@ -83,7 +83,9 @@ final class Rehearsal {
             try (Socket client = node.accept()) {
                 BufferedReader request =
                         new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.US_ASCII));
-                request.lines().anyMatch(String::isEmpty);
+                if (request.lines().noneMatch(String::isEmpty)) {
+                    continue; // The request ended within its headers.
+                }
                 String response = (redirect ? "HTTP/1.1 307 Temporary Redirect" : "HTTP/1.1 200 OK")
                         + "\r\nLocation: http://127.0.0.1:" + node.getLocalPort()
                         + "\r\nMinos-Node: n1\r\nETag: \"1\"\r\nContent-Type: application/json\r\nConnection: close"

@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 final class Lookahead implements AutoCloseable {
     private static final long MOST_BYTES = 1 << 20;
     private static final int FILES_PER_THREAD = 4;
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /** Well below the grace period, and below the shares of the timeout that minimizing and hints get. */
-    private static final Duration QUICK = Duration.ofMillis(500);
+    /** Well below the grace period, and below the tenth of the remaining time that minimizing gets. */
+    private static final Duration QUICK = Duration.ofMillis(400);
 
     private final HistoryJudge judge;
     private final Iterator<Path> files;
@@ -40,6 +40,7 @@ final class Lookahead implements AutoCloseable {
         this.files = files.iterator();
         this.threads = Math.min(options.threads(), files.size());
         this.stopped = threads < 2
+                || usual.depth() != HistoryJudge.Depth.VERDICT
                 || options.engine() != Engine.AUTO
                 || options.timeout().compareTo(TIMEOUT) < 0;
         this.judge = stopped
