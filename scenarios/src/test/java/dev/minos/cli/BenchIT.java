@@ -100,8 +100,8 @@ final class BenchIT {
             assertEquals(4, row.matcher(table).results().count(), table);
 
             program(peer, "echo broken; exit 1");
-            String failure =
-                    assertThrows(AssertionError.class, () -> bench(words)).getMessage();
+            String failure = String.valueOf(
+                    assertThrows(AssertionError.class, () -> bench(words)).getMessage());
             assertTrue(failure.contains("'peer -test.run TestEtcdJepsen' exited with code 1"), failure);
         } finally {
             System.clearProperty("minos.installation");

@@ -21,6 +21,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -113,7 +114,7 @@ final class PlainArgumentsProperties {
         assertEquals(settings(last.userObject()), settings(plain));
     }
 
-    private static Object plain(List<String> words) throws ReflectiveOperationException {
+    private static @Nullable Object plain(List<String> words) throws ReflectiveOperationException {
         PlainArguments arguments = new PlainArguments(words.toArray(String[]::new));
         if (words.get(0).equals("check")) {
             return CheckCommand.of(arguments);

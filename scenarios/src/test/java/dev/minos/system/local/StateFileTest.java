@@ -50,7 +50,8 @@ final class StateFileTest {
         String whole = Files.readString(stored).strip();
         for (int length = 1; length < whole.length(); length++) {
             Files.writeString(stored, whole.substring(0, length));
-            String message = assertThrows(IOException.class, file::read).getMessage();
+            String message =
+                    String.valueOf(assertThrows(IOException.class, file::read).getMessage());
             assertTrue(message.startsWith(stored + " is damaged"), message);
         }
         Files.writeString(stored, "");
