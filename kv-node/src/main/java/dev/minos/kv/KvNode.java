@@ -277,7 +277,8 @@ public final class KvNode implements AutoCloseable {
                 config.storeLimits(),
                 InstantSource.system(),
                 interference == null ? Interference.NONE : interference,
-                config.security().tls());
+                config.security().tls(),
+                config.leaderLease());
     }
 
     /** Groups share what one would have, since their logs share the heap; but each has enough to be worth it. */

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param failpoints the address that accepts failpoint rules, null for a node that has none
  * @param cacheBytes the memory that the stores take outside of the heap
  * @param writeTimeout after this a write that is still pending is reported as indeterminate
+ * @param leaderLease how long a leader serves without hearing from a quorum
  */
 public record NodeConfig(
         Peer self,
@@ -46,7 +47,8 @@ public record NodeConfig(
         StoreLimits storeLimits,
         @Nullable InetSocketAddress failpoints,
         Security security,
-        OnFollower onFollower) {
+        OnFollower onFollower,
+        Duration leaderLease) {
     public NodeConfig {
         peers = List.copyOf(peers);
         join = List.copyOf(join);
@@ -70,7 +72,7 @@ public record NodeConfig(
         if (security.nodeToken() != null && security.tokens() == null) {
             throw new IllegalArgumentException("--node-token requires --tokens");
         }
-        requireSense(electionMin, electionMax, writeTimeout);
+        requireSense(electionMin, electionMax, writeTimeout, leaderLease);
         security.requireSafe(self);
         if (!isAlone) {
             requireConcrete("--http", Objects.requireNonNull(self.http()));
@@ -84,11 +86,55 @@ public record NodeConfig(
         }
     }
 
-    private static void requireSense(Duration electionMin, Duration electionMax, Duration write) {
+    /** With the default leader lease. */
+    public NodeConfig(
+            Peer self,
+            List<Peer> peers,
+            List<InetSocketAddress> join,
+            Path data,
+            int groups,
+            long cacheBytes,
+            Duration electionMin,
+            Duration electionMax,
+            ConsistentReads consistentReads,
+            long snapshotEvery,
+            int segmentBytes,
+            Duration writeTimeout,
+            Limits limits,
+            StoreLimits storeLimits,
+            @Nullable InetSocketAddress failpoints,
+            Security security,
+            OnFollower onFollower) {
+        this(
+                self,
+                peers,
+                join,
+                data,
+                groups,
+                cacheBytes,
+                electionMin,
+                electionMax,
+                consistentReads,
+                snapshotEvery,
+                segmentBytes,
+                writeTimeout,
+                limits,
+                storeLimits,
+                failpoints,
+                security,
+                onFollower,
+                RaftSettings.defaultLeaderLease(electionMax));
+    }
+
+    private static void requireSense(Duration electionMin, Duration electionMax, Duration write, Duration lease) {
         if (electionMin.compareTo(RaftSettings.LEAST_ELECTION) < 0 || electionMax.compareTo(electionMin) < 0) {
             throw new IllegalArgumentException("--election-timeout " + electionMin.toMillis() + "ms.."
                     + electionMax.toMillis() + "ms: MIN must be at least " + RaftSettings.LEAST_ELECTION.toMillis()
                     + "ms, and MAX at least MIN");
+        }
+        if (lease.compareTo(electionMin) < 0) {
+            throw new IllegalArgumentException("--leader-lease: must be at least the shortest election timeout, "
+                    + electionMin.toMillis() + "ms, or it would expire between heartbeats");
         }
         if (write.isZero()) {
             throw new IllegalArgumentException("--write-timeout: must be positive");

@@ -13,6 +13,7 @@ import dev.minos.kv.internal.startup.Training;
 import dev.minos.kv.raft.ConsistentReads;
 import dev.minos.kv.raft.KeyGroups;
 import dev.minos.kv.raft.Peer;
+import dev.minos.kv.raft.RaftSettings;
 import dev.minos.kv.store.StoreLimits;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -116,6 +117,13 @@ public final class NodeMain implements Callable<Integer> {
             defaultValue = "350ms..700ms",
             description = "Range of the random election timeout. Default: ${DEFAULT-VALUE}.")
     private String electionTimeout = "";
+
+    @Option(
+            names = "--leader-lease",
+            paramLabel = "TIME",
+            description = "Time for which a leader serves without hearing from a quorum; bounds the staleness of"
+                    + " default reads. Default: three times the longest election timeout.")
+    private @Nullable String leaderLease;
 
     @Option(
             names = "--consistent-reads",
@@ -282,7 +290,10 @@ public final class NodeMain implements Callable<Integer> {
                     new StoreLimits(watchHistory, StoreLimits.DEFAULT.eventBytes(), StoreLimits.DEFAULT.sessions()),
                     failpoints == null ? null : address("--failpoints", failpoints),
                     security.security(),
-                    onFollower());
+                    onFollower(),
+                    leaderLease == null
+                            ? RaftSettings.defaultLeaderLease(election.get(1))
+                            : time("--leader-lease", leaderLease));
         } catch (IllegalArgumentException e) {
             throw new CommandLine.ParameterException(
                     Objects.requireNonNull(spec).commandLine(), e.getMessage());

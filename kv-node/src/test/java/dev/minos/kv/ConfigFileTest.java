@@ -162,7 +162,13 @@ final class ConfigFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"election-timeout,2s..1s", "election-timeout,10ms..20ms", "write-timeout,0s", "cache,1MiB"})
+    @CsvSource({
+        "election-timeout,2s..1s",
+        "election-timeout,10ms..20ms",
+        "write-timeout,0s",
+        "leader-lease,100ms",
+        "cache,1MiB"
+    })
     void whatTheSchemaCannotSayIsRefusedWithItsLine(String name, String value) throws IOException {
         assertRefused(file(name + ": " + value), "node.yaml:3: " + name);
     }

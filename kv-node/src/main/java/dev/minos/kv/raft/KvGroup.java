@@ -7,9 +7,12 @@ import dev.minos.kv.raft.internal.group.Debounce;
 import dev.minos.kv.raft.internal.group.HeavyWrites;
 import dev.minos.kv.raft.internal.group.Join;
 import dev.minos.kv.raft.internal.group.KvStateMachine;
+import dev.minos.kv.raft.internal.group.LeaderCheck;
 import dev.minos.kv.raft.internal.group.PeerAddresses;
+import dev.minos.kv.raft.internal.group.ProgressMonitor;
 import dev.minos.kv.raft.internal.group.Proposal;
 import dev.minos.kv.raft.internal.group.WriteBatcher;
+import dev.minos.kv.raft.internal.read.LeaderLease;
 import dev.minos.kv.raft.internal.read.ReadIndex;
 import dev.minos.kv.raft.internal.storage.Checkpoints;
 import dev.minos.kv.store.Command;
@@ -72,6 +75,8 @@ public final class KvGroup {
 
     private final CheckedWrites checked = new CheckedWrites(this::propose, this::term);
     private final ReadIndex index;
+    private final LeaderLease lease;
+    private final ProgressMonitor progress;
     private final PeerAddresses addresses;
     private final ClusterIdentity identity;
     private final Membership membership;
@@ -121,6 +126,23 @@ public final class KvGroup {
         this.heavy = new HeavyWrites(number, machine, settings.writeTimeout());
         this.entries = new WriteBatcher(this::propose, LONGEST_WAIT, settings.writeTimeout(), proposals);
         this.commits = new Debounce(LULL, () -> index.announceCommit(division));
+        this.lease = new LeaderLease(
+                settings.leaderLease(),
+                index.acknowledgements(),
+                followers -> ReadIndex.completesQuorum(division, followers),
+                System::nanoTime);
+        LeaderCheck check = new LeaderCheck(
+                division,
+                settings,
+                lease,
+                index,
+                membership::stepDown,
+                () -> membership.handOver(RaftNode.HAND_OVER_TIMEOUT));
+        this.progress = new ProgressMonitor(division, settings, machine::appliedIndex, check);
+    }
+
+    void start() {
+        progress.start();
     }
 
     /** The group's number, from 0. */
@@ -255,10 +277,31 @@ public final class KvGroup {
 
     /**
      * Whether this node believes it is the leader. This is a local check: a deposed leader believes so until it learns
-     * of its successor.
+     * of its successor or its lease expires.
      */
     public boolean leads() {
-        return isReadyLeader() && !awaitsIdentity();
+        // Readiness last: a leader is ready once it has applied the entries of all earlier terms.
+        return division.getInfo().isLeader() && lease.isHeld() && isReadyLeader() && !awaitsIdentity();
+    }
+
+    /**
+     * Whether a local read that follows is stale by at most the leader lease. Followers can show an entry before the leader
+     * has applied it, so the leader's own lag counts too.
+     */
+    public boolean servesDefaultReads() {
+        return leads()
+                && (division.getRaftLog().getLastCommittedIndex() <= appliedIndex()
+                        || lag().compareTo(settings.leaderLease()) < 0);
+    }
+
+    /** Whether this replica has not kept up with its group for several seconds, as with a hung disk. It does not block. */
+    public boolean isStalled() {
+        return progress.isStalled();
+    }
+
+    /** This replica has applied everything that it knew to be committed this long ago. */
+    public Duration lag() {
+        return progress.lag();
     }
 
     /** A cluster that need not wait for an upgrade commits its identity first, so that every command works at once. */
@@ -334,7 +377,8 @@ public final class KvGroup {
         // one.
         boolean ready = info.isAlive()
                 && !awaitsIdentity()
-                && (info.isLeader() ? info.isLeaderReady() : isReachable(leader) && isMember());
+                && !isStalled()
+                && (info.isLeader() ? leads() : isReachable(leader) && isMember());
         return new NodeStatus(
                 division.getId().toString(),
                 info.isAlive() ? info.getCurrentRole().name().toLowerCase(Locale.ROOT) : "closed",
@@ -364,6 +408,7 @@ public final class KvGroup {
 
     /** Call it after closing the server, so that the requests that the server fails are still reported. */
     void close() {
+        progress.close();
         heavy.close();
         proposals.shutdown();
     }

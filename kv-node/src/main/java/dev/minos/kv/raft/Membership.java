@@ -184,7 +184,7 @@ public final class Membership {
         });
     }
 
-    /** Before this member stops: transfers the leadership, trying the follower that responded most recently first. */
+    /** Transfers the leadership, trying the follower that responded most recently first. */
     CompletableFuture<Void> handOver(Duration timeout) {
         // Where it has been removed it still calls itself leader.
         if (!division.getInfo().isAlive() || !division.getInfo().isLeader()) {
@@ -197,6 +197,11 @@ public final class Membership {
                 .map(follower -> RaftPeerId.valueOf(follower.getId().getId()))
                 .toList();
         return near.isEmpty() ? CompletableFuture.completedFuture(null) : handOver(near, timeout);
+    }
+
+    /** Makes this leader a follower, without choosing a successor. */
+    CompletableFuture<Void> stepDown() {
+        return requestTransfer(null, TIMEOUT);
     }
 
     /** One that has only just started again may be unable to take it: then the next. */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param role leader, follower, candidate, listener or closed
  * @param last the index of the last entry of its log, committed or not
  * @param followers those that it sends its log to, where it leads
- * @param ready it can serve: it is a leader that is ready, or it knows the leader and its address
+ * @param ready it can serve: it is not stalled, and is a ready leader with a lease or knows the leader and its address
  */
 public record NodeStatus(
         String id,

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -51,7 +53,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class RaftNode implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RaftNode.class);
-    private static final Duration HAND_OVER_TIMEOUT = Duration.ofMillis(1500);
+    private static final Duration REPLAY_TIMEOUT = Duration.ofMinutes(10);
+    static final Duration HAND_OVER_TIMEOUT = Duration.ofMillis(1500);
 
     private final Peer self;
     private final KeyGroups keys;
@@ -113,6 +116,7 @@ public final class RaftNode implements AutoCloseable {
             server.getServerRpc().addRaftPeers(others(self, peers));
             server.start();
             complete(server, members, machines, isFounder ? maker : null);
+            replay(machines.values());
             List<KvGroup> groups = new ArrayList<>();
             for (Map.Entry<RaftGroupId, KvStateMachine> entry : machines.entrySet()) {
                 groups.add(new KvGroup(
@@ -136,6 +140,22 @@ public final class RaftNode implements AutoCloseable {
                 server.close();
             }
             throw e;
+        }
+    }
+
+    /** The node serves nothing until this returns, so its reads do not go back across a restart. */
+    private static void replay(Collection<KvStateMachine> machines) throws IOException {
+        List<CompletableFuture<Void>> replays = new ArrayList<>();
+        for (KvStateMachine machine : machines) {
+            // A group that closes meanwhile serves no reads, and the watchdog reports it.
+            replays.add(machine.replay().exceptionally(closed -> null));
+        }
+        boolean isDone = CompletableFuture.allOf(replays.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> true)
+                .completeOnTimeout(false, REPLAY_TIMEOUT.toMinutes(), TimeUnit.MINUTES)
+                .join();
+        if (!isDone) {
+            throw new IOException("the log was not replayed within " + REPLAY_TIMEOUT.toMinutes() + " minutes");
         }
     }
 
@@ -270,6 +290,7 @@ public final class RaftNode implements AutoCloseable {
                 new Expirer(this.groups, settings.clock()),
                 new Balancer(this.groups));
         chores.forEach(Chore::start);
+        groups.forEach(KvGroup::start);
     }
 
     public String id() {

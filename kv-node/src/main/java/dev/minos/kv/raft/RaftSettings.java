@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param interference test hooks between the node and Raft
  * @param tls both ends of every connection present a certificate; null for plain text
  * @param writeTimeout after this a write that is still pending is reported as indeterminate
+ * @param leaderLease how long a leader serves without hearing from a quorum
  */
 public record RaftSettings(
         Path directory,
@@ -33,7 +34,8 @@ public record RaftSettings(
         StoreLimits storeLimits,
         InstantSource clock,
         Interference interference,
-        @Nullable Tls tls) {
+        @Nullable Tls tls,
+        Duration leaderLease) {
     /** Below this a busy disk alone would depose leaders. */
     public static final Duration LEAST_ELECTION = Duration.ofMillis(50);
 
@@ -42,5 +44,45 @@ public record RaftSettings(
             throw new IllegalArgumentException("election timeout " + electionMin + ".." + electionMax
                     + ": MIN must be at least 50ms, and MAX at least MIN");
         }
+        if (leaderLease.compareTo(electionMin) < 0) {
+            throw new IllegalArgumentException("leader lease " + leaderLease + ": must be at least " + electionMin);
+        }
+    }
+
+    /** With the default leader lease. */
+    public RaftSettings(
+            Path directory,
+            int groups,
+            long cacheBytes,
+            Duration electionMin,
+            Duration electionMax,
+            long snapshotEvery,
+            int segmentBytes,
+            Duration writeTimeout,
+            ConsistentReads consistentReads,
+            StoreLimits storeLimits,
+            InstantSource clock,
+            Interference interference,
+            @Nullable Tls tls) {
+        this(
+                directory,
+                groups,
+                cacheBytes,
+                electionMin,
+                electionMax,
+                snapshotEvery,
+                segmentBytes,
+                writeTimeout,
+                consistentReads,
+                storeLimits,
+                clock,
+                interference,
+                tls,
+                defaultLeaderLease(electionMax));
+    }
+
+    /** A follower can take two election timeouts to miss its leader, so a shorter lease would end before a failover. */
+    public static Duration defaultLeaderLease(Duration electionMax) {
+        return electionMax.multipliedBy(3);
     }
 }

@@ -47,12 +47,10 @@ public final class Reads {
 
     /** @param answer reads this node's state of the group and sends it */
     public void at(Level level, KvGroup group, HttpServerExchange exchange, Runnable answer) {
-        if (level == Level.STALE) {
+        if (level == Level.STALE || (level == Level.DEFAULT && group.servesDefaultReads())) {
             answer.run();
-        } else if (level == Level.CONSISTENT) {
+        } else if (level == Level.CONSISTENT || group.leads()) {
             when(confirmed(group), group, exchange, answer);
-        } else if (group.leads()) {
-            answer.run();
         } else {
             replies.notLeader(exchange, group);
         }
@@ -70,7 +68,7 @@ public final class Reads {
             answer.run();
         } else {
             CompletableFuture<?>[] confirmed = groups.stream()
-                    .filter(group -> level == Level.CONSISTENT || !group.leads())
+                    .filter(group -> level == Level.CONSISTENT || !group.servesDefaultReads())
                     .map(this::confirmed)
                     .toArray(CompletableFuture<?>[]::new);
             when(CompletableFuture.allOf(confirmed), groups.get(0), exchange, answer);
@@ -114,7 +112,7 @@ public final class Reads {
 
     private static CompletableFuture<Void> applied(KvGroup group, long confirmed) {
         long missing = confirmed - group.appliedIndex();
-        return missing > FAR_BEHIND
+        return missing > FAR_BEHIND || (missing > 0 && group.isStalled())
                 ? CompletableFuture.failedFuture(new UnconfirmedReadException(
                         "this node must apply " + missing + " more log entries before it can respond"))
                 : group.awaitApplied(confirmed);

@@ -33,6 +33,8 @@ final class LastContact {
             }
         }
         heardNanos = heard;
-        return heard == null ? NEVER_MILLIS : TimeUnit.NANOSECONDS.toMillis(Math.max(0, now - heard));
+        // Heartbeats still reach a node whose disk hangs, but do not make its state any newer.
+        long lag = group.isStalled() ? group.lag().toNanos() : 0;
+        return heard == null ? NEVER_MILLIS : TimeUnit.NANOSECONDS.toMillis(Math.max(lag, now - heard));
     }
 }

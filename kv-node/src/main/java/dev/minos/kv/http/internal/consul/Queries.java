@@ -109,7 +109,7 @@ final class Queries implements AutoCloseable {
 
     /** A follower has a default read confirmed and serves it itself, which makes it fresher than it must be. */
     void at(Level level, KvGroup group, HttpServerExchange exchange, Runnable answer) {
-        if (level == Level.DEFAULT && group.leads()) {
+        if (level == Level.DEFAULT && group.servesDefaultReads()) {
             answer.run();
         } else {
             reads.at(level == Level.STALE ? level : Level.CONSISTENT, group, exchange, answer);
@@ -233,9 +233,9 @@ final class Queries implements AutoCloseable {
                     Long.compareUnsigned(measure.index(), index) > 0 || measure.bytes() > Query.MOST_BYTES);
         }
 
-        /** A node that is cut off hears of no changes, and its client may believe that it still holds a lock. */
+        /** A node that is cut off or stalled hears of no changes, and its client may believe that it still holds a lock. */
         void inspect(boolean isCutOff) {
-            if (isCutOff && level != Level.STALE) {
+            if ((isCutOff && level != Level.STALE) || query.group().isStalled()) {
                 end();
             } else {
                 exchange.getIoThread().execute(() -> {

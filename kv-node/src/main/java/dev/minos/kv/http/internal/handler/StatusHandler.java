@@ -126,9 +126,16 @@ public final class StatusHandler {
         return body;
     }
 
-    /** Red while a group is without a leader. */
+    /** Red while a group is without a leader, or stalled. */
     void health(HttpServerExchange exchange) {
-        if (raft.groups().stream().allMatch(group -> group.status().ready())) {
+        if (raft.groups().stream().anyMatch(KvGroup::isStalled)) {
+            Replies.sendError(
+                    exchange,
+                    503,
+                    "not_ready",
+                    "this node does not keep up with the log; check its disk and its network",
+                    true);
+        } else if (raft.groups().stream().allMatch(group -> group.status().ready())) {
             Replies.sendJson(exchange, 200, Map.of("healthy", true));
         } else {
             Replies.sendError(exchange, 503, "no_leader", "this node knows no ready leader", true);

@@ -39,7 +39,7 @@ public final class WatchHandler implements AutoCloseable {
     private final Chore leaders = new Chore("minos-watches", Duration.ofSeconds(1)) {
         @Override
         protected void look() {
-            if (contact.isLost()) {
+            if (contact.isLost() || isStalled()) {
                 open.forEach(Watcher::end);
             }
             open.forEach(Watcher::keepAlive);
@@ -59,6 +59,11 @@ public final class WatchHandler implements AutoCloseable {
     public void get(HttpServerExchange exchange, Target target) {
         byte[] wanted = Objects.requireNonNullElse(target.bytes("prefix"), new byte[0]);
         WatchCursor cursor = cursor(Conditions.header(exchange, LAST_EVENT_ID), target.text("after"));
+        if (isStalled()) {
+            Replies.sendError(
+                    exchange, 503, "not_ready", "this node does not keep up with the log; try another node", true);
+            return;
+        }
         for (KvGroup group : groups) {
             Event.Cursor from = cursor.of(group.number());
             if (group.read(store -> store.eventsAfter(store.skipUnrelated(from, wanted), wanted, 1)) == null) {
@@ -107,6 +112,10 @@ public final class WatchHandler implements AutoCloseable {
             });
             watcher.begin();
         });
+    }
+
+    private boolean isStalled() {
+        return groups.stream().anyMatch(KvGroup::isStalled);
     }
 
     private WatchCursor cursor(@Nullable String lastEventId, @Nullable String after) {

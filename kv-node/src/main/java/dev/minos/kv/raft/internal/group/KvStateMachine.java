@@ -140,6 +140,20 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
         getLifeCycle().transition(LifeCycle.State.RUNNING);
     }
 
+    /**
+     * After a start: applies again what this replica had applied before. The store loses its newest entries in a crash, and
+     * Ratis would wait for a leader to say that they are committed.
+     */
+    public CompletableFuture<Void> replay() throws IOException {
+        RaftLog entries = raftLog();
+        long committed = Math.min(Objects.requireNonNull(mark).index(), entries.getFlushIndex());
+        if (committed > applied.current()) {
+            // The term matters only for a leader.
+            entries.updateCommitIndex(committed, 0, false);
+        }
+        return applied.await(committed);
+    }
+
     private void startFrom(Position position) {
         if (position.index() >= 0) {
             setLastAppliedTermIndex(TermIndex.valueOf(position.term(), position.index()));
@@ -215,6 +229,8 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         LogEntryProto entry = entry(transaction);
         Position position = new Position(entry.getTerm(), entry.getIndex());
+        // Before a read can see the entry, so that a restart replays everything that was ever read.
+        Objects.requireNonNull(mark).advance(position.index());
         long began = System.nanoTime();
         Result result = apply(position, entry);
         long ended = System.nanoTime();

@@ -51,6 +51,7 @@ public final class ReadIndex {
     private static final long READER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final CommitNotices notices = new CommitNotices();
+    private final Acknowledgements acknowledgements = new Acknowledgements();
     private final Map<RaftPeerId, Long> lastReadNanos = new ConcurrentHashMap<>();
     private final Object lock = new Object();
     private @Nullable LeaderState leadership;
@@ -199,12 +200,8 @@ public final class ReadIndex {
         if (log.getNextIndex() > log.getLastCommittedIndex() + 1) {
             return;
         }
-        List<LogAppender> all;
-        synchronized (lock) {
-            all = List.copyOf(appenders.values());
-        }
         long committed = log.getLastCommittedIndex();
-        for (LogAppender appender : all) {
+        for (LogAppender appender : appenders()) {
             appender.triggerHeartbeat();
             if (appender.getFollower().getMatchIndex() < committed) {
                 notices.request(appender, committed);
@@ -226,6 +223,17 @@ public final class ReadIndex {
         }
         FollowerInfo known = appender.getFollower();
         return Math.max(known.getMatchIndex(), known.getCommitIndex());
+    }
+
+    /** The senders of this node's latest leadership. */
+    public List<LogAppender> appenders() {
+        synchronized (lock) {
+            return List.copyOf(appenders.values());
+        }
+    }
+
+    public Acknowledgements acknowledgements() {
+        return acknowledgements;
     }
 
     public void replied(LogAppender appender, AppendEntriesReplyProto reply) {
@@ -269,7 +277,14 @@ public final class ReadIndex {
         }
     }
 
-    private static boolean isQuorum(RaftConfiguration members, Set<RaftPeerId> nodes) {
+    /** Whether the followers are a quorum together with this node. */
+    public static boolean completesQuorum(RaftServer.Division division, Set<RaftPeerId> followers) {
+        Set<RaftPeerId> nodes = new HashSet<>(followers);
+        nodes.add(division.getId());
+        return isQuorum(division.getRaftConf(), nodes);
+    }
+
+    public static boolean isQuorum(RaftConfiguration members, Set<RaftPeerId> nodes) {
         Collection<RaftPeer> previous = members.getPreviousPeers();
         return isMajority(members.getCurrentPeers(), nodes) && (previous.isEmpty() || isMajority(previous, nodes));
     }

@@ -22,7 +22,7 @@ public final class AppliedMark {
     private static final long INDEX_MASK = (1L << INDEX_BITS) - 1;
 
     private final MappedByteBuffer file;
-    private long index;
+    private volatile long index;
 
     private AppliedMark(MappedByteBuffer file, long index) {
         this.file = file;
@@ -51,6 +51,10 @@ public final class AppliedMark {
         long stored = ByteBuffer.wrap(Files.readAllBytes(file)).getLong();
         long index = (stored & INDEX_MASK) - 1;
         return stored == encode(index) ? index : -1;
+    }
+
+    public long index() {
+        return index;
     }
 
     public void advance(long applied) {

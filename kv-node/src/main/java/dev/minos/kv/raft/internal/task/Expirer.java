@@ -58,6 +58,8 @@ public final class Expirer extends Chore {
     private void look(KvGroup group) {
         long term = group.term();
         if (!group.leads()) {
+            // A leader whose own lease has lapsed refuses renewals, and may recover in the same term.
+            tenures.remove(group);
             return;
         }
         Tenure tenure = tenures.merge(

@@ -4,6 +4,7 @@ import dev.minos.kv.internal.cluster.ClusterIdentity;
 import dev.minos.kv.internal.cluster.Envelopes;
 import dev.minos.kv.internal.cluster.StampingRpc;
 import dev.minos.kv.raft.internal.read.ReadIndex;
+import dev.minos.kv.raft.internal.read.Timeline;
 import java.lang.reflect.Method;
 import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +39,7 @@ public final class NodeAppender extends GrpcLogAppender {
     private final Observers.Group group;
     private final ClusterIdentity identity;
     private final ChunkBuffers buffers;
+    private final Timeline calls;
     private final AtomicLong chunks = new AtomicLong();
     private final AppenderSignal signal = new AppenderSignal();
     private final Pacing pacing = new Pacing(this::mayWait, System::nanoTime);
@@ -46,8 +48,14 @@ public final class NodeAppender extends GrpcLogAppender {
     private boolean hadNothingToSend;
     private long commitInfoDueNanos = System.nanoTime();
 
-    private NodeAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower, Observers observers) {
+    private NodeAppender(
+            RaftServer.Division division,
+            LeaderState leader,
+            FollowerInfo follower,
+            Observers observers,
+            Timeline calls) {
         super(division, leader, follower);
+        this.calls = calls;
         this.group = observers.of(division.getMemberId().getGroupId());
         this.identity = observers.identity();
         this.buffers = new ChunkBuffers(GrpcConfigKeys.Server.installSnapshotRequestElementLimit(
@@ -60,14 +68,16 @@ public final class NodeAppender extends GrpcLogAppender {
         long term = division.getInfo().getCurrentTerm();
         boolean isFirst = observers.isFirst(division.getMemberId().getGroupId());
         BackoffReset backoff = new BackoffReset(follower.getErrorState(), System::nanoTime);
+        Timeline calls = new Timeline();
         Consumer<AppendEntriesReplyProto> replies = reply -> {
             backoff.replied();
+            group.reads().acknowledgements().replied(follower.getId(), term, calls, reply);
             if (isFirst) {
                 observers.gate().replied(follower.getId().toString(), term, reply);
             }
         };
-        NodeAppender appender =
-                new NodeAppender(division, new ObservedLeader(leader, group.reads(), replies), follower, observers);
+        NodeAppender appender = new NodeAppender(
+                division, new ObservedLeader(leader, group.reads(), replies), follower, observers, calls);
         group.reads().appending(leader, appender);
         if (division.getRaftConf().getPeer(follower.getId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER) == null) {
             group.joining().add(new Appenders.Staged(leader, appender, appender.chunks));
@@ -88,6 +98,10 @@ public final class NodeAppender extends GrpcLogAppender {
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("this release of Ratis has no FollowerInfoImpl.catchUp", e);
         }
+    }
+
+    public boolean sendsSnapshot() {
+        return sendsSnapshot;
     }
 
     /** The superclass needs Ratis' own transport. */
@@ -147,6 +161,7 @@ public final class NodeAppender extends GrpcLogAppender {
         if (request == null) {
             return null;
         }
+        calls.add(callId, System.nanoTime());
         if (request.getEntriesCount() > 0) {
             pacing.sent();
         }

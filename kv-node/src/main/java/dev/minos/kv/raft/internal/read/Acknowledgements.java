@@ -1,0 +1,35 @@
+package dev.minos.kv.raft.internal.read;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.protocol.RaftPeerId;
+
+/**
+ * For each follower, when this node sent the newest request for which the follower accepted it as the leader. Ratis keeps
+ * such a time too, but also counts the replies that reject the leader. Any thread.
+ */
+public final class Acknowledgements {
+    private final Map<RaftPeerId, Long> sentNanos = new ConcurrentHashMap<>();
+
+    /** @param requests the call ids of the appender that got the reply, with the times at which it built them */
+    public void replied(RaftPeerId follower, long term, Timeline requests, AppendEntriesReplyProto reply) {
+        // A follower checks its log only after it has recognised the leader.
+        boolean accepts = reply.getResult() == AppendResult.SUCCESS || reply.getResult() == AppendResult.INCONSISTENCY;
+        if (accepts && reply.getTerm() <= term) {
+            requests.reach(reply.getServerReply().getCallId())
+                    .ifPresent(sent -> sentNanos.merge(follower, sent, (a, b) -> a - b > 0 ? a : b));
+        }
+    }
+
+    /** The followers whose time is later than this one, newest first. */
+    List<Map.Entry<RaftPeerId, Long>> since(long nanos) {
+        return sentNanos.entrySet().stream()
+                .filter(sent -> sent.getValue() - nanos > 0)
+                .sorted(Comparator.comparingLong(sent -> nanos - sent.getValue()))
+                .toList();
+    }
+}
