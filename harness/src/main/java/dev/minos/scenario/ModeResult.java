@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param details further facts that the checker reported, by name
  * @param measures how far from linearizable they were; null if not measured
  * @param subject what was checked
+ * @param bound whether the mode kept its staleness bound; null if it has none
  */
 public record ModeResult(
         String mode,
@@ -33,11 +34,40 @@ public record ModeResult(
         @Nullable ModeConsistency measures,
         List<Anomaly> anomalies,
         Map<String, List<String>> details,
-        Subject subject) {
+        Subject subject,
+        @Nullable StalenessBound bound) {
     public ModeResult {
         violations = List.copyOf(violations);
         anomalies = List.copyOf(anomalies);
         details = Collections.unmodifiableMap(new LinkedHashMap<>(details));
+    }
+
+    /** The result of a mode without a staleness bound. */
+    public ModeResult(
+            String mode,
+            Word verdict,
+            Expectation expectation,
+            Size size,
+            @Nullable String reason,
+            List<Violation> violations,
+            @Nullable StaleReads staleness,
+            @Nullable ModeConsistency measures,
+            List<Anomaly> anomalies,
+            Map<String, List<String>> details,
+            Subject subject) {
+        this(
+                mode,
+                verdict,
+                expectation,
+                size,
+                reason,
+                violations,
+                staleness,
+                measures,
+                anomalies,
+                details,
+                subject,
+                null);
     }
 
     /** @deprecated Use the canonical constructor. This makes a result of reads whose guarantee is not described. */
@@ -202,11 +232,37 @@ public record ModeResult(
                         null,
                         anomalies,
                         details,
-                        subject);
+                        subject,
+                        bound);
     }
 
-    /** Whether the expectation is met; an undecided mode that matters is not. */
+    /** This result with that of its staleness bound. */
+    public ModeResult withBound(@Nullable StalenessBound other) {
+        return new ModeResult(
+                mode,
+                verdict,
+                expectation,
+                size,
+                reason,
+                violations,
+                staleness,
+                measures,
+                anomalies,
+                details,
+                subject,
+                other);
+    }
+
+    /** Whether its staleness bound is violated. Its violations and anomalies are then those of the bound. */
+    public boolean violatesBound() {
+        return bound != null && bound.status() == StalenessBound.Status.VIOLATED;
+    }
+
+    /** Whether the expectation is met and no staleness bound is violated; an undecided mode that matters is not. */
     public boolean met() {
+        if (violatesBound()) {
+            return false;
+        }
         return switch (expectation) {
             case LINEARIZABLE, KEPT -> verdict.isGood();
             case VIOLATION -> verdict == Word.VIOLATED;

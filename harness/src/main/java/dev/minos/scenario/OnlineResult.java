@@ -3,6 +3,7 @@ package dev.minos.scenario;
 import dev.minos.checker.Anomaly;
 import dev.minos.checker.online.OnlineVerdict;
 import dev.minos.scenario.internal.result.Judge;
+import dev.minos.scenario.internal.verdict.BoundCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,9 @@ public record OnlineResult(
         List<Anomaly> anomalies = violations.stream().map(ModeResult::anomaly).toList();
         ModeResult.Subject subject = Judge.subject(scenario.workload(), mode, Map.of());
         Expectation expected = scenario.expected(mode);
-        return new ModeResult(mode, word, expected, size, reason, violations, null, null, anomalies, Map.of(), subject);
+        StalenessBound bound =
+                BoundCheck.untested(scenario.workload(), mode, "an endless run checks only linearizability");
+        return new ModeResult(
+                mode, word, expected, size, reason, violations, null, null, anomalies, Map.of(), subject, bound);
     }
 }

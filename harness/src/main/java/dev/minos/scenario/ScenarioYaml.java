@@ -2,6 +2,7 @@ package dev.minos.scenario;
 
 import dev.minos.fault.Durations;
 import dev.minos.scenario.internal.workload.RegisterWorkload;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,13 @@ public final class ScenarioYaml {
         if (!scenario.plan().steps().isEmpty()) {
             lines.add("plan:");
             scenario.plan().lines().forEach(line -> lines.add("  - " + quoted(line)));
+        }
+        // A mode that the system lacks has lost its readers.
+        Map<String, Duration> bounds = new TreeMap<>(scenario.workload().maxStaleness());
+        bounds.keySet().retainAll(scenario.workload().readModes());
+        if (!bounds.isEmpty()) {
+            lines.add("max-staleness:");
+            bounds.forEach((mode, bound) -> lines.add("  " + mode + ": " + Durations.text(bound)));
         }
         lines.add("expect:");
         scenario.expectations()

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeout how long a client waits for a response
  * @param levels by mode, the one of {@link WorkloadKind#levels} that the scenario's {@code expect} names
  * @param systemModes the read modes that the system declares; {@link ReadMode#STANDARD} until a system is chosen
+ * @param maxStaleness by read mode, the staleness bound that the scenario requires
  */
 public record Workload(
         WorkloadKind kind,
@@ -35,7 +37,8 @@ public record Workload(
         Duration timeout,
         List<ClientGroup> groups,
         Map<String, String> levels,
-        List<ReadMode> systemModes) {
+        List<ReadMode> systemModes,
+        Map<String, Duration> maxStaleness) {
     /** The name under which {@link Window#traffic} counts the operations that have no mode. */
     public static final String WRITE = "write";
 
@@ -46,6 +49,18 @@ public record Workload(
         groups = List.copyOf(groups);
         levels = Collections.unmodifiableMap(new TreeMap<>(levels));
         systemModes = List.copyOf(systemModes);
+        maxStaleness = Collections.unmodifiableMap(new TreeMap<>(maxStaleness));
+    }
+
+    /** A workload that requires no staleness bound of its own. */
+    public Workload(
+            WorkloadKind kind,
+            int keys,
+            Duration timeout,
+            List<ClientGroup> groups,
+            Map<String, String> levels,
+            List<ReadMode> systemModes) {
+        this(kind, keys, timeout, groups, levels, systemModes, Map.of());
     }
 
     /** A workload without levels, for a system with the standard read modes. */
@@ -99,6 +114,13 @@ public record Workload(
                 : ReadMode.resolve(systemModes, mode).map(ReadMode::role).orElse(ReadMode.Role.OTHER);
     }
 
+    /** The staleness bound of a mode: the scenario's, or else the system's; null if neither has one. */
+    public @Nullable Duration stalenessBound(String mode) {
+        return maxStaleness.containsKey(mode)
+                ? maxStaleness.get(mode)
+                : ReadMode.named(systemModes, mode).map(ReadMode::maxStaleness).orElse(null);
+    }
+
     /** The system's most consistent read mode, whether or not a mix names it. */
     public String strongestMode() {
         return systemModes.stream()
@@ -134,17 +156,17 @@ public record Workload(
 
     /** This workload on a system with these read modes. */
     public Workload on(List<ReadMode> modes) {
-        return new Workload(kind, keys, timeout, groups, levels, modes);
+        return new Workload(kind, keys, timeout, groups, levels, modes, maxStaleness);
     }
 
     /** This workload with no level named, so that each mode is checked against its claim. */
     public Workload withoutLevels() {
-        return new Workload(kind, keys, timeout, groups, Map.of(), systemModes);
+        return new Workload(kind, keys, timeout, groups, Map.of(), systemModes, maxStaleness);
     }
 
     /** This workload with other clients. */
     public Workload withGroups(List<ClientGroup> others) {
-        return new Workload(kind, keys, timeout, others, levels, systemModes);
+        return new Workload(kind, keys, timeout, others, levels, systemModes, maxStaleness);
     }
 
     /** This workload with other names for its read modes. Operations that become equal add up their weights. */
@@ -161,7 +183,10 @@ public record Workload(
         Map<String, String> renamedLevels = new TreeMap<>();
         levels.forEach(
                 (mode, level) -> renamedLevels.put(kind.promises().contains(mode) ? mode : rename.apply(mode), level));
-        return new Workload(kind, keys, timeout, renamed, renamedLevels, systemModes);
+        Map<String, Duration> bounds = new TreeMap<>();
+        maxStaleness.forEach(
+                (mode, bound) -> bounds.merge(rename.apply(mode), bound, BinaryOperator.minBy(Duration::compareTo)));
+        return new Workload(kind, keys, timeout, renamed, renamedLevels, systemModes, bounds);
     }
 
     /** The same for another number of nodes: a group that had a client at each of them has one at each still. */

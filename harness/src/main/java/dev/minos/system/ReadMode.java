@@ -1,5 +1,6 @@
 package dev.minos.system;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -8,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One way to read from a system: a column of the verdict matrix.
@@ -16,8 +18,14 @@ import java.util.TreeSet;
  *     underscores
  * @param guarantee what the system claims; it decides what built-in scenarios expect of the mode
  * @param role how scenarios refer to the mode without knowing its name
+ * @param maxStaleness the system's claim that no read returns a value that was overwritten more than this long before
+ *     the read began; null if it claims no bound
  */
-public record ReadMode(String name, Guarantee guarantee, Role role) {
+public record ReadMode(
+        String name,
+        Guarantee guarantee,
+        Role role,
+        @Nullable Duration maxStaleness) {
     /** Histories and reports count writes under this name. */
     private static final String WRITE = "write";
 
@@ -52,7 +60,15 @@ public record ReadMode(String name, Guarantee guarantee, Role role) {
         }
     }
 
+    /** A mode without a staleness bound. */
+    public ReadMode(String name, Guarantee guarantee, Role role) {
+        this(name, guarantee, role, null);
+    }
+
     public ReadMode {
+        if (maxStaleness != null && maxStaleness.isNegative()) {
+            throw new IllegalArgumentException("a staleness bound cannot be negative");
+        }
         if (!name.matches("[a-z0-9][a-z0-9_-]*")) {
             throw new IllegalArgumentException(
                     "'" + name + "' is not a valid name for a read mode: use lower-case letters, digits, '-' and '_'");
@@ -65,6 +81,11 @@ public record ReadMode(String name, Guarantee guarantee, Role role) {
                 throw new IllegalArgumentException("a read mode named '" + name + "' must have the role " + name);
             }
         }
+    }
+
+    /** This mode with another staleness bound; null for none. */
+    public ReadMode withMaxStaleness(@Nullable Duration bound) {
+        return new ReadMode(name, guarantee, role, bound);
     }
 
     /**

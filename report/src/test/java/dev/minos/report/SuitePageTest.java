@@ -60,15 +60,13 @@ class SuitePageTest {
 
             List<String> cells = all("<td class=\"n\">(.*?)</td>", part(table, "<code>" + mode + "<", "</tr>"));
             assertEquals(share(ages.length, ok.size()), cells.get(0), mode);
+            assertEquals(mode.equals("consistent") ? "–" : Formats.duration(rank(ages, 0.5)), cells.get(1), mode);
             assertEquals(
-                    mode.equals("consistent")
-                            ? "–"
-                            : Formats.duration(rank(ages, 0.5)) + "<small>max " + Formats.duration(rank(ages, 1))
-                                    + "</small>",
-                    cells.get(1),
+                    mode.equals("consistent") ? "0" : Formats.duration(rank(ages, 1)) + "<small>no bound</small>",
+                    cells.get(2),
                     mode);
-            assertLatency(rank(nanos, 0.5), cells.get(2));
-            assertLatency(rank(nanos, 0.99), cells.get(3));
+            assertLatency(rank(nanos, 0.5), cells.get(3));
+            assertLatency(rank(nanos, 0.99), cells.get(4));
         }
     }
 

@@ -130,6 +130,13 @@ public final class CheckCommand implements Callable<Integer> {
     private @Nullable String mode;
 
     @Option(
+            names = "--max-staleness",
+            paramLabel = "TIME",
+            description = "Check bounded staleness instead of linearizability: no read may return a value that was"
+                    + " overwritten more than TIME before the read began. Needs registers and timestamps.")
+    private @Nullable String maxStaleness;
+
+    @Option(
             names = "--engine",
             paramLabel = "E",
             defaultValue = "auto",
@@ -256,7 +263,9 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     private int bench(HistoryJudge judge, List<Path> files, PrintWriter out) throws IOException {
-        if (!consistency.isEmpty() || (model != null && TransactionChoice.MODELS.contains(model))) {
+        if (!consistency.isEmpty()
+                || maxStaleness != null
+                || (model != null && TransactionChoice.MODELS.contains(model))) {
             throw usage("--bench times only checks of linearizability.");
         }
         if (report != null) {
@@ -292,6 +301,7 @@ public final class CheckCommand implements Callable<Integer> {
                             new Bank.Options(total, negativeBalances)),
                     options,
                     mode,
+                    maxStaleness(),
                     measure ? Depth.MEASURES : Depth.VERDICT,
                     failOnVacuous,
                     progress);
@@ -353,6 +363,15 @@ public final class CheckCommand implements Callable<Integer> {
             default ->
                 throw new IllegalArgumentException("--failed-cas is '" + failedCas + "', expected observe or ignore.");
         };
+    }
+
+    private @Nullable Duration maxStaleness() {
+        Duration bound = maxStaleness == null ? null : YamlMap.parseDuration(maxStaleness);
+        if (maxStaleness != null && bound == null) {
+            throw new IllegalArgumentException(
+                    "--max-staleness is '" + maxStaleness + "', expected a time such as 500ms or 3s.");
+        }
+        return bound;
     }
 
     private Duration timeout() {

@@ -54,6 +54,33 @@ class CheckMeasureTest {
     }
 
     @Test
+    void aStalenessBoundIsCheckedInPlaceOfLinearizability() throws IOException {
+        assertEquals(0, check("check", "--max-staleness=30ms", "--measure", file()), out::toString);
+        assertTrue(out.toString().contains("default     fresh within 30ms"), out::toString);
+        assertEquals(1, check("check", "--max-staleness=29ms", file()));
+        assertTrue(out.toString().contains("VIOLATED: not fresh within 29ms"), out::toString);
+        assertTrue(out.toString().contains("30 ms before it began"), out::toString);
+    }
+
+    @Test
+    void aStalenessBoundThatCannotBeCheckedDoesNotPass() throws IOException {
+        Path untimed = directory.resolve("untimed.jsonl");
+        Histories.writeJsonl(
+                History.builder()
+                        .invoke(1, "write", "x", "a")
+                        .ok(1)
+                        .invoke(1, "read", "x")
+                        .ok(1, "a")
+                        .build(),
+                untimed);
+        assertEquals(2, check("check", "--max-staleness=1s", untimed.toString()), out::toString);
+        assertTrue(out.toString().contains("needs timestamps"), out::toString);
+        assertEquals(64, check("check", "--max-staleness=1s", "--model=kv-append", file()), out::toString);
+        assertEquals(64, check("check", "--max-staleness=1s", "--model=list-append", file()), out::toString);
+        assertEquals(64, check("check", "--max-staleness=soon", file()), out::toString);
+    }
+
+    @Test
     void measuresAreSaidInWords() throws IOException {
         assertEquals(1, check("check", "--measure", file()));
         String text = out.toString();

@@ -77,6 +77,9 @@ final class OneVerdictTest {
             stale       | violation    |                       | EXPECTED | NONE                | stale reads (expected)
             stale       | linearizable |                       | VIOLATED | ANOMALY             | Linearizability violation
             stale       | linearizable | stop-at-violation: [consistent] | VIOLATED | ANOMALY   | The run was stopped after
+            stale       | violation    | max-staleness: {consistent: 1h} | EXPECTED | NONE      | stale reads (expected)
+            stale       | violation    | max-staleness: {consistent: 0s} | VIOLATED | ANOMALY   | Staleness bound of 0s violated
+            stale       | any          | max-staleness: {consistent: 0s} | VIOLATED | ANOMALY   | Staleness bound of 0s violated
             healthy     | violation    |                       | VIOLATED | VIOLATION_NOT_SHOWN | found none
             crashing    | linearizable |                       | VIOLATED | SYSTEM_FAILURE      | n2
             healthy     | linearizable | evidence: [snapshot]  | UNKNOWN  | INCONCLUSIVE        | log contains

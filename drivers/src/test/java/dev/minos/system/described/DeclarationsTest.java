@@ -16,6 +16,7 @@ import dev.minos.yaml.FileMistakeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -48,6 +49,17 @@ final class DeclarationsTest {
 
     private static SystemDescription parse(String text) {
         return SystemFile.parse("mine.yaml", text);
+    }
+
+    @Test
+    void aModeMayClaimAStalenessBound() {
+        assertEquals(
+                new ReadMode("cached", Guarantee.NONE, Role.OTHER, Duration.ofMillis(1500)),
+                parse(FILE.replace("guarantee: eventual", "max-staleness: 1.5s"))
+                        .readModes()
+                        .get(2));
+        assertThrows(
+                FileMistakeException.class, () -> parse(FILE.replace("guarantee: eventual", "max-staleness: -1s")));
     }
 
     @Test

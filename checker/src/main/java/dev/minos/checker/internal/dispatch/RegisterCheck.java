@@ -23,6 +23,7 @@ import dev.minos.history.History;
 import dev.minos.history.Partition;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +34,11 @@ public final class RegisterCheck implements PartCheck.Decider {
     private final Engine engine;
     private final KeyHistories normalForms;
     private final InitialValues initialValues;
+    private final UnaryOperator<KeyHistory> relaxation;
 
-    private RegisterCheck(History history, Partition partition, CheckOptions options) {
+    private RegisterCheck(
+            History history, Partition partition, CheckOptions options, UnaryOperator<KeyHistory> relaxation) {
+        this.relaxation = relaxation;
         this.history = history;
         this.partition = partition;
         this.engine = options.engine();
@@ -43,16 +47,21 @@ public final class RegisterCheck implements PartCheck.Decider {
     }
 
     public static List<KeyResult> check(History history, CheckRun run) {
+        return check(history, run, key -> key);
+    }
+
+    /** @param relaxation widens the intervals of a key's operations before it is decided */
+    public static List<KeyResult> check(History history, CheckRun run, UnaryOperator<KeyHistory> relaxation) {
         CheckOptions options = run.options();
         Partition partition = history.byKey();
-        new RegisterCheck(history, partition, options); // Refuses operations that the model lacks.
-        return PartCheck.run(history, partition, run, () -> new RegisterCheck(history, partition, options));
+        new RegisterCheck(history, partition, options, relaxation); // Refuses operations that the model lacks.
+        return PartCheck.run(history, partition, run, () -> new RegisterCheck(history, partition, options, relaxation));
     }
 
     @Override
     public KeyResult decide(int part, SearchBudget budget, Effort effort) {
         Stopwatch clock = new Stopwatch(System::nanoTime);
-        KeyHistory normalForm = normalForms.of(part);
+        KeyHistory normalForm = relaxation.apply(normalForms.of(part));
         KeyDecider decider = new KeyDecider(normalForm, budget);
         int refusal = normalForms.contradictoryRefusal(part);
         if (refusal >= 0) {

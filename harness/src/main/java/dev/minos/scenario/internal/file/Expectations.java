@@ -6,6 +6,7 @@ import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadKind;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Expectations(Map<String, Expectation> byMode, Map<String, String> levels) {
     static final String STOP = "stop-at-violation";
+    static final String MAX_STALENESS = "max-staleness";
     private static final String NOT = "not ";
 
     static Expectations read(YamlMap yaml, Workload workload) {
@@ -42,6 +44,28 @@ record Expectations(Map<String, Expectation> byMode, Map<String, String> levels)
             }
         }
         return all;
+    }
+
+    /** The staleness bounds, by read mode. */
+    static Map<String, Duration> bounds(YamlMap yaml, Workload workload) {
+        if (!yaml.has(MAX_STALENESS)) {
+            return Map.of();
+        }
+        if (!workload.kind().isOfRegisters() || yaml.truth("endless")) {
+            throw yaml.mistake(
+                    MAX_STALENESS,
+                    "'max-staleness' can be checked only with the workload 'registers', and not in an endless run.");
+        }
+        YamlMap given = yaml.map(MAX_STALENESS);
+        Map<String, Duration> bounds = new LinkedHashMap<>();
+        for (String mode : given.keys()) {
+            if (!workload.readModes().contains(mode)) {
+                throw given.mistake(
+                        mode, "No client reads in mode '" + mode + "'." + Suggestion.of(mode, workload.readModes()));
+            }
+            bounds.put(mode, given.duration(mode));
+        }
+        return bounds;
     }
 
     private void add(YamlMap expect, String mode, WorkloadKind kind) {

@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.file;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.minos.fault.Durations;
 import dev.minos.scenario.ClientGroup;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Workload;
@@ -48,7 +49,13 @@ public final class RecordedWorkload {
             modes.forEach(mode -> mix.put(OperationKind.of(name).inMode(mode), 1));
         }
         List<ClientGroup> clients = List.of(new ClientGroup(1, 0, mix));
-        return new Workload(kind, run.path("keys").asInt(1), Duration.ofSeconds(1), clients, levels, readModes(run));
+        Map<String, Duration> bounds = new HashMap<>();
+        run.path("maxStaleness")
+                .properties()
+                .forEach(bound -> bounds.put(
+                        bound.getKey(), Durations.parse(bound.getValue().asText())));
+        return new Workload(
+                kind, run.path("keys").asInt(1), Duration.ofSeconds(1), clients, levels, readModes(run), bounds);
     }
 
     /** The read modes that the run's system declared; the standard ones in runs of release 0.1.0. */
@@ -62,7 +69,10 @@ public final class RecordedWorkload {
                     .orElse(Guarantee.NONE);
             ReadMode.Role role =
                     ReadMode.Role.referredToBy(mode.path("role").asText()).orElse(ReadMode.Role.OTHER);
-            modes.add(new ReadMode(mode.path("name").asText(), claim, role));
+            Duration bound = mode.has("maxStaleness")
+                    ? Durations.parse(mode.path("maxStaleness").asText())
+                    : null;
+            modes.add(new ReadMode(mode.path("name").asText(), claim, role, bound));
         }
         return modes.isEmpty() ? ReadMode.STANDARD : modes;
     }

@@ -33,6 +33,7 @@ public final class ScenarioReader {
             "until",
             "stop-at-violation",
             "expect",
+            Expectations.MAX_STALENESS,
             "node-options",
             "evidence",
             "seed");
@@ -82,7 +83,8 @@ public final class ScenarioReader {
                         workload.timeout(),
                         workload.groups(),
                         expected.levels(),
-                        workload.systemModes()),
+                        workload.systemModes(),
+                        Expectations.bounds(yaml, workload)),
                 timing,
                 schedule,
                 plan,

@@ -1,12 +1,15 @@
 package dev.minos.scenario.internal.output;
 
+import dev.minos.scenario.Expectation;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.client.ModeClients;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
@@ -21,7 +24,18 @@ public record RunFacts(
         Scenario bound = ScenarioBuilder.of(
                 scenario,
                 draft -> draft.workload = ModeClients.separate(
-                        draft.workload.on(system.readModes()), system.nodes().size()));
+                        draft.workload.on(claims(system.readModes())),
+                        system.nodes().size()));
         return new RunFacts(bound, setup, directory, started, clock);
+    }
+
+    /** A scenario that expects a linearizable mode to fail breaks the store on purpose, so its staleness bounds are void. */
+    private List<ReadMode> claims(List<ReadMode> modes) {
+        boolean isBroken = modes.stream()
+                .anyMatch(mode -> mode.guarantee().impliesLinearizability()
+                        && scenario.expected(mode.name()) == Expectation.VIOLATION);
+        return modes.stream()
+                .map(mode -> isBroken ? mode.withMaxStaleness(null) : mode)
+                .toList();
     }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.checker.online.OnlineVerdict;
+import dev.minos.fault.Durations;
 import dev.minos.scenario.AnomaliesJson;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.LostWrites;
@@ -80,12 +81,18 @@ public final class RunJson {
         root.put("keys", workload.keys());
         new TreeMap<>(workload.kind().settings()).forEach(root.putObject("settings")::put);
         workload.levels().forEach(root.putObject("levels")::put);
+        workload.maxStaleness()
+                .forEach(
+                        (mode, bound) -> root.withObjectProperty("maxStaleness").put(mode, Durations.text(bound)));
         ArrayNode modes = root.putArray("readModes");
         for (ReadMode mode : workload.systemModes()) {
-            modes.addObject()
+            ObjectNode json = modes.addObject()
                     .put("name", mode.name())
                     .put("guarantee", mode.guarantee().text())
                     .put("role", mode.role().text());
+            if (mode.maxStaleness() != null) {
+                json.put("maxStaleness", Durations.text(mode.maxStaleness()));
+            }
         }
     }
 
@@ -193,6 +200,7 @@ public final class RunJson {
         if (stale != null) {
             json.set("staleness", RunFiles.fields(stale));
         }
+        RunVerdict.writeBound(json, mode);
         if (mode.measures() != null) {
             MeasuresJson.write(json.putObject("measures"), mode.measures());
         }

@@ -17,6 +17,7 @@ import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.verdict.BoundCheck;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
 import dev.minos.system.ReadMode;
 import java.time.Duration;
@@ -69,12 +70,14 @@ public record Judge(
 
     public Checked check(History history, String mode, Expectation expectation) {
         long started = System.nanoTime();
-        CheckResult check =
-                WorkloadCheck.check(workload.kind(), history, WorkloadCheck.context(workload, mode, options));
-        ModeResult.Size size = size(check, workload.keys(), workload.kind().word(), System.nanoTime() - started);
-        ModeResult result =
-                result(mode, subject(workload, mode, check.details()), expectation, Figures.asDetail(check), size);
-        Verdict verdict = check.verdict();
+        CheckResult own = WorkloadCheck.check(workload.kind(), history, WorkloadCheck.context(workload, mode, options));
+        ModeResult.Size size = size(own, workload.keys(), workload.kind().word(), System.nanoTime() - started);
+        BoundCheck bounded = BoundCheck.of(workload, mode, history, own, options);
+        CheckResult check = bounded.shown();
+        ModeResult result = result(
+                        mode, subject(workload, mode, check.details()), expectation, Figures.asDetail(check), size)
+                .withBound(bounded.bound());
+        Verdict verdict = own.verdict();
         String vacuous = check.validity() == Validity.UNKNOWN ? WorkloadCheck.vacuity(workload, history, mode) : null;
         if (verdict == null || !isOfRegisters()) {
             return new Checked(result, check, vacuous);
@@ -176,7 +179,8 @@ public record Judge(
                 measures,
                 mode.anomalies(),
                 mode.details(),
-                mode.subject());
+                mode.subject(),
+                mode.bound());
     }
 
     /** @param keys counts, like {@code checker}, only for a check that does not work key by key */

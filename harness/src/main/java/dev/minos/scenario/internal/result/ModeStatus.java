@@ -46,6 +46,11 @@ public record ModeStatus(String label, Kind kind) {
             return mode.checked() > 0 && mode.checked() == mode.acknowledged() ? HOLDS : UNKNOWN;
         }
 
+        /** What the violation of this mode is. No expectation allows that of a staleness bound. */
+        static Kind ofViolation(ModeResult mode) {
+            return mode.violatesBound() ? UNEXPECTED : ofViolation(mode.expectation());
+        }
+
         /** What a violation is under this expectation. */
         public static Kind ofViolation(Expectation expectation) {
             return switch (expectation) {
@@ -65,11 +70,14 @@ public record ModeStatus(String label, Kind kind) {
                         level != null ? level : mode.verdict() == ModeResult.Word.KEPT ? "holds" : "linearizable",
                         mode.met() ? Kind.HOLDS : Kind.NOT_SEEN);
             case VIOLATED -> {
-                Kind kind = Kind.ofViolation(mode.expectation());
+                Kind kind = Kind.ofViolation(mode);
                 if (hasLostWrites) {
                     // The expectation `any` does not allow lost writes: they fail a run that is not there to show them.
                     Kind ofLoss = run == Conclusion.VIOLATED ? Kind.UNEXPECTED : Kind.EXPECTED;
                     yield new ModeStatus("lost writes", kind == Kind.ALLOWED ? ofLoss : kind);
+                }
+                if (mode.violatesBound()) {
+                    yield new ModeStatus("staleness bound violated", kind);
                 }
                 ModeResult.StaleReads reads = mode.staleness();
                 boolean isStale =

@@ -6,6 +6,7 @@ import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
+import dev.minos.scenario.StalenessBound;
 import dev.minos.scenario.WriteModeResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,17 @@ public record RunVerdict(
                     .put("lost", mode.lost())
                     .putArray("keys");
             mode.keys().forEach(key -> keys.add(RunFiles.fields(key)));
+        }
+    }
+
+    /** Adds the field {@code stalenessBound} if the mode has one. */
+    public static void writeBound(ObjectNode json, ModeResult mode) {
+        StalenessBound bound = mode.bound();
+        if (bound != null) {
+            json.putObject("stalenessBound")
+                    .put("millis", bound.limit().toNanos() / 1e6)
+                    .put("status", bound.status().text())
+                    .put("reason", bound.reason());
         }
     }
 

@@ -15,9 +15,11 @@ import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Recovery;
 import dev.minos.scenario.RunConditions;
 import dev.minos.scenario.Saturation;
+import dev.minos.scenario.StalenessBound;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.WriteModeResult;
 import dev.minos.system.UnexplainedResponses;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -151,7 +153,15 @@ record VerdictReader(Set<String> nodeLocal) {
                         json.path("promise").asText(""),
                         json.path("level").textValue(),
                         !isOtherGuarantee,
-                        nodeLocal.contains(name)));
+                        nodeLocal.contains(name)),
+                json.has("stalenessBound") ? bound(json.path("stalenessBound")) : null);
+    }
+
+    private static StalenessBound bound(JsonNode json) {
+        return new StalenessBound(
+                Duration.ofNanos(nanos(json.path("millis"))),
+                RunFiles.named(json.path("status"), StalenessBound.Status.UNKNOWN),
+                json.path("reason").textValue());
     }
 
     private static ModeResult.Violation violation(JsonNode json) {

@@ -3,17 +3,20 @@ package dev.minos.scenario.internal.result;
 import dev.minos.checker.Anomaly;
 import dev.minos.checker.KeyResult.Decision;
 import dev.minos.checker.online.OnlineVerdict;
+import dev.minos.fault.Durations;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Observations;
+import dev.minos.scenario.StalenessBound;
 import dev.minos.scenario.WriteModeResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The rules of docs/design/verdicts.md: from the results of the modes and what else a run recorded to its verdict. */
 public final class Verdicts {
@@ -42,10 +45,20 @@ public final class Verdicts {
     /** The warnings of the modes' checks, each after a space. */
     private String warnings() {
         return modes.stream()
-                .flatMap(mode -> mode.details().getOrDefault(Judge.WARNINGS, List.of()).stream())
+                .flatMap(mode -> Stream.concat(
+                        mode.details().getOrDefault(Judge.WARNINGS, List.of()).stream(),
+                        undecidedBound(mode, StalenessBound.Status.UNCHECKED)))
                 .distinct()
                 .map(warning -> " Warning: " + AnomalyText.plain(warning) + ".")
                 .collect(Collectors.joining());
+    }
+
+    /** Why the mode's staleness bound has this status; empty if it has another. */
+    private static Stream<String> undecidedBound(ModeResult mode, StalenessBound.Status status) {
+        return Stream.ofNullable(mode.bound())
+                .filter(bound -> bound.status() == status)
+                .map(bound ->
+                        "the staleness bound of " + mode.mode() + " reads is " + status.text() + ": " + bound.reason());
     }
 
     private RunVerdict firstThatApplies() {
@@ -150,6 +163,11 @@ public final class Verdicts {
             return "linearizability violation in " + subject.title() + ": "
                     + first.description().replaceFirst("^The ", "the ");
         }
+        StalenessBound bound = mode.bound();
+        if (bound != null && mode.violatesBound()) {
+            return "staleness bound of " + Durations.text(bound.limit()) + " violated in " + subject.title() + ": "
+                    + first.description().replaceFirst("^The ", "the ");
+        }
         String what = subject.level() == null
                 ? " (" + subject.title() + " " + subject.claim() + ")"
                 : ": " + subject.title() + " are not " + subject.level();
@@ -183,6 +201,8 @@ public final class Verdicts {
         for (ModeResult mode : modes) {
             if (mode.verdict() == ModeResult.Word.UNKNOWN && (isOnlyReason || mode.expectation() != Expectation.ANY)) {
                 gaps.add("the check of " + mode.subject().title() + " is inconclusive: " + mode.reason());
+            } else {
+                undecidedBound(mode, StalenessBound.Status.UNKNOWN).forEach(gaps::add);
             }
         }
         if (modes.isEmpty()) {

@@ -26,7 +26,8 @@ public final class ViolationText {
     public static List<String> lines(List<ModeResult> modes, Path directory) {
         List<String> lines = new ArrayList<>();
         for (ModeResult mode : modes) {
-            if (mode.expectation() != Expectation.ANY && !mode.anomalies().isEmpty()) {
+            if ((mode.expectation() != Expectation.ANY || mode.violatesBound())
+                    && !mode.anomalies().isEmpty()) {
                 separate(lines);
                 of(mode, directory).forEach(line -> lines.add(line.isEmpty() ? line : "  " + line));
                 separate(lines);
@@ -38,7 +39,7 @@ public final class ViolationText {
     /** The anomalies of one mode, without indentation. */
     public static List<String> of(ModeResult mode, Path directory) {
         List<String> lines = new ArrayList<>();
-        lines.add(ModeStatus.Kind.ofViolation(mode.expectation()).note() + " violation in " + mode.mode() + ":");
+        lines.add(ModeStatus.Kind.ofViolation(mode).note() + " violation in " + mode.mode() + ":");
         if (mode.violations().isEmpty()) {
             lines.addAll(AnomalyText.lines(mode.anomalies(), mode.details(), history(directory)));
         } else {

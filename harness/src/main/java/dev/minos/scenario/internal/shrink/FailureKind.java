@@ -38,6 +38,7 @@ public record FailureKind(
 
     private static final List<ReadMode.Role> STRONGEST_FIRST =
             List.of(ReadMode.Role.STRONGEST, ReadMode.Role.LEADER_LOCAL, ReadMode.Role.OTHER, ReadMode.Role.NODE_LOCAL);
+    private static final String BOUND = "/staleness-bound";
     private static final Set<String> INVENTED_VALUES = Set.of("unwritten-value", "future-read");
     private static final Pattern CYCLE = Pattern.compile("(G0|G1c|G2|G-|lost-update).*");
     /** Faults that leave files other than the node wrote them. */
@@ -46,6 +47,10 @@ public record FailureKind(
     /** Whether clients saw it: an anomaly, or lost writes. */
     public boolean isWrongData() {
         return mode != null || equals(LOST_WRITES);
+    }
+
+    boolean isOfStalenessBound() {
+        return key.equals(mode + BOUND);
     }
 
     public boolean isCrash() {
@@ -105,7 +110,8 @@ public record FailureKind(
             throws IOException {
         List<ReadMode> declared = RecordedWorkload.readModes(RunFiles.object(run.run()));
         return verdict.modes().stream()
-                .filter(mode -> mode.verdict() == ModeResult.Word.VIOLATED && expected.contains(mode.expectation()))
+                .filter(mode -> mode.verdict() == ModeResult.Word.VIOLATED
+                        && expected.contains(mode.violatesBound() ? Expectation.KEPT : mode.expectation()))
                 .sorted(Comparator.comparing(mode -> ReadMode.named(declared, mode.mode())
                         .map(read -> STRONGEST_FIRST.indexOf(read.role()))
                         .orElse(STRONGEST_FIRST.size())))
@@ -128,6 +134,9 @@ public record FailureKind(
     /** Which pattern a counterexample has depends on the operations around the bug, so related patterns are merged. */
     private static FailureKind family(ModeResult result, String anomaly) {
         String mode = result.mode();
+        if (result.violatesBound() && !result.expectation().isStrict()) {
+            return new FailureKind(mode + BOUND, "staleness bound violated in " + mode + " reads", mode);
+        }
         if (INVENTED_VALUES.contains(anomaly)) {
             return new FailureKind(
                     mode + "/invented-value",

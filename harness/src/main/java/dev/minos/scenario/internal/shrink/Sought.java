@@ -24,7 +24,8 @@ public record Sought(Set<String> modes, Criterion criterion) {
 
     /** A failure of this kind, with or without others beside it. */
     public static Sought of(FailureKind kind) {
-        String mode = kind.mode();
+        // A run that stopped at the first stale read of the mode would never reach its bound.
+        String mode = kind.isOfStalenessBound() ? null : kind.mode();
         return new Sought(
                 mode == null ? Set.of() : Set.of(mode),
                 result -> FailureKind.shownBy(result.directory()).contains(kind));

@@ -14,8 +14,18 @@ public final class DeclaredSystem extends ForwardingSystem {
 
     private DeclaredSystem(SystemUnderTest system, SystemFactory factory) {
         super(system);
-        this.readModes = List.copyOf(factory.readModes());
+        this.readModes = factory.readModes().stream()
+                .map(mode -> withBoundOf(system, mode))
+                .toList();
         this.capabilities = Set.copyOf(factory.capabilities());
+    }
+
+    /** A staleness bound may depend on node options, which only the cluster knows. */
+    private static ReadMode withBoundOf(SystemUnderTest system, ReadMode declared) {
+        return ReadMode.named(system.readModes(), declared.name())
+                .map(ReadMode::maxStaleness)
+                .map(declared::withMaxStaleness)
+                .orElse(declared);
     }
 
     /** The cluster itself if it already agrees with its factory. */

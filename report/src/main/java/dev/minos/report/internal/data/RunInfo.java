@@ -42,7 +42,7 @@ public record RunInfo(
     private static final String REGISTERS = "registers";
 
     /** A read mode as the system declares it. */
-    public record ReadMode(String name, String guarantee, String role) {}
+    public record ReadMode(String name, String guarantee, String role, boolean isBounded) {}
 
     public RunInfo {
         nodes = List.copyOf(nodes);
@@ -77,7 +77,8 @@ public record RunInfo(
                         .map(mode -> new ReadMode(
                                 mode.path("name").asText(""),
                                 mode.path("guarantee").asText(""),
-                                mode.path("role").asText("")))
+                                mode.path("role").asText(""),
+                                mode.has("maxStaleness")))
                         .toList());
     }
 

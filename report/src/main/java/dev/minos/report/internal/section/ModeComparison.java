@@ -3,6 +3,7 @@ package dev.minos.report.internal.section;
 import dev.minos.report.internal.data.OperationGroups;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
+import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.ModeStatus;
 import java.util.ArrayList;
@@ -38,10 +39,10 @@ public final class ModeComparison {
         }
         List<Markup> rows = new ArrayList<>();
         modes.forEach(mode ->
-                rows.add(row(Markup.of("<code>{}</code>", Formats.visible(mode, 40)), observed(mode), figures(mode))));
+                rows.add(row(Markup.of("<code>{}</code>", Formats.visible(mode, 40)), observed(mode), mode)));
         ModeFigures writes = figures(OperationGroups.WRITE);
         if (writes.all().invoked() > 0 && !modes.contains(OperationGroups.WRITE)) {
-            rows.add(row(Markup.of("writes"), Markup.of("–"), writes));
+            rows.add(row(Markup.of("writes"), Markup.of("–"), OperationGroups.WRITE));
         }
         return Markup.of("""
                 <div class="scroll" tabindex="0" role="group" aria-label="Comparison of read modes"><table class="comparison">
@@ -59,6 +60,7 @@ public final class ModeComparison {
         if (measuresStaleness()) {
             headings.add(Terms.STALE_READS);
             headings.add(Terms.AGE);
+            headings.add(Terms.MAX_STALENESS);
         }
         headings.addAll(List.of(Terms.P50, Terms.P99));
         headings.addAll(Terms.AVAILABILITIES);
@@ -103,7 +105,8 @@ public final class ModeComparison {
         return names.size() == runs.size() ? "in all " + runs.size() : "in " + names.size() + " of " + runs.size();
     }
 
-    private Markup row(Markup name, Markup observed, ModeFigures figures) {
+    private Markup row(Markup name, Markup observed, String mode) {
+        ModeFigures figures = figures(mode);
         List<Markup> cells = new ArrayList<>();
         if (measuresStaleness()) {
             cells.add(
@@ -112,12 +115,10 @@ public final class ModeComparison {
                             : cell(
                                     Formats.percent(figures.stale(), figures.reads()),
                                     share(figures.stale(), figures.reads())));
+            cells.add(figures.ageNanos().isEmpty() ? cell("–", "") : cell(Formats.duration(figures.ageNanos(50)), ""));
+            String noAge = figures.reads() > 0 && figures.stale() == 0 ? "0" : "–";
             cells.add(
-                    figures.ageNanos().isEmpty()
-                            ? cell("–", "")
-                            : cell(
-                                    Formats.duration(figures.ageNanos(50)),
-                                    "max " + Formats.duration(figures.ageNanos(100))));
+                    cell(figures.ageNanos().isEmpty() ? noAge : Formats.duration(figures.ageNanos(100)), bound(mode)));
         }
         cells.add(cell(figures.all().latency(50), ""));
         cells.add(cell(figures.all().latency(99), ""));
@@ -126,6 +127,20 @@ public final class ModeComparison {
             cells.add(share.percent() < 0 ? cell("", share.text(scope)) : cell(share.text(scope), ""));
         }
         return Markup.of("<tr><th scope=\"row\">{}</th><td class=\"observed\">{}</td>{}</tr>", name, observed, cells);
+    }
+
+    /** Scenarios may have different bounds. This is a violated one, or else that of the run with the stalest read. */
+    private String bound(String mode) {
+        return runs.stream()
+                .flatMap(run -> Stream.ofNullable(run.judgement().mode(mode)))
+                .max(Comparator.comparing(ModeResult::violatesBound)
+                        .thenComparingDouble(result -> result.staleness() == null
+                                ? -1
+                                : result.staleness().maxMillis()))
+                .map(result -> result.bound() != null
+                        ? "bound " + result.bound().text()
+                        : figures(mode).stale() > 0 ? "no bound" : "")
+                .orElse("");
     }
 
     private static String share(long part, long whole) {

@@ -11,6 +11,8 @@ final class Terms {
             "Reads that returned an old value although a newer one had been acknowledged or read before they began.");
     static final Markup AGE =
             number("median age", "How long a newer value had existed when a stale read began. A lower bound.");
+    static final Markup MAX_STALENESS = number(
+            "max staleness", "The greatest age of a read, and below it the staleness bound that the mode claims.");
     static final Markup P50 = number("p50 latency", "Median over all successful requests, without the final reads.");
     static final Markup P99 =
             number("p99 latency", "99th percentile over all successful requests, without the final reads.");

@@ -104,6 +104,9 @@ public final class VerdictMarkup {
         if (declared == null) {
             return "";
         }
+        if (declared.isBounded() && declared.guarantee().equals("none")) {
+            return "bounded staleness";
+        }
         return declared.guarantee().equals("none") ? "no guarantee" : Formats.visible(declared.guarantee(), 40);
     }
 

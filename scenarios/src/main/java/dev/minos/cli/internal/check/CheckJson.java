@@ -152,6 +152,7 @@ public final class CheckJson {
             if (isOfRun) {
                 one.put("expectation", mode.result().expectation().text());
                 one.put("met", mode.result().met());
+                RunVerdict.writeBound(one, mode.result());
             }
             measures(one, mode);
         }

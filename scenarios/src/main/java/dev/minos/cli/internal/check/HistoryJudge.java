@@ -1,5 +1,6 @@
 package dev.minos.cli.internal.check;
 
+import dev.minos.checker.BoundedStaleness;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.CheckResult;
 import dev.minos.checker.Invariants;
@@ -14,6 +15,7 @@ import dev.minos.checker.txn.MalformedTransactionException;
 import dev.minos.cli.internal.model.Hints;
 import dev.minos.cli.internal.model.ModelChoice;
 import dev.minos.cli.internal.model.Recognition;
+import dev.minos.fault.Durations;
 import dev.minos.history.Format;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
@@ -33,6 +35,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -44,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * Reads and judges the history of one file.
  *
  * @param mode the one read mode to judge; null for all
+ * @param maxStaleness the staleness bound to check instead of linearizability; null for none
  * @param depth whether weaker consistency is measured as well
  * @param failOnVacuous whether a history in which nothing was observed is unknown in every format
  */
@@ -53,6 +57,7 @@ public record HistoryJudge(
         TransactionChoice transactions,
         CheckOptions options,
         @Nullable String mode,
+        @Nullable Duration maxStaleness,
         Depth depth,
         boolean failOnVacuous,
         CheckProgress progress) {
@@ -88,7 +93,8 @@ public record HistoryJudge(
 
     /** The same with other options and no progress line. */
     HistoryJudge silent(CheckOptions other) {
-        return new HistoryJudge(reading, models, transactions, other, mode, depth, failOnVacuous, CheckProgress.none());
+        return new HistoryJudge(
+                reading, models, transactions, other, mode, maxStaleness, depth, failOnVacuous, CheckProgress.none());
     }
 
     /** A pipe can be read once only, and its beginning tells the format. */
@@ -146,7 +152,7 @@ public record HistoryJudge(
 
     /** A run is checked as its scenario says; null if an option asks for something else. */
     private @Nullable Judge ownJudge(RecordedRun run) throws IOException {
-        if (models.name() != null || !transactions.equals(TransactionChoice.DEFAULTS)) {
+        if (models.name() != null || maxStaleness != null || !transactions.equals(TransactionChoice.DEFAULTS)) {
             return null;
         }
         Judge judge = new Judge(run.workload(), options, depth == Depth.MEASURES ? options : null);
@@ -187,8 +193,9 @@ public record HistoryJudge(
     }
 
     private Results ofTransactions(String model, History history, Format format, boolean mustObserve) {
-        if (mode != null) {
-            throw new IllegalArgumentException("--mode does not apply to the model " + model);
+        if (mode != null || maxStaleness != null) {
+            throw new IllegalArgumentException(
+                    (mode != null ? "--mode" : "--max-staleness") + " does not apply to the model " + model);
         }
         progress.checking(null, 0);
         long start = System.nanoTime();
@@ -282,10 +289,14 @@ public record HistoryJudge(
         progress.doing("measuring");
         ModeConsistency measures = depth == Depth.VERDICT || !Models.register(fitting.model())
                 ? null
-                : Consistency.measure(named, history, fitting, verdict);
+                : Consistency.measure(
+                        named,
+                        history,
+                        fitting,
+                        maxStaleness == null ? verdict : Linearizability.check(history, fitting));
         progress.doing("looking for hints");
         // The options of a run of ours are known, and it records an unknown outcome as such.
-        List<String> hints = verdict instanceof Verdict.Violated violated && run == null
+        List<String> hints = verdict instanceof Verdict.Violated violated && run == null && maxStaleness == null
                 ? Hints.of(history, chosen, options, violated)
                 : List.of();
         boolean invariant = Models.invariant(fitting.model());
@@ -295,17 +306,21 @@ public record HistoryJudge(
                 decided = decided.withWarning(warning);
             }
         }
-        Found found = new Found(decided, keys, null, !invariant, vacuous);
+        String level = maxStaleness == null ? null : "fresh within " + Durations.text(maxStaleness);
+        Found found = new Found(decided, keys, level, !invariant && level == null, vacuous);
         CheckResult check = checked(found, mustObserve);
-        Expectation expected = run == null || named == null ? null : run.expectation(named);
+        Expectation expected = run == null || named == null || maxStaleness != null ? null : run.expectation(named);
         ModeResult result = Judge.measured(result(named, found, check, expected, verdict.nanos()), null, measures);
         return new JudgedMode(result, check, invariant ? null : history, vacuous, hints);
     }
 
-    private static CheckResult decide(History history, CheckOptions fitting, IntConsumer keysDone) {
+    private CheckResult decide(History history, CheckOptions fitting, IntConsumer keysDone) {
         if (history.size() == 0) {
             return CheckResult.of(
                     new Verdict.Unknown("there is nothing to check: the file holds no operation", List.of(), 0));
+        }
+        if (maxStaleness != null) {
+            return BoundedStaleness.check(history, maxStaleness, fitting);
         }
         return Models.invariant(fitting.model())
                 ? Invariants.check(history, fitting, keysDone)

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The terminal's comparison of the read modes of one run: staleness, latency and availability. */
 final class ModeTable {
-    private static final String ROW = "%11s %9s %9s  %9s %13s %13s %13s";
+    private static final String ROW = "%11s %13s %16s %9s %9s  %9s %13s %13s %13s";
 
     private ModeTable() {}
 
@@ -27,6 +27,8 @@ final class ModeTable {
         List<String> lines = new ArrayList<>();
         for (ModeResult mode : modes) {
             List<String> cells = new ArrayList<>(List.of(mode.mode(), stale(mode.staleness())));
+            cells.add(greatest(mode.staleness()));
+            cells.add(mode.bound() == null ? "-" : mode.bound().text());
             cells.add(millis(availability.latencyMillis(mode.mode(), 50)));
             cells.add(millis(availability.latencyMillis(mode.mode(), 99)));
             for (Availability.Scope scope : Availability.Scope.values()) {
@@ -35,7 +37,8 @@ final class ModeTable {
             lines.add(format.formatted(cells.toArray()));
         }
         if (!lines.isEmpty()) {
-            List<String> head = new ArrayList<>(List.of("mode", "stale reads", "p50", "p99", "available"));
+            List<String> head = new ArrayList<>(
+                    List.of("mode", "stale reads", "max staleness", "bound", "p50", "p99", "available"));
             Stream.of(Availability.Scope.values()).skip(1).forEach(scope -> head.add(scope.title));
             lines.add(0, format.formatted(head.toArray()));
         }
@@ -48,6 +51,16 @@ final class ModeTable {
         }
         double percent = 100.0 * reads.stale() / reads.reads();
         return percent == 0 ? "0 %" : percent < 0.1 ? "< 0.1 %" : String.format(Locale.ROOT, "%.1f %%", percent);
+    }
+
+    private static String greatest(ModeResult.@Nullable StaleReads reads) {
+        if (reads == null || reads.reads() == 0) {
+            return "-";
+        }
+        double millis = reads.maxMillis();
+        return reads.stale() == 0
+                ? "0"
+                : millis < 1000 ? millis(millis) : String.format(Locale.ROOT, "%.1f s", millis / 1000);
     }
 
     private static String millis(double value) {

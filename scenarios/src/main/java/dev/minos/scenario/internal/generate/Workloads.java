@@ -65,7 +65,13 @@ public final class Workloads {
                 .map(group -> new ClientGroup(group.clients(), (int) Math.ceil(group.rate() * factor), group.mix()))
                 .toList();
         Workload workload = new Workload(
-                usual.kind(), keys, timeout(failover, choices), groups, usual.levels(), usual.systemModes());
+                usual.kind(),
+                keys,
+                timeout(failover, choices),
+                groups,
+                usual.levels(),
+                usual.systemModes(),
+                usual.maxStaleness());
         return of(nodes, workload, builtIn.expectations());
     }
 
@@ -83,8 +89,14 @@ public final class Workloads {
         Workload old = scenario.workload();
         return ScenarioBuilder.of(
                 scenario,
-                draft -> draft.workload =
-                        new Workload(old.kind(), old.keys(), timeout, old.groups(), old.levels(), old.systemModes()));
+                draft -> draft.workload = new Workload(
+                        old.kind(),
+                        old.keys(),
+                        timeout,
+                        old.groups(),
+                        old.levels(),
+                        old.systemModes(),
+                        old.maxStaleness()));
     }
 
     private static Scenario of(int nodes, Workload workload, Map<String, Expectation> expectations) {

@@ -5,15 +5,17 @@ import dev.minos.system.ReadMode;
 import dev.minos.system.ReadMode.Role;
 import dev.minos.system.SystemFactory;
 import dev.minos.yaml.YamlMap;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 
-/** Reads the name, {@code guarantee} and {@code role} of each read mode. */
+/** Reads the name, {@code guarantee}, {@code role} and {@code max-staleness} of each read mode. */
 public final class ModeReader {
+    private static final String BOUND = "max-staleness";
     private static final List<String> CLAIMS = List.of("guarantee", "role");
 
     /** The keys of a mode in every driver. */
-    public static final List<String> KEYS = Fields.concat(CLAIMS, List.of(Routing.KEY));
+    public static final List<String> KEYS = Fields.concat(CLAIMS, List.of(BOUND, Routing.KEY));
 
     private ModeReader() {}
 
@@ -35,18 +37,23 @@ public final class ModeReader {
     private static ReadMode mode(YamlMap reads, String name, List<ReadMode> standards) {
         YamlMap yaml = reads.map(name);
         ReadMode standard = ReadMode.named(standards, name).orElse(null);
-        if (standard == null && !yaml.has("guarantee")) {
+        Duration bound = yaml.has(BOUND) ? yaml.duration(BOUND) : null;
+        if (standard == null && bound == null && !yaml.has("guarantee")) {
             throw reads.mistake(
                     name,
                     "The read mode '" + name + "' needs a 'guarantee', such as linearizable or none. Only "
                             + String.join(", ", SystemFactory.READ_MODES) + " have one by default.");
         }
         Guarantee guarantee = Fields.word(
-                yaml, "guarantee", Guarantee.values(), Guarantee::text, standard == null ? null : standard.guarantee());
+                yaml,
+                "guarantee",
+                Guarantee.values(),
+                Guarantee::text,
+                standard == null || bound != null ? Guarantee.NONE : standard.guarantee());
         Role usual = standard != null && !yaml.has("guarantee") ? standard.role() : usualRole(name, guarantee);
         Role role = Fields.word(yaml, "role", Role.values(), Role::text, usual);
         try {
-            return new ReadMode(name, guarantee, role);
+            return new ReadMode(name, guarantee, role, bound);
         } catch (IllegalArgumentException e) {
             throw reads.mistake(name, "Invalid read mode: " + e.getMessage() + ".");
         }

@@ -1,0 +1,57 @@
+package dev.minos.scenario.internal.verdict;
+
+import dev.minos.checker.BoundedStaleness;
+import dev.minos.checker.CheckOptions;
+import dev.minos.checker.CheckResult;
+import dev.minos.checker.Engine;
+import dev.minos.checker.Validity;
+import dev.minos.history.History;
+import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.StalenessBound;
+import dev.minos.scenario.StalenessBound.Status;
+import dev.minos.scenario.Workload;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The check of a mode's staleness bound, which follows the workload's own check.
+ *
+ * @param bound null if none is claimed
+ * @param shown the result to report: the counterexamples to a violated bound replace those that a scenario may allow
+ */
+public record BoundCheck(@Nullable StalenessBound bound, CheckResult shown) {
+    /** @param own the result of the workload's checker for the mode */
+    public static BoundCheck of(
+            Workload workload, String mode, History history, CheckResult own, CheckOptions options) {
+        Duration limit = workload.stalenessBound(mode);
+        if (limit == null) {
+            return new BoundCheck(null, own);
+        }
+        if (own.validity() == Validity.VALID && workload.kind().good(mode) == ModeResult.Word.LINEARIZABLE) {
+            return new BoundCheck(new StalenessBound(limit, Status.HOLDS, null), own);
+        }
+        String obstacle = !workload.kind().isOfRegisters()
+                ? "the workload '" + workload.kind().word() + "' is not one of registers"
+                : own.verdict() == null ? own.reason() : WorkloadCheck.vacuity(workload, history, mode);
+        if (obstacle != null) {
+            return new BoundCheck(untested(workload, mode, obstacle), own);
+        }
+        CheckResult check = BoundedStaleness.check(history.withReadsOf(mode), limit, options.withEngine(Engine.AUTO));
+        Status status = switch (check.validity()) {
+            case VALID -> Status.HOLDS;
+            case INVALID -> Status.VIOLATED;
+            case UNKNOWN -> Status.UNKNOWN;
+        };
+        StalenessBound bound = new StalenessBound(limit, status, check.reason());
+        CheckResult shown = status == Status.VIOLATED ? check : own;
+        return new BoundCheck(bound, shown.withDetail("staleness bound", List.of(bound.text())));
+    }
+
+    /** For a run that cannot test the bound; null if none is claimed. A scenario that asks for the bound cannot pass. */
+    public static @Nullable StalenessBound untested(Workload workload, String mode, String why) {
+        Duration limit = workload.stalenessBound(mode);
+        Status status = workload.maxStaleness().containsKey(mode) ? Status.UNKNOWN : Status.UNCHECKED;
+        return limit == null ? null : new StalenessBound(limit, status, why);
+    }
+}
