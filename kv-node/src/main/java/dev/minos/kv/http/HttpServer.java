@@ -14,6 +14,7 @@ import dev.minos.kv.http.internal.request.Framing;
 import dev.minos.kv.http.internal.request.Route;
 import dev.minos.kv.http.internal.request.Target;
 import dev.minos.kv.http.internal.response.Forwarder;
+import dev.minos.kv.http.internal.response.Hold;
 import dev.minos.kv.http.internal.response.Replies;
 import dev.minos.kv.http.internal.ui.Origins;
 import dev.minos.kv.http.internal.ui.UiHandler;
@@ -60,6 +61,7 @@ public final class HttpServer implements AutoCloseable {
     private final Listener listener;
     private final List<Route> early;
     private volatile @Nullable Serving serving;
+    private volatile boolean isClosing;
 
     /** What is served once the node has started, with what is served before. */
     private record Serving(
@@ -153,6 +155,10 @@ public final class HttpServer implements AutoCloseable {
         if (now == null) {
             exchange.getResponseHeaders().put(Headers.RETRY_AFTER, "1");
             Replies.sendError(exchange, 503, "starting", "this node is starting", true);
+        } else if (target.path().equals("/") && method.equals("GET")) {
+            Replies.redirect(exchange, 302, "/ui");
+        } else if (target.path().equals("/v1/kv")) {
+            Replies.redirect(exchange, 301, "/v1/kv/");
         } else if (here.isEmpty() && Route.isConsul(exchange)) {
             // Not 404, which clients of Consul take for an empty result.
             String message = target.path() + " is not supported: of Consul's API, Minos serves /v1/kv/, /v1/txn,"
@@ -197,6 +203,16 @@ public final class HttpServer implements AutoCloseable {
     }
 
     private void run(HttpServerExchange exchange, Target target, Route route, byte[] body, @Nullable Serving now) {
+        if (Route.isConsul(exchange)) {
+            Hold.begin(exchange, () -> attempt(exchange, target, route, body, now));
+        }
+        attempt(exchange, target, route, body, now);
+    }
+
+    private void attempt(HttpServerExchange exchange, Target target, Route route, byte[] body, @Nullable Serving now) {
+        if (isClosing) {
+            Hold.end(exchange);
+        }
         try {
             target.allow(route.parameters());
             if (body.length <= BodyReader.UNCOUNTED) {
@@ -239,6 +255,7 @@ public final class HttpServer implements AutoCloseable {
     /** Waits a limited time for running requests to finish. */
     @Override
     public void close() {
+        isClosing = true;
         handler.refuse();
         Serving now = serving;
         if (now != null) {

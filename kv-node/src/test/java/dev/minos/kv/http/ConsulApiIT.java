@@ -18,6 +18,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -262,6 +263,104 @@ final class ConsulApiIT {
     }
 
     @Test
+    void errorsHaveTheWordsThatClientsMatch() throws Exception {
+        for (int chars : new int[] {1_600_000, 2_400_000, 12_000_000}) {
+            String value = "A".repeat(chars);
+            assertError(413, ".*is too large.*", send("PUT", "txn", "[" + set("state", '"' + value + '"') + "]"));
+            assertError(413, "Value exceeds.*too large.*", send("PUT", "kv/state", value));
+        }
+        assertError(500, "Invalid Session TTL.*", send("PUT", "session/create", "{\"TTL\":\"5.0s\"}"));
+        assertEquals(
+                10_000_000_000L,
+                JSON.readTree(get("agent/self").body())
+                        .at("/Config/SessionTTLMin")
+                        .asLong());
+    }
+
+    private static void assertError(int status, String pattern, HttpResponse<String> response) {
+        assertEquals(status, response.statusCode(), response.body());
+        assertTrue(response.body().matches(pattern), response.body());
+        assertEquals(List.of("true"), response.headers().allValues("Minos-Definite"));
+    }
+
+    private static String set(String key, String json) {
+        return "{\"KV\":{\"Verb\":\"set\",\"Key\":\"" + key + "\",\"Value\":" + json + "}}";
+    }
+
+    @Test
+    void theRootWithoutItsSlashIsRedirected() throws Exception {
+        put("kv/root", "1");
+        for (String method : List.of("GET", "DELETE")) {
+            HttpResponse<String> response = send(method, "kv?recurse", "");
+            assertEquals(301, response.statusCode());
+            assertEquals(List.of("/v1/kv/?recurse"), response.headers().allValues("Location"));
+        }
+        assertEquals("1", get("kv/root?raw").body());
+    }
+
+    @Test
+    void requestsAreReadAsLenientlyAsConsulReadsThem() throws Exception {
+        put("kv/lenient?&&flags=1&flags=2&dc=", "1");
+        assertEquals(
+                1, entry("lenient?&&index=&wait=-1s&max_stale=").get("Flags").asInt());
+        assertEquals(400, get("kv/lenient?max_stale=1s&consistent").statusCode());
+        for (String delay : List.of("15.0", "15.9", "1.5e10", "\"+15s\"", "1,\"LockDelay\":15")) {
+            String info = get("session/info/" + session("{\"LockDelay\":" + delay + "}"))
+                    .body();
+            assertEquals(15_000_000_000L, JSON.readTree(info).at("/0/LockDelay").asLong(), delay);
+        }
+
+        String operation = set("lenient", "[" + "104,".repeat(100) + "195,188]");
+        put("txn", Collections.nCopies(128, operation).toString());
+        assertEquals("h".repeat(100) + "ü", get("kv/lenient?raw").body());
+        assertError(
+                413,
+                "Transaction contains too many.*",
+                send("PUT", "txn", Collections.nCopies(129, operation).toString()));
+        for (String bad : List.of("[256]", "[-1]", "[1.5]", "[[1]]", "[99999999999]")) {
+            assertEquals(
+                    400, send("PUT", "txn", "[" + set("lenient", bad) + "]").statusCode(), bad);
+        }
+    }
+
+    @Test
+    @TakesLong
+    void withoutALeaderRequestsAreHeldAndAppliedOnce(@TempDir Path directory) throws Exception {
+        try (TestCluster two = TestCluster.embedded(directory, 2)) {
+            two.acknowledged("PUT", "/v1/kv/k", "1");
+            String left = two.follower();
+            String stopped = two.allBut(left).get(0);
+            two.awaitStale(left, "k", "1");
+            two.stop(stopped);
+            two.await(
+                    "no leader", () -> two.get(left, "/v1/status/leader").body().equals("\"\""));
+            assertEquals("1", two.get(left, "/v1/kv/k?raw&max_stale=1h").body());
+
+            URI node = two.uri(left, "/");
+            try (Socket read = ask(node, "kv/k")) {
+                long began = System.nanoTime();
+                assertError(500, "No cluster leader.*", two.send(left, "PUT", "/v1/kv/k", "refused"));
+                assertTrue(System.nanoTime() - began >= Duration.ofSeconds(7).toNanos());
+                assertTrue(response(read).contains("No cluster leader"));
+            }
+
+            // On a loaded machine the election can outlast the hold.
+            two.await("a held write to succeed", Duration.ofMinutes(2), () -> {
+                try (Socket write = ask(node, "PUT", "kv/held?cas=0")) {
+                    two.launch(stopped);
+                    if (response(write).endsWith("\r\n\r\ntrue")) {
+                        return true;
+                    }
+                }
+                two.acknowledged("DELETE", "/v1/kv/held", "");
+                two.stop(stopped);
+                return false;
+            });
+            assertEquals("{\"k\":\"1\"}", two.read(left, "/key/k").body());
+        }
+    }
+
+    @Test
     void whatIsNotSupportedIsRefused() throws Exception {
         assertEquals(501, get("catalog/services").statusCode());
         assertEquals(405, send("POST", "kv/refused", "1").statusCode());
@@ -364,15 +463,19 @@ final class ConsulApiIT {
     }
 
     private static Socket ask(URI node, String path) throws IOException {
+        return ask(node, "GET", path);
+    }
+
+    static Socket ask(URI node, String method, String path) throws IOException {
         Socket socket = new Socket(node.getHost(), node.getPort());
         socket.setSoTimeout(60_000);
         socket.getOutputStream()
-                .write(("GET /v1/" + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
+                .write((method + " /v1/" + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
                         .getBytes(UTF_8));
         return socket;
     }
 
-    private static String response(Socket socket) throws IOException {
+    static String response(Socket socket) throws IOException {
         return new String(socket.getInputStream().readAllBytes(), UTF_8);
     }
 }

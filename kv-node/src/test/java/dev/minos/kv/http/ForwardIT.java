@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.kv.fixture.TestCertificates;
 import dev.minos.kv.fixture.TestCluster;
 import dev.minos.kv.security.Tokens;
+import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,7 +104,13 @@ final class ForwardIT {
     private static void tellsWhatIsLostForUnknown(TestCluster cluster, String follower, String leader)
             throws Exception {
         cluster.node(leader).process().pause();
-        HttpResponse<String> lost = cluster.send(follower, "PUT", "/key/lost", "1");
+        HttpResponse<String> lost;
+        try (Socket consul = ConsulApiIT.ask(cluster.uri(follower, "/"), "PUT", "kv/lost")) {
+            lost = cluster.send(follower, "PUT", "/key/lost", "1");
+            // Consul's API repeats only what definitely failed.
+            String response = ConsulApiIT.response(consul);
+            assertTrue(response.contains("Minos-Definite: false"), response);
+        }
         assertNotEquals(200, lost.statusCode());
         assertTrue(lost.body().contains("\"definite\":false"), lost.statusCode() + " " + lost.body());
         cluster.kill(leader);

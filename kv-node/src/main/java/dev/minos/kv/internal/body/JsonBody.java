@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes maps, lists and scalars as a JSON {@link Body}. Large stored values are referenced and not copied. */
 public final class JsonBody {
-    private static final JsonFactory FACTORY = new JsonFactory();
+    private static final JsonFactory FACTORY = new JsonFactory().setRootValueSeparator(",");
     /** A value is copied into the surrounding text if it is this short and barely grows by its encoding. */
     private static final int INLINE_BYTES = 2 << 10;
 
@@ -46,15 +46,30 @@ public final class JsonBody {
 
     /** As {@link #of}, for any of those values, or {@link Elements}. */
     public static Body ofValue(Object object) {
+        return ofElements(each -> each.accept(object));
+    }
+
+    /** A part of an array: values with commas between them, and no brackets. */
+    public static Body ofElements(Elements elements) {
         try {
             JsonBody body = new JsonBody();
-            body.write(object);
+            body.writeAll(elements);
             body.json.close();
             body.cut();
             return new Body(body.parts);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
+    }
+
+    private void writeAll(Elements elements) {
+        elements.produce(element -> {
+            try {
+                write(element);
+            } catch (IOException impossible) {
+                throw new UncheckedIOException(impossible);
+            }
+        });
     }
 
     private void write(@Nullable Object value) throws IOException {
@@ -73,13 +88,7 @@ public final class JsonBody {
             json.writeEndArray();
         } else if (value instanceof Elements elements) {
             json.writeStartArray();
-            elements.produce(element -> {
-                try {
-                    write(element);
-                } catch (IOException impossible) {
-                    throw new UncheckedIOException(impossible);
-                }
-            });
+            writeAll(elements);
             json.writeEndArray();
         } else if (value instanceof BigInteger number) {
             json.writeNumber(number);

@@ -14,11 +14,11 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A number of bytes that callers take in order of arrival. An amount above the capacity is granted when nothing else is
+ * A number of bytes or slots that callers take in order of arrival. An amount above the capacity is granted when nothing else is
  * taken. While callers wait, shares whose clients have stalled are revoked, longest stall first, and only as many as the
  * waiters need. Any thread; futures are never completed while the lock is held.
  */
-final class Budget {
+public final class Budget {
     private static final long SWEEP_MILLIS = 250;
     /** Longer than the server works on any request: a share of this age has leaked. */
     private static final long LEAKED_NANOS = Duration.ofMinutes(5).toNanos();
@@ -33,7 +33,7 @@ final class Budget {
     private record Waiter(long bytes, long deadlineNanos, CompletableFuture<Share> granted) {}
 
     /** @param stall how long a client may make no progress while others wait */
-    Budget(long capacity, Duration stall) {
+    public Budget(long capacity, Duration stall) {
         this.capacity = capacity;
         this.stallNanos = stall.toNanos();
     }
@@ -47,7 +47,7 @@ final class Budget {
      * The future fails with {@link TimeoutException} when the patience runs out. Any thread may complete it, including
      * an I/O thread, so callers continue on an executor.
      */
-    synchronized CompletableFuture<Share> take(long bytes, Duration patience) {
+    public synchronized CompletableFuture<Share> take(long bytes, Duration patience) {
         Share share = tryTake(bytes);
         if (share != null) {
             return CompletableFuture.completedFuture(share);

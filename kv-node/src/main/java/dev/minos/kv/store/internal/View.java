@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
-import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -22,11 +22,12 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
 
-/** The store at one moment. One thread, which must close it. */
+/** The store at one moment. One thread at a time; each caller that opens or retains it must close it. */
 public final class View implements Source, AutoCloseable {
     private final RocksDB db;
     private final Snapshot moment;
     private final ReadOptions options;
+    private final AtomicInteger users = new AtomicInteger(1);
 
     public View(RocksDB db) {
         this.db = db;
@@ -62,6 +63,12 @@ public final class View implements Source, AutoCloseable {
         }
     }
 
+    /** Keeps the view open for later scans. They fail once the store is closed, and must not run while it closes. */
+    public View retain() {
+        users.incrementAndGet();
+        return this;
+    }
+
     /** The log index whose state this is. Before the first write it is 0, since that entry is Ratis' own. */
     private long applied() {
         byte[] position = record(Spaces.APPLIED);
@@ -87,14 +94,15 @@ public final class View implements Source, AutoCloseable {
 
     /** Visits the keys with a prefix in their order, until the visitor returns false. */
     public void heads(byte[] prefix, BiPredicate<byte[], Head> visitor) {
-        scan(Spaces.HEAD, prefix, (key, record) -> visitor.test(key, Head.decode(record)));
+        heads(prefix, prefix, visitor);
     }
 
-    public void entries(byte[] prefix, BiConsumer<byte[], Entry> visitor) {
-        scan(Spaces.DATA, prefix, (key, record) -> {
-            visitor.accept(key, Records.entry(record));
-            return true;
-        });
+    public void heads(byte[] prefix, byte[] start, BiPredicate<byte[], Head> visitor) {
+        scan(Spaces.HEAD, prefix, start, (key, record) -> visitor.test(key, Head.decode(record)));
+    }
+
+    public void entries(byte[] prefix, byte[] start, BiPredicate<byte[], Entry> visitor) {
+        scan(Spaces.DATA, prefix, start, (key, record) -> visitor.test(key, Records.entry(record)));
     }
 
     /** As {@code Store.page}. */
@@ -130,7 +138,7 @@ public final class View implements Source, AutoCloseable {
 
     /** Visits all sessions, the oldest first. */
     public void sessions(Consumer<LockSession> visitor) {
-        scan(Spaces.LOCK_SESSION, new byte[0], (lease, record) -> {
+        scan(Spaces.LOCK_SESSION, new byte[0], new byte[0], (lease, record) -> {
             visitor.accept(ConsulFields.session(record));
             return true;
         });
@@ -159,11 +167,10 @@ public final class View implements Source, AutoCloseable {
         }
     }
 
-    private void scan(byte space, byte[] prefix, Spaces.Visitor visitor) {
-        scan(space, prefix, prefix, visitor);
-    }
-
     private void scan(byte space, byte[] prefix, byte[] start, Spaces.Visitor visitor) {
+        if (users.get() == 0 || !db.isOwningHandle()) {
+            throw new IllegalStateException("the snapshot of the store is closed");
+        }
         try (Spaces.Range range = new Spaces.Range(db, Spaces.prefixed(space, prefix), moment)) {
             range.scanFrom(
                     Spaces.prefixed(space, start),
@@ -175,7 +182,11 @@ public final class View implements Source, AutoCloseable {
 
     @Override
     public void close() {
-        options.close();
-        db.releaseSnapshot(moment);
+        if (users.decrementAndGet() == 0) {
+            options.close();
+            if (db.isOwningHandle()) {
+                db.releaseSnapshot(moment);
+            }
+        }
     }
 }

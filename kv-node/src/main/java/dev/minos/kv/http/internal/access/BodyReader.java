@@ -2,6 +2,7 @@ package dev.minos.kv.http.internal.access;
 
 import dev.minos.kv.http.internal.request.BadRequestException;
 import dev.minos.kv.http.internal.request.ClientTimeouts;
+import dev.minos.kv.http.internal.request.Route;
 import dev.minos.kv.http.internal.response.Replies;
 import dev.minos.kv.http.internal.response.Responses;
 import dev.minos.kv.internal.body.Transfer;
@@ -38,6 +39,8 @@ public final class BodyReader {
     public static final int UNCOUNTED = Pool.UNCOUNTED / COPIES;
 
     private static final long THROWN_AWAY = 8 << 20;
+    /** Terraform first sends a state of any size whole, and must receive the refusal to split it. */
+    private static final long THROWN_AWAY_FOR_CONSUL = 256 << 20;
 
     private final HttpServerExchange exchange;
     private final int most;
@@ -96,7 +99,7 @@ public final class BodyReader {
             return;
         }
         long length = exchange.getRequestContentLength();
-        if (length < 0 || length > THROWN_AWAY) {
+        if (length < 0 || length > (Route.isConsul(exchange) ? THROWN_AWAY_FOR_CONSUL : THROWN_AWAY)) {
             cut(exchange);
         } else {
             ClientTimeouts.closeLater(exchange);
@@ -235,6 +238,6 @@ public final class BodyReader {
     }
 
     private static BadRequestException tooLarge(int most) {
-        return new BadRequestException(413, "the body is larger than " + most + " bytes");
+        return BadRequestException.tooLarge("the body is larger than " + most + " bytes");
     }
 }

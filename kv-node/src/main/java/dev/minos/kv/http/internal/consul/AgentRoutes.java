@@ -62,6 +62,8 @@ final class AgentRoutes {
                 UUID.nameUUIDFromBytes((raft.clusterId() + "/" + raft.id()).getBytes(UTF_8)),
                 "Revision",
                 "minos-" + BuildVersion.NAME,
+                "SessionTTLMin",
+                SessionRoutes.SHORTEST_TTL.toNanos(),
                 "Server",
                 true,
                 "Version",

@@ -20,7 +20,7 @@ import java.util.Map;
 /** The bodies of Consul's responses. */
 final class Answers {
     /** What an entry takes in a response, besides its key and value. */
-    static final int ENTRY_BYTES = 224;
+    private static final int ENTRY_BYTES = 224;
 
     /** The check that clients name by default. */
     static final String NODE_CHECK = "serfHealth";
@@ -52,6 +52,10 @@ final class Answers {
             bytes += each < 0 ? 3 : each < ' ' ? 6 : each == '"' || each == '\\' ? 2 : 1;
         }
         return bytes;
+    }
+
+    static long entryBytes(byte[] key, int valueBytes) {
+        return ENTRY_BYTES + nameBytes(key) + valueBytes * 4L / 3;
     }
 
     static Map<String, Object> entry(byte[] key, Entry entry) {

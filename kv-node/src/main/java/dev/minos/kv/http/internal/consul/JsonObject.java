@@ -5,9 +5,11 @@ import com.fasterxml.jackson.core.JsonToken;
 import dev.minos.kv.http.internal.request.BadRequestException;
 import dev.minos.kv.http.internal.request.ServerJson;
 import dev.minos.kv.http.internal.request.Target;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,8 +28,10 @@ final class JsonObject {
 
     /** A JsonObject, List, String, BigDecimal or Boolean; null for an empty body too. */
     static @Nullable Object parse(byte[] body) {
-        ServerJson.Reading<Optional<Object>> reading =
-                json -> Optional.ofNullable(json.nextToken() == null ? null : value(json, new int[1]));
+        ServerJson.Reading<Optional<Object>> reading = json -> {
+            json.disable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+            return Optional.ofNullable(json.nextToken() == null ? null : value(json, new int[1]));
+        };
         return ServerJson.read(body, reading).orElse(null);
     }
 
@@ -40,8 +44,8 @@ final class JsonObject {
             JsonObject object = new JsonObject();
             while (json.nextToken() == JsonToken.FIELD_NAME) {
                 String name = json.currentName();
-                json.nextToken();
-                Object value = value(json, count);
+                boolean isBytes = json.nextToken() == JsonToken.START_ARRAY && name.equalsIgnoreCase("Value");
+                Object value = isBytes ? base64(json) : value(json, count);
                 if (value != null) {
                     object.fields.put(name, value);
                 }
@@ -59,6 +63,18 @@ final class JsonObject {
             return json.getDecimalValue();
         }
         return token == JsonToken.VALUE_NULL ? null : token.isBoolean() ? json.getBooleanValue() : json.getText();
+    }
+
+    /** Go reads bytes from an array of numbers as well as from Base64. */
+    private static String base64(JsonParser json) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+            if (!json.hasToken(JsonToken.VALUE_NUMBER_INT) || json.getIntValue() < 0 || json.getIntValue() > 255) {
+                throw new BadRequestException("a Value must be Base64 or an array of numbers from 0 to 255");
+            }
+            bytes.write(json.getIntValue());
+        }
+        return Base64.getEncoder().encodeToString(bytes.toByteArray());
     }
 
     static JsonObject of(@Nullable Object value, String what) {
@@ -87,10 +103,11 @@ final class JsonObject {
     }
 
     /** 0 if it is absent. */
+    BigDecimal number(String name) {
+        return as(BigDecimal.class, get(name), BigDecimal.ZERO, name + " must be a number");
+    }
+
     long unsigned(String name) {
-        return Target.unsigned(
-                as(BigDecimal.class, get(name), BigDecimal.ZERO, name + " must be a number")
-                        .toString(),
-                name);
+        return Target.unsigned(number(name).toString(), name);
     }
 }

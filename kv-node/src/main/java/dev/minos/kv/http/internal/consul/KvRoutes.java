@@ -8,7 +8,6 @@ import dev.minos.kv.http.internal.request.Target;
 import dev.minos.kv.http.internal.response.Replies;
 import dev.minos.kv.http.internal.response.Responses.Response;
 import dev.minos.kv.internal.body.Body;
-import dev.minos.kv.internal.body.JsonBody;
 import dev.minos.kv.store.Command;
 import dev.minos.kv.store.Entry;
 import dev.minos.kv.store.Result;
@@ -20,18 +19,14 @@ import dev.minos.kv.store.internal.consul.Request;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.Headers;
 import java.time.InstantSource;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/kv/}. Called on worker threads. */
 final class KvRoutes {
-    private static final int KEY_BYTES = 8;
-
     private final Queries queries;
     private final Writes writes;
     private final Limits limits;
@@ -49,9 +44,9 @@ final class KvRoutes {
         if (Parameters.has(target, "keys")) {
             // Consul once spelled it so, and still accepts it.
             byte[] separator = target.bytes(Parameters.has(target, "separator") ? "separator" : "seperator");
-            query = keys(prefix(target), separator == null ? new byte[0] : separator);
+            query = listing(prefix(target), separator == null ? new byte[0] : separator);
         } else if (Parameters.has(target, "recurse")) {
-            query = tree(prefix(target));
+            query = listing(prefix(target), null);
         } else {
             query = one(exchange, key(target), Parameters.has(target, "raw"));
         }
@@ -61,9 +56,11 @@ final class KvRoutes {
     private Query one(HttpServerExchange exchange, byte[] key, boolean raw) {
         BiFunction<View, Long, Query.Measure> measure = (view, deleted) -> {
             Head head = view.head(key);
-            return head == null ? new Query.Measure(deleted, 0) : new Query.Measure(head.version(), bytes(key, head));
+            return head == null
+                    ? new Query.Measure(deleted, 0)
+                    : new Query.Measure(head.version(), Answers.entryBytes(key, head.valueBytes()));
         };
-        return new Query(queries.groupOf(key, false), key, false, measure, view -> {
+        return new Query(queries.groupOf(key, false), key, null, measure, view -> {
             Entry entry = view.get(key);
             if (entry == null) {
                 return Answers.notFound();
@@ -79,79 +76,19 @@ final class KvRoutes {
         });
     }
 
-    private static long bytes(byte[] key, Head head) {
-        return Answers.ENTRY_BYTES + Answers.nameBytes(key) + head.valueBytes() * 4L / 3;
-    }
-
-    private Query tree(byte[] prefix) {
-        return ofPrefix(prefix, () -> KvRoutes::bytes, view -> {
-            JsonBody.Elements entries =
-                    each -> view.entries(prefix, (key, entry) -> each.accept(Answers.entry(key, entry)));
-            return view.keys(prefix, 1).isEmpty() ? Answers.notFound() : Answers.json(200, entries);
-        });
-    }
-
-    private Query keys(byte[] prefix, byte[] separator) {
-        Supplier<ToLongBiFunction<byte[], Head>> sizes = () -> {
-            Folders names = new Folders(prefix.length, separator);
-            return (key, head) -> {
-                byte[] name = names.next(key);
-                return name == null ? 0 : KEY_BYTES + Answers.nameBytes(name);
-            };
-        };
-        return ofPrefix(prefix, sizes, view -> {
-            Folders names = new Folders(prefix.length, separator);
-            JsonBody.Elements listed = each -> view.heads(prefix, (key, head) -> {
-                byte[] name = names.next(key);
-                if (name != null) {
-                    each.accept(Answers.name(name));
-                }
-                return true;
-            });
-            return prefix.length > 0 && view.keys(prefix, 1).isEmpty() ? Answers.notFound() : Answers.json(200, listed);
-        });
-    }
-
-    /** Cuts keys, given in their order, after the first separator behind the prefix. */
-    private static final class Folders {
-        private final int start;
-        private final byte[] separator;
-        private byte[] last = new byte[0];
-
-        Folders(int start, byte[] separator) {
-            this.start = start;
-            this.separator = separator;
-        }
-
-        /** Null if the previous key had the same name. */
-        byte @Nullable [] next(byte[] key) {
-            byte[] name = key;
-            for (int end = start + separator.length; separator.length > 0 && end < name.length; end++) {
-                if (Arrays.equals(key, end - separator.length, end, separator, 0, separator.length)) {
-                    name = Arrays.copyOf(key, end);
-                }
-            }
-            boolean isNew = !Arrays.equals(name, last);
-            last = name;
-            return isNew ? name : null;
-        }
-    }
-
-    /** @param sizes for each scan, what a key adds to the response */
-    private Query ofPrefix(
-            byte[] prefix, Supplier<ToLongBiFunction<byte[], Head>> sizes, Function<View, Response> respond) {
-        BiFunction<View, Long, Query.Measure> measure = (view, deleted) -> {
-            ToLongBiFunction<byte[], Head> size = sizes.get();
-            long[] index = {deleted};
-            long[] bytes = {0};
-            view.heads(prefix, (key, head) -> {
-                index[0] = Math.max(index[0], head.version());
-                bytes[0] += size.applyAsLong(key, head);
-                return bytes[0] <= Query.MOST_BYTES;
-            });
-            return new Query.Measure(index[0], bytes[0]);
-        };
-        return new Query(queries.groupOf(prefix, true), prefix, true, measure, respond);
+    private Query listing(byte[] prefix, byte @Nullable [] separator) {
+        Supplier<Listing> pass = () -> new Listing(prefix, separator);
+        boolean mayBeEmpty = separator != null && prefix.length == 0;
+        Function<View, Response> whole =
+                view -> !mayBeEmpty && view.keys(prefix, 1).isEmpty()
+                        ? Answers.notFound()
+                        : new Response(200, "application/json", pass.get().next(view, Long.MAX_VALUE));
+        return new Query(
+                queries.groupOf(prefix, true),
+                prefix,
+                pass,
+                (view, deleted) -> pass.get().measure(view, deleted),
+                whole);
     }
 
     void put(HttpServerExchange exchange, Target target, byte[] body) {

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 final class Parameters {
     static final String DATACENTER = "dc1";
 
-    private static final Pattern PART = Pattern.compile("(\\d{1,19}(?:\\.\\d{0,19})?|\\.\\d{1,19})(ns|us|µs|ms|s|m|h)");
+    private static final Pattern PART =
+            Pattern.compile("(\\d{1,19}(?:\\.\\d{0,19})?|\\.\\d{1,19})(ns|us|µs|μs|ms|s|m|h)");
     private static final int LONGEST_DURATION_CHARS = 64;
 
     private Parameters() {}
@@ -42,9 +43,14 @@ final class Parameters {
         }
     }
 
+    /** As for Consul's keys and sessions, max_stale selects a stale read and does not bound its age. */
     static Level level(Target target) {
-        requireAtMostOne(target, "stale", "consistent");
-        return has(target, "stale") ? Level.STALE : has(target, "consistent") ? Level.CONSISTENT : Level.DEFAULT;
+        String age = text(target, "max_stale");
+        boolean isStale = (!age.isEmpty() && !duration(age, "max_stale value").isZero()) || has(target, "stale");
+        if (isStale && has(target, "consistent")) {
+            throw new BadRequestException("Conflicting flags: stale and consistent");
+        }
+        return isStale ? Level.STALE : has(target, "consistent") ? Level.CONSISTENT : Level.DEFAULT;
     }
 
     /** A request for other keys than this cluster's must not change these. */
@@ -62,11 +68,12 @@ final class Parameters {
         }
     }
 
-    /** In the notation of Go, such as 1m30s. */
+    /** In the notation of Go, such as 1m30s. A negative duration counts as zero. */
     static Duration duration(String text, String name) {
         BigDecimal nanos = BigDecimal.ZERO;
         Matcher part = PART.matcher(text);
-        int end = 0;
+        int start = text.startsWith("+") || text.startsWith("-") ? 1 : 0;
+        int end = start;
         while (end < LONGEST_DURATION_CHARS && part.region(end, text.length()).lookingAt()) {
             long unit = switch (part.group(2)) {
                 case "h" -> 3_600_000_000_000L;
@@ -79,11 +86,11 @@ final class Parameters {
             nanos = nanos.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit)));
             end = part.end();
         }
-        if (!text.equals("0")
-                && (end == 0 || end < text.length() || nanos.toBigInteger().bitLength() >= Long.SIZE)) {
+        if (!text.substring(start).equals("0")
+                && (end == start || end < text.length() || nanos.toBigInteger().bitLength() >= Long.SIZE)) {
             throw new BadRequestException(
                     "Invalid " + name + ": '" + text + "' is not a duration such as 500ms, 10s or 1m30s");
         }
-        return Duration.ofNanos(nanos.longValue());
+        return text.startsWith("-") ? Duration.ZERO : Duration.ofNanos(nanos.longValue());
     }
 }

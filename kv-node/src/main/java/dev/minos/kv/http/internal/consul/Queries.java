@@ -4,6 +4,7 @@ import dev.minos.kv.http.internal.access.Reads;
 import dev.minos.kv.http.internal.request.BadRequestException;
 import dev.minos.kv.http.internal.request.Level;
 import dev.minos.kv.http.internal.request.Target;
+import dev.minos.kv.http.internal.response.Hold;
 import dev.minos.kv.http.internal.response.ReadCost;
 import dev.minos.kv.http.internal.response.ReadThreads;
 import dev.minos.kv.http.internal.response.Replies;
@@ -98,6 +99,7 @@ final class Queries implements AutoCloseable {
             send(exchange, query, level);
             return;
         }
+        Hold.end(exchange);
         if (waiters.size() >= MOST_WAITING) {
             throw new BadRequestException(503, MOST_WAITING + " blocking queries are waiting, which is the limit");
         }
@@ -117,7 +119,35 @@ final class Queries implements AutoCloseable {
     }
 
     private void send(HttpServerExchange exchange, Query query, Level level) {
-        at(level, query.group(), exchange, () -> threadFor(query).execute(() -> send(exchange, query, SMALL_BYTES)));
+        at(
+                level,
+                query.group(),
+                exchange,
+                () -> threadFor(query).execute(() -> {
+                    Supplier<Listing> listing = query.listing();
+                    if (listing == null) {
+                        send(exchange, query, SMALL_BYTES);
+                    } else {
+                        list(exchange, query, listing.get());
+                    }
+                }));
+    }
+
+    private void list(HttpServerExchange exchange, Query query, Listing listing) {
+        try {
+            mark(exchange, query.group());
+            query.read((view, measure) -> {
+                exchange.getResponseHeaders().put(INDEX, measure.index());
+                if (measure.bytes() > SMALL_BYTES
+                        || !Responses.trySend(exchange, query.respond().apply(view))) {
+                    exchange.getIoThread()
+                            .execute(new ListingStream(exchange, query.group(), view, listing, measure)::start);
+                }
+                return measure;
+            });
+        } catch (RuntimeException e) {
+            failed(exchange, query.group(), e);
+        }
     }
 
     private Executor threadFor(Query query) {
@@ -133,15 +163,15 @@ final class Queries implements AutoCloseable {
             exchange.getResponseHeaders().put(INDEX, measure.index());
             return query.respond().apply(view);
         });
-        Workspace workspace = expectedBytes > SMALL_BYTES ? Heap.SCANS : Heap.VALUES;
+        Workspace workspace = query.key() == null && expectedBytes > SMALL_BYTES ? Heap.SCANS : Heap.VALUES;
         load(exchange, query.group(), read, new ReadCost(workspace, 2 * expectedBytes), failure -> {
             if (!(failure instanceof Larger larger)) {
                 failed(exchange, query.group(), failure);
             } else if (larger.bytes <= Query.MOST_BYTES) {
-                scans.execute(() -> send(exchange, query, larger.bytes + larger.bytes / 8));
+                Executor thread = query.key() == null ? Responses.WAITED : Runnable::run;
+                thread.execute(() -> send(exchange, query, larger.bytes + larger.bytes / 8));
             } else {
-                String message = "the result has more than " + Query.MOST_BYTES
-                        + " bytes, a tenth of this node's heap; read longer prefixes, or pages with GET /key";
+                String message = "the result has more than " + Query.MOST_BYTES + " bytes, a tenth of this node's heap";
                 Replies.bad(exchange, new BadRequestException(413, message));
             }
         });
@@ -165,13 +195,17 @@ final class Queries implements AutoCloseable {
             ReadCost cost,
             Consumer<Throwable> failed) {
         Supplier<Response> marked = () -> {
-            replies.mark(exchange, group, group.appliedIndex());
-            exchange.getResponseHeaders()
-                    .put(KNOWN_LEADER, String.valueOf(group.leader() != null))
-                    .put(LAST_CONTACT, lastContacts.get(group.number()).millis());
+            mark(exchange, group);
             return read.get();
         };
         Responses.load(exchange, marked, cost, failed);
+    }
+
+    private void mark(HttpServerExchange exchange, KvGroup group) {
+        replies.mark(exchange, group, group.appliedIndex());
+        exchange.getResponseHeaders()
+                .put(KNOWN_LEADER, String.valueOf(group.leader() != null))
+                .put(LAST_CONTACT, lastContacts.get(group.number()).millis());
     }
 
     void failed(HttpServerExchange exchange, KvGroup group, Throwable failure) {
@@ -219,6 +253,9 @@ final class Queries implements AutoCloseable {
                     next.completeOnTimeout(null, left, TimeUnit.NANOSECONDS).thenRunAsync(this::await, executor);
                     return;
                 }
+                if (!isEnded && !isClosed) {
+                    Hold.begin(exchange, this::retry);
+                }
                 send(exchange, query, level);
             } catch (RuntimeException e) {
                 failed(exchange, query.group(), e);
@@ -227,10 +264,18 @@ final class Queries implements AutoCloseable {
             waiters.remove(this);
         }
 
+        private void retry() {
+            try {
+                send(exchange, query, level);
+            } catch (RuntimeException e) {
+                failed(exchange, query.group(), e);
+            }
+        }
+
         /** A result that is too large counts as changed, so that it is refused at once. */
         private boolean hasChanged() {
             return query.read((view, measure) ->
-                    Long.compareUnsigned(measure.index(), index) > 0 || measure.bytes() > Query.MOST_BYTES);
+                    Long.compareUnsigned(measure.index(), index) > 0 || measure.largestBytes() > Query.MOST_BYTES);
         }
 
         /** A node that is cut off or stalled hears of no changes, and its client may believe that it still holds a lock. */

@@ -6,12 +6,14 @@ import dev.minos.kv.store.internal.View;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A read that a client may wait on.
  *
  * @param key the key or prefix whose changes concern it; null for the sessions
+ * @param listing begins a pass over the keys; null unless the key is a prefix
  * @param measure looks at the state without loading values; its argument is the index of the last deletion that may concern it
  * @param respond makes the response from the same state
  */
@@ -19,28 +21,37 @@ import org.jspecify.annotations.Nullable;
 record Query(
         KvGroup group,
         byte @Nullable [] key,
-        boolean isPrefix,
+        @Nullable Supplier<Listing> listing,
         BiFunction<View, Long, Measure> measure,
         Function<View, Response> respond) {
-    /** Consul has no pages, and a response must show one state. */
+    /** Of a response that is not streamed. The list of sessions is sorted in memory. */
     static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 10;
 
     private static final int MANY_KEYS = 1000;
 
     /**
      * @param index Consul's index of the result: it grows when the result changes, and never decreases
-     * @param bytes of the response, roughly; above {@link #MOST_BYTES}, both numbers may be too low
+     * @param bytes of the response, roughly
+     * @param largestBytes of the largest piece that must be in memory at once
      */
-    record Measure(long index, long bytes) {
+    record Measure(long index, long bytes, long largestBytes) {
         Measure {
             index = Math.max(1, index);
         }
+
+        Measure(long index, long bytes) {
+            this(index, bytes, bytes);
+        }
+    }
+
+    boolean isPrefix() {
+        return listing != null;
     }
 
     boolean hasManyKeys() {
         byte[] prefix = key;
         int[] keys = {0};
-        if (prefix != null && isPrefix) {
+        if (prefix != null && isPrefix()) {
             group.read(store -> store.view(view -> {
                 view.heads(prefix, (each, head) -> ++keys[0] < MANY_KEYS);
                 return keys;
@@ -54,6 +65,6 @@ record Query(
         BiFunction<View, Long, T> measured = (view, deleted) -> reader.apply(view, measure.apply(view, deleted));
         return Objects.requireNonNull(group.read(store -> watched == null
                 ? store.view(view -> measured.apply(view, 0L))
-                : store.view(watched, isPrefix, measured)));
+                : store.view(watched, isPrefix(), measured)));
     }
 }

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/session/}. Called on worker threads. */
 final class SessionRoutes {
-    private static final Duration SHORTEST_TTL = Duration.ofSeconds(10);
+    static final Duration SHORTEST_TTL = Duration.ofSeconds(10);
     private static final Duration LONGEST_TTL = Duration.ofHours(24);
     private static final Duration WITHOUT_TTL = Duration.ofDays(36_500);
     private static final Duration DEFAULT_LOCK_DELAY = Duration.ofSeconds(15);
@@ -99,8 +99,10 @@ final class SessionRoutes {
     /** Consul gives a session twice its TTL, and clients that renew late rely on it. */
     private static Duration lifetime(String text) {
         Duration ttl = text.isEmpty() ? Duration.ZERO : Parameters.duration(text, "Session TTL");
-        if (!ttl.isZero() && (ttl.compareTo(SHORTEST_TTL) < 0 || ttl.compareTo(LONGEST_TTL) > 0)) {
-            throw new BadRequestException("Invalid Session TTL '" + text + "', must be between 10s and 24h");
+        if (text.startsWith("-")
+                || (!ttl.isZero() && (ttl.compareTo(SHORTEST_TTL) < 0 || ttl.compareTo(LONGEST_TTL) > 0))) {
+            // Patroni raises its TTL when it gets this status and these first words.
+            throw new BadRequestException(500, "Invalid Session TTL '" + text + "', must be between 10s and 24h");
         }
         return ttl.isZero() ? WITHOUT_TTL : ttl.multipliedBy(2);
     }
@@ -113,10 +115,7 @@ final class SessionRoutes {
         if (given instanceof String text) {
             return Parameters.duration(text, "LockDelay");
         }
-        long number = fields.unsigned("LockDelay");
-        if (number < 0) {
-            throw new BadRequestException("Invalid LockDelay: it is too large");
-        }
+        long number = Math.max(0, (long) fields.number("LockDelay").doubleValue());
         return number < SECONDS_BELOW ? Duration.ofSeconds(number) : Duration.ofNanos(number);
     }
 
@@ -200,7 +199,7 @@ final class SessionRoutes {
                             SESSION_BYTES + 2L * session.terms().name().length());
             return new Query.Measure(view.sessionIndex(), bytes[0]);
         };
-        queries.answer(exchange, target, new Query(group, null, false, measure, view -> {
+        queries.answer(exchange, target, new Query(group, null, null, measure, view -> {
             List<LockSession> found = new ArrayList<>();
             visible.accept(view, found::add);
             found.sort(Comparator.comparing(session -> session.id().toString()));

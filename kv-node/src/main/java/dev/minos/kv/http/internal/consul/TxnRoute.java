@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code PUT /v1/txn}, with the verbs for keys. Called on worker threads. */
 final class TxnRoute {
-    /** As in Consul. */
-    private static final int MOST_OPERATIONS = 64;
+    /** As in current releases of Consul; Vault relies on it. */
+    private static final int MOST_OPERATIONS = 128;
 
     private static final int SESSION_CHARS = 64;
     private static final ReadCost COST = new ReadCost(Heap.SCANS, 4L * Evaluation.MAX_BYTES);

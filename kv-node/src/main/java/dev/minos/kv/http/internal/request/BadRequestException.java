@@ -22,6 +22,11 @@ public final class BadRequestException extends RuntimeException {
         return new BadRequestException(503, "this node is overloaded: too many large values are in transit; try again");
     }
 
+    /** These words are protocol: on them Terraform splits its state into chunks, and Vault blames the value. */
+    public static BadRequestException tooLarge(String reason) {
+        return new BadRequestException(413, "the request is too large: " + reason);
+    }
+
     public String sentence() {
         return sentence;
     }

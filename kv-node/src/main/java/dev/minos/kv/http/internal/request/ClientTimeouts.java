@@ -15,6 +15,10 @@ public final class ClientTimeouts {
 
     /** Closes the connection unless the exchange is over in time, its request read and its answer sent. */
     public static void closeLater(HttpServerExchange exchange) {
+        closeAfter(exchange, LONGEST);
+    }
+
+    public static void closeAfter(HttpServerExchange exchange, Duration limit) {
         if (exchange.isComplete()) {
             return;
         }
@@ -22,7 +26,7 @@ public final class ClientTimeouts {
         try {
             late = exchange.getIoThread()
                     .executeAfter(
-                            () -> IoUtils.safeClose(exchange.getConnection()), LONGEST.toSeconds(), TimeUnit.SECONDS);
+                            () -> IoUtils.safeClose(exchange.getConnection()), limit.toSeconds(), TimeUnit.SECONDS);
         } catch (RejectedExecutionException e) {
             // The server is stopping, and closes every connection by itself.
             return;

@@ -17,8 +17,8 @@ public final class SizeCheck {
 
     public static void value(byte[] value, Limits limits) {
         if (value.length > limits.valueBytes()) {
-            throw new BadRequestException(
-                    413, "the value has " + value.length + " bytes; the limit is " + limits.valueBytes());
+            throw BadRequestException.tooLarge(
+                    "the value has " + value.length + " bytes; the limit is " + limits.valueBytes());
         }
     }
 }

@@ -66,7 +66,9 @@ public final class Target {
                 String name = equals < 0 ? parameter : parameter.substring(0, equals);
                 String value = equals < 0 ? "" : parameter.substring(equals + 1);
                 String decoded = text(decode(name.replace('+', ' ')), "the name of a parameter");
-                if (query.put(decoded, decode(value.replace('+', ' '))) != null) {
+                // In Consul's API the first one counts.
+                if (query.putIfAbsent(decoded, decode(value.replace('+', ' '))) != null
+                        && !rawPath.startsWith("/v1/")) {
                     throw new BadRequestException("the parameter " + decoded + " is given twice");
                 }
             }

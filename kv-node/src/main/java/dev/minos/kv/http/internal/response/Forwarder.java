@@ -4,7 +4,9 @@ import dev.minos.kv.http.PeerHttp;
 import dev.minos.kv.http.internal.request.BadRequestException;
 import dev.minos.kv.http.internal.request.Route;
 import dev.minos.kv.http.internal.request.Target;
+import dev.minos.kv.internal.memory.Budget;
 import dev.minos.kv.internal.memory.Heap;
+import dev.minos.kv.internal.memory.Share;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.AttachmentKey;
 import io.undertow.util.HeaderMap;
@@ -21,9 +23,9 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /**
  * Asks the leader in a client's place, once. Method, target, headers (the client's token among them, which the leader
@@ -61,7 +63,7 @@ public final class Forwarder {
     private final PeerHttp peers;
     private final Duration timeout;
     private final Executor executor;
-    private final Semaphore room = new Semaphore(AT_ONCE);
+    private final Budget slots = new Budget(AT_ONCE, Heap.PATIENCE);
     private volatile Answered answered = new Answered("", 0);
 
     /** The latest response of a leader. */
@@ -88,20 +90,35 @@ public final class Forwarder {
         return exchange.getRequestHeaders().contains(FORWARDED_BY);
     }
 
-    void forward(HttpServerExchange exchange, String leaderAddress) {
+    /** A request that waits for its turn holds only its connection and its body, which both have their own bounds. */
+    void forward(HttpServerExchange exchange, String leaderAddress, BooleanSupplier isStillLeader) {
+        CompletableFuture<Share> turn = slots.take(1, Heap.PATIENCE);
+        turn.whenCompleteAsync(
+                (slot, late) -> {
+                    if (late != null) {
+                        Replies.sendError(
+                                exchange, 503, "overloaded", AT_ONCE + " requests are already being forwarded", true);
+                    } else if (isStillLeader.getAsBoolean()) {
+                        send(exchange, leaderAddress, slot);
+                    } else {
+                        slot.close();
+                        Replies.sendError(exchange, 503, "no_leader", "the leader has changed; try again", true);
+                    }
+                },
+                turn.isDone() ? Runnable::run : exchange.getConnection().getWorker());
+    }
+
+    private void send(HttpServerExchange exchange, String leaderAddress, Share slot) {
         HttpRequest request;
         try {
             request = request(exchange, leaderAddress);
         } catch (IllegalArgumentException e) {
+            slot.close();
             Replies.bad(exchange, new BadRequestException("this request cannot be forwarded: " + e.getMessage()));
             return;
         }
-        if (!room.tryAcquire()) {
-            Replies.sendError(exchange, 503, "overloaded", AT_ONCE + " requests are already being forwarded", true);
-            return;
-        }
         long deadlineNanos = System.nanoTime() + Heap.PATIENCE.toNanos();
-        await(exchange, peers.client().sendAsync(request, Relay::subscriber), leaderAddress, deadlineNanos);
+        await(exchange, peers.client().sendAsync(request, Relay::subscriber), leaderAddress, slot, deadlineNanos);
     }
 
     /** A leader that answers other requests is not lost: this one may be waiting there for memory. */
@@ -109,6 +126,7 @@ public final class Forwarder {
             HttpServerExchange exchange,
             CompletableFuture<HttpResponse<Relay>> asked,
             String leaderAddress,
+            Share slot,
             long deadlineNanos) {
         long startNanos = System.nanoTime();
         asked.copy()
@@ -117,15 +135,15 @@ public final class Forwarder {
                         (reply, failure) -> {
                             if (failure == null) {
                                 answered = new Answered(leaderAddress, System.nanoTime());
-                                exchange.getIoThread().execute(() -> answer(exchange, reply));
+                                exchange.getIoThread().execute(() -> answer(exchange, reply, slot));
                             } else if (failure instanceof TimeoutException
                                     && answered.isSince(leaderAddress, startNanos)
                                     && System.nanoTime() - deadlineNanos < 0) {
-                                await(exchange, asked, leaderAddress, deadlineNanos);
+                                await(exchange, asked, leaderAddress, slot, deadlineNanos);
                             } else {
                                 asked.cancel(true);
                                 asked.thenAccept(late -> late.body().discard());
-                                room.release();
+                                slot.close();
                                 lost(exchange, Replies.cause(failure), leaderAddress);
                             }
                         },
@@ -161,13 +179,22 @@ public final class Forwarder {
                         String.join(",", connection).toLowerCase(Locale.ROOT).split("\\s*,\\s*")));
     }
 
-    private void answer(HttpServerExchange exchange, HttpResponse<Relay> reply) {
+    private void answer(HttpServerExchange exchange, HttpResponse<Relay> reply, Share slot) {
+        String error = reply.headers().firstValue(Replies.ERROR.toString()).orElse("");
+        if (Hold.retries(
+                exchange,
+                error,
+                reply.headers().allValues(Replies.DEFINITE.toString()).contains("true"))) {
+            reply.body().discard();
+            slot.close();
+            return;
+        }
         reply.headers().map().forEach((name, values) -> {
             if (!NOT_FORWARDED.contains(name.toLowerCase(Locale.ROOT))) {
                 exchange.getResponseHeaders().putAll(new HttpString(name), values);
             }
         });
-        reply.body().send(exchange, reply.statusCode(), room::release);
+        reply.body().send(exchange, reply.statusCode(), slot::close);
     }
 
     private static void lost(HttpServerExchange exchange, Throwable failure, String leaderAddress) {

@@ -35,8 +35,8 @@ public final class Replies {
     private static final HttpString INDEX = new HttpString("Minos-Index");
     private static final HttpString GROUP = new HttpString("Minos-Group");
 
-    private static final HttpString ERROR = new HttpString("Minos-Error");
-    private static final HttpString DEFINITE = new HttpString("Minos-Definite");
+    static final HttpString ERROR = new HttpString("Minos-Error");
+    static final HttpString DEFINITE = new HttpString("Minos-Definite");
 
     private final RaftNode raft;
     private final PeerHttp peers;
@@ -63,6 +63,13 @@ public final class Replies {
 
     public static void sendBytes(HttpServerExchange exchange, int status, String type, byte[] body) {
         Responses.send(exchange, new Responses.Response(status, type, Body.of(body)));
+    }
+
+    /** Sends the client to another path of this node, with the same query. */
+    public static void redirect(HttpServerExchange exchange, int status, String path) {
+        String query = exchange.getQueryString().isEmpty() ? "" : "?" + exchange.getQueryString();
+        exchange.getResponseHeaders().put(Headers.LOCATION, path + query);
+        sendBytes(exchange, status, PLAIN_TEXT, ("see " + path + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     /** Who answered, and how far it was. */
@@ -103,7 +110,12 @@ public final class Replies {
     /** Consul's errors are text. Its clients retry after 500, and know a missing permission by 403 and its first words. */
     private static void sendConsulError(
             HttpServerExchange exchange, int status, String error, String message, boolean definite) {
+        if (Hold.retries(exchange, error, definite)) {
+            return;
+        }
         String words = switch (error) {
+            // Vault looks for these words after a put.
+            case "too_large" -> exchange.getRequestPath().startsWith("/v1/kv/") ? "Value exceeds the limit: " : "";
             case "unauthorized" -> "ACL not found: ";
             case "forbidden" -> "Permission denied: ";
             case "no_leader" -> "No cluster leader: ";
@@ -158,7 +170,7 @@ public final class Replies {
                 sendError(exchange, 503, "not_leader", "the leader is now " + leader + " at " + address, true);
             } else {
                 String inner = raft.innerHttpAddress(leader);
-                forwarder.forward(exchange, inner == null ? address : inner);
+                forwarder.forward(exchange, inner == null ? address : inner, () -> leader.equals(group.leader()));
             }
             return;
         }
@@ -176,6 +188,10 @@ public final class Replies {
 
     /** A read failed, or something that cannot have changed anything. */
     public void readFailed(HttpServerExchange exchange, KvGroup group, Throwable thrown) {
+        if (group.isStalled()) {
+            // A lock holder must learn at once that it may miss changes.
+            Hold.end(exchange);
+        }
         failed(exchange, group, Failure.ofRead(thrown));
     }
 
@@ -188,6 +204,13 @@ public final class Replies {
     }
 
     private void failed(HttpServerExchange exchange, KvGroup group, Failure failure) {
+        if (Route.isConsul(exchange)
+                && failure.definite()
+                && failure.reason() == Failure.Reason.NOT_READY
+                && group.leader() == null) {
+            noLeader(exchange, group);
+            return;
+        }
         if (failure.reason() == Failure.Reason.NOT_LEADER && failure.definite() && !group.leads()) {
             notLeader(exchange, group);
             return;
