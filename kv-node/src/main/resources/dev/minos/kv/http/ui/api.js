@@ -73,6 +73,8 @@ export async function readKey(member, level, key, known) {
     version: Number(header("ETag").replace(/\D/g, "")),
     lease: Number(header("Minos-Lease")) || undefined,
     expires: header("Minos-Expires"),
+    flags: header("Minos-Flags"),
+    session: header("Minos-Session"),
   };
   return { ...reply, index: Number(header("Minos-Index")), entry };
 }

@@ -88,6 +88,25 @@ function duration(millis) {
   return `${+(millis / length).toFixed(1)} ${unit}`;
 }
 
+const SHOWN_SESSIONS = 100;
+let nextSessionPoll = 0;
+
+/** The list has no pages, so a long one is read less often. */
+export async function pollSessions() {
+  const [member] = ranked();
+  $("#sessions").hidden = groupsOf(member.status ?? {}).length > 1;
+  if ($("#sessions").hidden || performance.now() < nextSessionPoll) return;
+  nextSessionPoll = Infinity;
+  const reply = await request(member, "/v1/session/list?stale");
+  const sessions = reply.status === 200 ? reply.json : [];
+  nextSessionPoll = performance.now() + 5 * sessions.length;
+  const count = sessions.length > SHOWN_SESSIONS ? `${SHOWN_SESSIONS} of ${sessions.length}` : sessions.length || "none";
+  update($("#sessions p"), [reply.status === 200 ? `${count} at ${member.id}` : reply.message]);
+  $("#sessions .scroll").hidden = !sessions.length;
+  update($("#sessions tbody"), sessions.slice(0, SHOWN_SESSIONS).map(({ ID, Name, TTL, LockDelay, Behavior }) =>
+    row([ID], Name, TTL || "none", duration(LockDelay / 1e6), Behavior === "delete" ? "deleted" : "released")));
+}
+
 let pollingLeases = false;
 
 export async function pollLeases() {

@@ -17,6 +17,7 @@ const draft = () => (state.format === "preview" ? state.held : formats[state.for
 const inConflict = () => state.latest !== undefined && state.latest?.version !== state.base?.version;
 const beginning = (bytes) => formats[bestFormat(bytes)].show(bytes.slice(0, PREVIEW_BYTES)) ?? escaped(bytes.slice(0, PREVIEW_BYTES));
 const shortened = (bytes) => beginning(bytes) + (bytes.length > PREVIEW_BYTES ? `\n… ${size(bytes.length)} in all` : "");
+const lockWarning = (entry) => (entry?.session ? `Locked by session ${entry.session}. Its holder may rely on this key. ` : "");
 
 export const hasUnsavedEdit = () => state.writing || draft() !== (state.base?.value ?? "");
 
@@ -63,9 +64,11 @@ export async function pollKey() {
 function render() {
   const { key, base, latest, problem } = state;
   const about = base ? `version ${base.version}, ${size(base.value.length)}` : latest === null && "does not exist; Save creates it";
-  update($("#about"), [key ? [about, problem].filter(Boolean).join("; ") : ""]);
+  update($("#about"), [key ? [about, base?.flags && `flags ${base.flags}`, problem].filter(Boolean).join("; ") : ""]);
   $("#delete").disabled = !base;
   const current = inConflict() ? latest : base;
+  $("#lock").hidden = !current?.session;
+  update($("#lock"), [lockWarning(current)]);
   $("#lifetime").hidden = !current?.lease && !current?.expires;
   update($("#lifetime span"), [current?.lease ? `Keep lease ${current.lease}` : `Keep expiry at ${new Date(current?.expires).toLocaleString()}`]);
   $("#conflict").hidden = !inConflict();
@@ -92,8 +95,10 @@ function withDraft(action) {
 /** A plain put would detach the key from its lease, or clear its expiry. */
 function save(base) {
   withDraft((value) => {
+    const { flags, session } = base ?? {};
+    if (session && !confirm(`${lockWarning(base)}Save anyway? The key stays locked.`)) return;
     const { lease, expires } = ($("#keep").checked && base) || {};
-    write(compareAndSet(state.key, base, { op: "put", valueBase64: btoa(value), lease, expires }), { value, lease, expires });
+    write(compareAndSet(state.key, base, { op: "put", valueBase64: btoa(value), lease, expires }), { value, lease, expires, flags, session });
   });
 }
 
@@ -135,7 +140,7 @@ $("#theirs").onclick = () => {
   $("#value").focus();
 };
 $("#delete").onclick = () => {
-  if (confirm(`Delete ${escaped(state.key)}?`)) write(compareAndSet(state.key, state.base, { op: "delete" }), null);
+  if (confirm(`${lockWarning(state.base)}Delete ${escaped(state.key)}?`)) write(compareAndSet(state.key, state.base, { op: "delete" }), null);
 };
 $("#value").onkeydown = (event) => {
   if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) save(state.base);

@@ -1,7 +1,7 @@
 // Starts the page: the token, the place in the address's fragment, and one round of polling a second.
 import { members } from "./api.js";
 import { escaped, fromUrl, unescaped } from "./bytes.js";
-import { pollLeases, pollMember } from "./cluster.js";
+import { pollLeases, pollMember, pollSessions } from "./cluster.js";
 import { $, sleep } from "./dom.js";
 import { hasUnsavedEdit, openKey, pollKey } from "./editor.js";
 import { compareModes, pollModes } from "./modes.js";
@@ -77,6 +77,7 @@ for (;;) {
     signIn();
     members.slice(1).forEach(pollMember);
     pollLeases();
+    pollSessions();
     pollKey();
     pollModes();
   }

@@ -52,7 +52,7 @@ async function readPage(signal) {
       const slash = query.after.indexOf("/", query.prefix.length);
       const name = slash < 0 ? query.after : query.after.slice(0, slash + 1);
       if (name === last?.name) continue;
-      last = { name, isFolder: slash >= 0, preview: slash < 0 ? preview(field(item, "value")) : "›" };
+      last = { name, isFolder: slash >= 0, isLocked: slash < 0 && "session" in item, preview: slash < 0 ? preview(field(item, "value")) : "›" };
       found.push(last);
     }
     if (found.length > PAGE || !reply.json.more) return { ...first, found };
@@ -115,7 +115,8 @@ function render() {
       ? { href: address(row.name, selected), className: "folder" }
       : { href: address(prefix, row.name), ariaCurrent: row.name === selected };
     const name = element("span", {}, escaped(row.name.slice(folder().length)) || "(the folder's own key)");
-    return element("li", {}, element("a", { ...link, title: escaped(row.name) }, name, element("small", {}, row.preview)));
+    const lock = row.isLocked ? [element("b", { className: "tag unknown" }, "locked")] : [];
+    return element("li", {}, element("a", { ...link, title: escaped(row.name) }, name, ...lock, element("small", {}, row.preview)));
   }));
 }
 

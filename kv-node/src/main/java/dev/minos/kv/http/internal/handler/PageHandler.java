@@ -14,11 +14,13 @@ import dev.minos.kv.http.internal.response.Responses.Response;
 import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.store.Page;
+import dev.minos.kv.store.internal.consul.Attributes;
 import io.undertow.server.HttpServerExchange;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -104,6 +106,10 @@ final class PageHandler {
         ServerJson.put(json, "value", item.entry().value());
         json.put("version", item.entry().version());
         Lifetimes.describe(item.entry(), json);
+        UUID session = Attributes.of(item.entry()).session();
+        if (session != null) {
+            json.put("session", session);
+        }
         return json;
     }
 }

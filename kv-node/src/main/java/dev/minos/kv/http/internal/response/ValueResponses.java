@@ -20,6 +20,7 @@ import io.undertow.util.Headers;
 import io.undertow.util.HttpString;
 import java.time.Instant;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The responses that carry the value of one key: a read, and a write whose condition failed. Any thread. */
@@ -27,6 +28,7 @@ public final class ValueResponses {
     private static final HttpString EXPIRES = new HttpString("Minos-Expires");
     private static final String RAW = "application/octet-stream";
     private static final HttpString FLAGS = new HttpString("Minos-Flags");
+    private static final HttpString SESSION = new HttpString("Minos-Session");
     private static final HttpString LEASE = new HttpString("Minos-Lease");
 
     private final Replies replies;
@@ -65,6 +67,10 @@ public final class ValueResponses {
         long flags = Attributes.of(entry).flags();
         if (flags != 0) {
             exchange.getResponseHeaders().put(FLAGS, Long.toUnsignedString(flags));
+        }
+        UUID session = Attributes.of(entry).session();
+        if (session != null) {
+            exchange.getResponseHeaders().put(SESSION, session.toString());
         }
         if (wantsBytes(exchange)) {
             return conditions.apply(entry.version(), () -> new Response(200, RAW, Body.of(entry.value())));

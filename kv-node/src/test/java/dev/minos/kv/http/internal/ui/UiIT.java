@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import dev.minos.kv.fixture.TestCluster;
 import dev.minos.kv.security.Tokens;
@@ -181,6 +182,39 @@ final class UiIT {
         page.awaitText("#outcome.ok", "Saved as version " + version + ".");
         assertEquals(version, page.stored("app/b").get("version").asLong());
         assertEquals("once", page.valueOf("app/b"));
+    }
+
+    @Test
+    void aLockedKeyShowsItsSessionAndIsSavedOnlyAfterAWarning() throws Exception {
+        try (TestCluster cluster = TestCluster.embedded(directory, 1)) {
+            String created = cluster.acknowledged(
+                            "PUT", "/v1/session/create", "{\"TTL\":\"1h\",\"Name\":\"" + MARKUP + "\"}")
+                    .body();
+            String session = new ObjectMapper().readTree(created).get("ID").asText();
+            cluster.acknowledged("PUT", "/v1/kv/leader?flags=18446744073709551615&acquire=" + session, "db1");
+            UiPage page = new UiPage(browser, cluster);
+            browser.open(cluster.uri("n1", "/").toString());
+            page.awaitText("#rows .tag", "locked");
+            page.awaitText("#sessions td", MARKUP);
+            page.open("", "leader");
+
+            browser.run("window.confirm = (text) => { window.warning = text; return false; }");
+            page.appendAndSave("!");
+            assertTrue(String.valueOf(browser.run("return window.warning")).contains(session));
+            assertEquals(List.of(""), page.texts("#outcome"));
+            assertEquals("db1", page.valueOf("leader"));
+
+            browser.run("window.confirm = () => true");
+            page.click("#save");
+            page.awaitText("#outcome.ok", "Saved");
+            page.awaitText("#lock", session);
+            page.awaitText("#about", "flags 18446744073709551615");
+            browser.picture("ui-lock");
+
+            cluster.acknowledged("PUT", "/v1/session/destroy/" + session, "");
+            browser.await("document.querySelector('#lock').hidden && !document.querySelector('#rows .tag')");
+            browser.open("about:blank");
+        }
     }
 
     @Test
