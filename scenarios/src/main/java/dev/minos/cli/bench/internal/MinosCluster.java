@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Our own nodes with their default settings. */
-final class MinosCluster extends BenchCluster {
+class MinosCluster extends BenchCluster {
     private final byte[] value;
     private final List<String> program;
 
