@@ -1,6 +1,7 @@
 package dev.minos.kv.raft;
 
 import dev.minos.kv.raft.internal.group.Proposal;
+import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;
@@ -21,6 +22,7 @@ import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.protocol.exceptions.TimeoutIOException;
+import org.slf4j.LoggerFactory;
 
 /**
  * What an exception implies for the request that caused it. This is the only place that decides whether a failed write
@@ -109,6 +111,10 @@ public record Failure(Effect effect, Reason reason, String message) {
                 || cause instanceof ReadException
                 || cause instanceof ReadIndexException) {
             return Reason.NOT_READY;
+        }
+        if (!(cause instanceof IOException)) {
+            // Network failures are expected. For any other, the client's one line would be the only trace.
+            LoggerFactory.getLogger(Failure.class).warn("a request failed with an unexpected exception", cause);
         }
         return cause instanceof StateMachineException ? Reason.REFUSED_BY_STORE : Reason.INTERNAL;
     }

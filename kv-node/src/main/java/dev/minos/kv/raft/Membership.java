@@ -321,6 +321,11 @@ public final class Membership {
     private CompletableFuture<Void> change(Conf current, Conf next) {
         boolean led = division.getInfo().isLeader();
         return set(current, next).exceptionallyCompose(failure -> {
+            if (Failure.unwrap(failure) instanceof IllegalStateException unexpected) {
+                // Ratis keeps such a change as pending, and fails all later ones while this member leads.
+                log.error("a membership change failed unexpectedly: this member steps down", unexpected);
+                CompletableFuture.runAsync(this::stepDown);
+            }
             // Who has led may have sent the change to the others, and the next leader may carry it out.
             boolean mayHappen = led && Failure.unwrap(failure) instanceof NotLeadingException;
             return CompletableFuture.failedFuture(

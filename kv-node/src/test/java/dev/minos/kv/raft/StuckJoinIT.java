@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.fixture.DataFiles;
 import dev.minos.kv.fixture.TestCluster;
 import dev.minos.kv.fixture.TestNode;
 import dev.minos.testing.TakesLong;
@@ -38,7 +39,7 @@ final class StuckJoinIT {
             assertTrue(unchanged.contains("\"changed\":false,\"message\":\"n9 is not a member"), unchanged);
 
             launchDeaf(cluster, "n3");
-            CompletableFuture<HttpResponse<String>> stuck = post(cluster, leader, join);
+            CompletableFuture<HttpResponse<String>> stuck = post(cluster, leader, "/join", join);
             awaitCatchingUp(cluster, leader);
             String follower = leader.equals("n1") ? "n2" : "n1";
             assertDefinite(
@@ -72,7 +73,7 @@ final class StuckJoinIT {
             String join = "{\"id\":\"n3\",\"addr\":\"" + cluster.add("n3").raft + "\"}";
             launchDeaf(cluster, "n3");
 
-            CompletableFuture<HttpResponse<String>> stuck = post(cluster, leader, join);
+            CompletableFuture<HttpResponse<String>> stuck = post(cluster, leader, "/join", join);
             awaitCatchingUp(cluster, leader);
             cluster.await("the join to time out", () -> cluster.status(leader).contains("\"joins\":[]"));
             assertNotEquals(200, stuck.join().statusCode());
@@ -114,6 +115,32 @@ final class StuckJoinIT {
         }
     }
 
+    @Test
+    @TakesLong
+    void aNodeJoinsAgainWhenAnotherLeaderHasCompletedItsRemoval() throws Exception {
+        try (TestCluster cluster = TestCluster.processes(directory, 3, "--election-timeout", "1s..2s")) {
+            String replaced = cluster.leader();
+            String successor = cluster.allBut(replaced).get(0);
+            String absent = cluster.allBut(replaced).get(1);
+            cluster.put("k", "1");
+
+            // The new configuration needs both other members, so the removal stays in its joint phase.
+            cluster.kill(absent);
+            post(cluster, replaced, "/remove", "{\"id\":\"" + replaced + "\"}");
+            cluster.await(
+                    "the joint configuration", () -> cluster.log(successor).contains("old=peers"));
+            cluster.kill(replaced);
+            cluster.launch(absent);
+            cluster.put("k", "2");
+
+            DataFiles.delete(cluster.data(replaced));
+            cluster.join(replaced, successor);
+            cluster.awaitJoined(replaced);
+            assertEquals("{\"k\":\"2\"}", cluster.read(replaced, "/key/k").body());
+            assertFalse(cluster.log(successor).contains("IllegalStateException"), cluster.log(successor));
+        }
+    }
+
     private static void awaitCatchingUp(TestCluster cluster, String leader) throws Exception {
         cluster.await("the join in the status", () -> cluster.status(leader).contains("\"phase\":\"catching_up\""));
     }
@@ -123,10 +150,11 @@ final class StuckJoinIT {
         assertTrue(reply.body().contains(message) && reply.body().contains("\"definite\":true"), reply.body());
     }
 
-    private static CompletableFuture<HttpResponse<String>> post(TestCluster cluster, String id, String join) {
+    private static CompletableFuture<HttpResponse<String>> post(
+            TestCluster cluster, String id, String path, String body) {
         return CompletableFuture.supplyAsync(() -> {
             try {
-                return cluster.send(id, "POST", "/join", join);
+                return cluster.send(id, "POST", path, body);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

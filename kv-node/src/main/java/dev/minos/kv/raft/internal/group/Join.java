@@ -101,6 +101,7 @@ public final class Join {
                         log.atInfo()
                                 .addKeyValue("id", peer.id())
                                 .addKeyValue("reason", failure.getMessage())
+                                .addKeyValue("exception", failure.getClass().getSimpleName())
                                 .log("a join did not complete");
                         result.completeExceptionally(failure);
                     }

@@ -79,10 +79,27 @@ public final class NodeAppender extends GrpcLogAppender {
         NodeAppender appender = new NodeAppender(
                 division, new ObservedLeader(leader, group.reads(), replies), follower, observers, calls);
         group.reads().appending(leader, appender);
-        if (division.getRaftConf().getPeer(follower.getId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER) == null) {
+        if (!appender.isForMember()) {
             group.joining().add(new Appenders.Staged(leader, appender, appender.chunks));
         }
         return appender;
+    }
+
+    private boolean isForMember() {
+        return getServer().getRaftConf().getPeer(getFollowerId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER) != null;
+    }
+
+    /**
+     * A leader that is elected during a removal completes it with its first entry, but keeps the appender of the removed
+     * member. A join under that id would fail, and so would every later membership change. A restart drops the appender.
+     */
+    @Override
+    public void start() {
+        if (isForMember() || getLeaderState().isFollowerBootstrapping(getFollower())) {
+            super.start();
+        } else {
+            getLeaderState().restart(this);
+        }
     }
 
     /**
