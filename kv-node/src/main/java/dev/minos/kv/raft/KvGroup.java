@@ -84,6 +84,7 @@ public final class KvGroup {
     private final SharedRounds confirmations;
     private final ExecutorService proposals;
     private final WriteBatcher entries;
+    private final WriteBatcher consulEntries;
     private final HeavyWrites heavy;
     private final Debounce commits;
     private final Debounce slowRound;
@@ -125,6 +126,7 @@ public final class KvGroup {
         this.proposals = HeavyWrites.thread("minos-proposals-" + number);
         this.heavy = new HeavyWrites(number, machine, settings.writeTimeout());
         this.entries = new WriteBatcher(this::propose, LONGEST_WAIT, settings.writeTimeout(), proposals);
+        this.consulEntries = new WriteBatcher(this::propose, LONGEST_WAIT, settings.writeTimeout(), proposals);
         this.commits = new Debounce(LULL, () -> index.announceCommit(division));
         this.lease = new LeaderLease(
                 settings.leaderLease(),
@@ -155,8 +157,7 @@ public final class KvGroup {
      * that applies the log, so continuations must be brief.
      */
     public CompletableFuture<Result> write(Command command) {
-        return heavy.submit(
-                command, () -> command instanceof Command.Write write ? entries.add(write) : propose(command));
+        return heavy.submit(command, () -> (command instanceof Command.Consul ? consulEntries : entries).add(command));
     }
 
     /**
@@ -173,7 +174,7 @@ public final class KvGroup {
 
     /** Whether writes must come from threads that can block, so that those waiting for the log stay bounded. */
     public boolean isBacklogged() {
-        return entries.isBacklogged();
+        return entries.isBacklogged() || consulEntries.isBacklogged();
     }
 
     private CompletableFuture<Result> propose(Command command) {
