@@ -26,6 +26,8 @@ final class Project implements AutoCloseable {
     private static final String PREFIX = "minos-";
     private static final String OWNER = "dev.minos.owner";
     private static final String DIRECTORY = "dev.minos.directory";
+    private static final String OF_PROJECT = "label=com.docker.compose.project=";
+    private static final String NUMBERED = "label=com.docker.compose.container-number";
     /** Includes pulling and building images. */
     private static final Duration CREATE_PATIENCE = Duration.ofMinutes(30);
     /** After a signal, a run that has begun ends in order; this is shorter than the time that the command gives it. */
@@ -105,31 +107,24 @@ final class Project implements AutoCloseable {
     }
 
     private static void remove(Engine engine, String name, Path directory) throws IOException {
-        String label = "label=com.docker.compose.project=" + name;
-        for (String paused : engine.run("ps", "--all", "--quiet", "--filter", label, "--filter", "status=paused")
-                .lines()
-                .toList()) {
+        for (String paused : containers(engine, name, "--all", "--filter", "status=paused")) {
             engine.attempt("unpause", paused);
         }
         // Podman's rm would wait ten seconds for each, and refuses a container whose namespace another one shares.
-        removeListed(engine, List.of("ps", "--quiet", "--filter", label), List.of("kill"));
+        attempt(engine, containers(engine, name), "kill");
         for (int round = 0; round < 3; round++) {
-            if (removeListed(
-                    engine,
-                    List.of("ps", "--all", "--quiet", "--filter", label),
-                    List.of("rm", "--force", "--volumes"))) {
+            if (attempt(engine, containers(engine, name, "--all"), "rm", "--force", "--volumes")) {
                 break;
             }
         }
-        removeListed(engine, List.of("volume", "ls", "--quiet", "--filter", label), List.of("volume", "rm"));
-        for (String image :
-                engine.run("images", "--format", "{{.Repository}}").lines().toList()) {
-            if (image.startsWith("localhost/" + name + "-")) {
-                engine.run("rmi", image);
-            }
-        }
-        if (!engine.run("ps", "--all", "--quiet", "--filter", label).isEmpty()
-                || !engine.run("volume", "ls", "--quiet", "--filter", label).isEmpty()) {
+        attempt(engine, volumes(engine, name), "volume", "rm");
+        // Without --force, an image stays if a container of the user's needs it.
+        attempt(
+                engine,
+                listed(engine, "localhost/" + name + "-", List.of("images", "--format", "{{.Repository}}")),
+                "rmi");
+        if (!containers(engine, name, "--all").isEmpty()
+                || !volumes(engine, name).isEmpty()) {
             throw new IOException(
                     "Containers or volumes of " + name + " could not be removed; the next run tries again.");
         }
@@ -138,18 +133,35 @@ final class Project implements AutoCloseable {
         } catch (IOException e) {
             throw new IOException("Containers have left files in " + directory + " that only root can remove.", e);
         } finally {
-            removeListed(
-                    engine, List.of("network", "ls", "--quiet", "--filter", "name=" + name), List.of("network", "rm"));
+            engine.attempt("network", "rm", name);
         }
     }
 
-    /** Whether that succeeded. */
-    private static boolean removeListed(Engine engine, List<String> list, List<String> remove) throws IOException {
-        List<String> names = engine.run(list).lines().toList();
-        return names.isEmpty()
-                || engine.attempt(Commands.concat(remove, names).toArray(String[]::new))
-                                .code()
-                        == 0;
+    /**
+     * The project's label proves nothing alone: Compose puts it on the images that it builds, and every container of such an
+     * image inherits it. Only Compose numbers a container, and a name is never inherited.
+     */
+    private static List<String> containers(Engine engine, String name, String... options) throws IOException {
+        List<String> list =
+                List.of("ps", "--format", "{{.Names}}", "--filter", OF_PROJECT + name, "--filter", NUMBERED);
+        return listed(engine, name + "-", Commands.concat(list, List.of(options)));
+    }
+
+    private static List<String> volumes(Engine engine, String name) throws IOException {
+        return listed(engine, name + "_", List.of("volume", "ls", "--quiet", "--filter", OF_PROJECT + name));
+    }
+
+    private static List<String> listed(Engine engine, String prefix, List<String> command) throws IOException {
+        return engine.run(command)
+                .lines()
+                .filter(line -> line.startsWith(prefix))
+                .toList();
+    }
+
+    /** Whether the command succeeded for all of them. */
+    private static boolean attempt(Engine engine, List<String> names, String... command) throws IOException {
+        String[] words = Commands.concat(List.of(command), names).toArray(String[]::new);
+        return names.isEmpty() || engine.attempt(words).code() == 0;
     }
 
     /** Lets Compose create containers, and gives them their addresses and the names that the user's file implies. */
