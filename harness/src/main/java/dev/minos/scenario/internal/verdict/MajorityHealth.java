@@ -6,12 +6,15 @@ import dev.minos.fault.internal.support.Services;
 import dev.minos.scenario.Window;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What faults left of a cluster, as far as that follows from the log of faults: a majority of nodes that are up and can
@@ -32,8 +35,6 @@ final class MajorityHealth {
     static final long STARTING_NANOS = Duration.ofSeconds(15).toNanos();
     /** Within which a majority that is up and connected has a leader again and serves. */
     static final long SERVING_NANOS = Duration.ofSeconds(3).toNanos();
-    /** Beyond that there are too many majorities to look at. */
-    private static final int MOST_NODES = 16;
 
     private MajorityHealth() {}
 
@@ -52,17 +53,7 @@ final class MajorityHealth {
 
     /** While these faults were in force, all at once. */
     static Health during(List<String> nodes, List<FaultTimeline.Span> inForce) {
-        if (nodes.size() > MOST_NODES) {
-            return Health.HAMPERED;
-        }
-        int[] reach = reach(nodes, inForce);
-        int up = up(nodes, inForce);
-        int majority = nodes.size() / 2 + 1;
-        boolean left = false;
-        for (int set = 1; set < 1 << nodes.size() && !left; set++) {
-            left = Integer.bitCount(set) == majority && (set & ~up) == 0 && isConnected(set, reach);
-        }
-        if (!left) {
+        if (!hasClique(up(nodes, inForce), cuts(inForce), nodes.size() / 2 + 1)) {
             return Health.LOST;
         }
         // The nodes may depend on a service, such as a coordinator.
@@ -157,44 +148,55 @@ final class MajorityHealth {
         return end < 0 ? fault : fault.substring(0, end);
     }
 
-    private static int up(List<String> nodes, List<FaultTimeline.Span> inForce) {
-        int up = (1 << nodes.size()) - 1;
-        for (FaultTimeline.Span span : inForce) {
-            if (DOWN.contains(verb(span))) {
-                for (String node : span.nodes()) {
-                    up &= nodes.contains(node) ? ~(1 << nodes.indexOf(node)) : ~0;
-                }
-            }
-        }
+    private static Set<String> up(List<String> nodes, List<FaultTimeline.Span> inForce) {
+        Set<String> up = new HashSet<>(nodes);
+        inForce.stream()
+                .filter(span -> DOWN.contains(verb(span)))
+                .forEach(span -> span.nodes().forEach(up::remove));
         return up;
     }
 
-    /** For each node the set of those with which it can talk in both directions, itself included. */
-    private static int[] reach(List<String> nodes, List<FaultTimeline.Span> inForce) {
-        int[] reach = new int[nodes.size()];
-        Arrays.fill(reach, (1 << nodes.size()) - 1);
-        for (FaultTimeline.Span span : inForce) {
-            if (Fault.cutsLinks(span.fault())) {
-                for (String link : span.links()) {
-                    Link parsed = Link.parse(link);
-                    int from = nodes.indexOf(parsed.from());
-                    int to = nodes.indexOf(parsed.to());
-                    if (from >= 0 && to >= 0) {
-                        reach[from] &= ~(1 << to);
-                        reach[to] &= ~(1 << from);
-                    }
-                }
-            }
-        }
-        return reach;
+    /** For each node, those from which it is cut off in either direction. */
+    private static Map<String, Set<String>> cuts(List<FaultTimeline.Span> inForce) {
+        Map<String, Set<String>> cuts = new HashMap<>();
+        inForce.stream()
+                .filter(span -> Fault.cutsLinks(span.fault()))
+                .flatMap(span -> span.links().stream())
+                .map(Link::parse)
+                .forEach(link -> {
+                    cuts.computeIfAbsent(link.from(), node -> new HashSet<>()).add(link.to());
+                    cuts.computeIfAbsent(link.to(), node -> new HashSet<>()).add(link.from());
+                });
+        return cuts;
     }
 
-    private static boolean isConnected(int set, int[] reach) {
-        for (int node = 0; node < reach.length; node++) {
-            if ((set & 1 << node) != 0 && (set & ~reach[node]) != 0) {
-                return false;
+    /**
+     * Whether so many of the nodes have no cut between them. This is the bounded search for a vertex cover: either the node
+     * with the most cuts stays out, or all from which it is cut off do.
+     */
+    private static boolean hasClique(Set<String> nodes, Map<String, Set<String>> cuts, int size) {
+        String worst = "";
+        List<String> peers = List.of();
+        int ends = 0;
+        for (String node : nodes) {
+            List<String> own = cuts.getOrDefault(node, Set.of()).stream()
+                    .filter(nodes::contains)
+                    .toList();
+            ends += own.size();
+            if (own.size() > peers.size()) {
+                worst = node;
+                peers = own;
             }
         }
-        return true;
+        int spare = nodes.size() - size;
+        if (spare < 0 || ends / 2 > spare * peers.size()) {
+            return false;
+        }
+        return ends == 0
+                || Stream.of(List.of(worst), peers).anyMatch(out -> {
+                    Set<String> rest = new HashSet<>(nodes);
+                    out.forEach(rest::remove);
+                    return hasClique(rest, cuts, size);
+                });
     }
 }

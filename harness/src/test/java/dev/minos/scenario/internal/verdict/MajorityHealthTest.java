@@ -9,10 +9,43 @@ import dev.minos.scenario.internal.verdict.MajorityHealth.Health;
 import dev.minos.scenario.internal.verdict.MajorityHealth.Stretch;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class MajorityHealthTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
+
+    @Test
+    void aLargeClusterHasAMajorityToo() {
+        List<String> many = IntStream.rangeClosed(1, 71).mapToObj(i -> "n" + i).toList();
+        FaultTimeline.Span split = cut(Grudges.partition(List.of(many.subList(0, 36), many.subList(36, 71))));
+        assertEquals(Health.HEALTHY, MajorityHealth.during(many, List.of()));
+        assertEquals(Health.HEALTHY, MajorityHealth.during(many, List.of(split)));
+        assertEquals(Health.LOST, MajorityHealth.during(many, List.of(split, down("kill", "n1"))));
+    }
+
+    @Test
+    void everySetOfCutsAgreesWithTryingEveryMajority() {
+        List<Integer> pairs = IntStream.range(0, 32)
+                .filter(set -> Integer.bitCount(set) == 2)
+                .boxed()
+                .toList();
+        IntStream.range(0, 1 << pairs.size()).forEach(chosen -> {
+            List<Integer> cuts = pairs.stream()
+                    .filter(pair -> (chosen >> pairs.indexOf(pair) & 1) == 1)
+                    .toList();
+            boolean exists = IntStream.range(0, 32)
+                    .anyMatch(
+                            set -> Integer.bitCount(set) == 3 && cuts.stream().noneMatch(pair -> (set & pair) == pair));
+            FaultTimeline.Span[] faults = cuts.stream()
+                    .map(pair -> cut(Grudges.partition(IntStream.range(0, 5)
+                            .filter(i -> (pair >> i & 1) == 1)
+                            .mapToObj(i -> List.of(NODES.get(i)))
+                            .toList())))
+                    .toArray(FaultTimeline.Span[]::new);
+            assertEquals(exists ? Health.HEALTHY : Health.LOST, during(faults), cuts.toString());
+        });
+    }
 
     @Test
     void aMinorityThatIsDownLeavesAMajority() {
