@@ -17,6 +17,7 @@ import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.spi.ActivitySource;
 import dev.minos.system.internal.spi.FailureSource;
 import dev.minos.system.internal.spi.FigureSource;
+import dev.minos.system.internal.spi.MaelstromTasks;
 import dev.minos.system.internal.spi.MessageSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -224,7 +225,7 @@ public final class MaelstromSystem
 
     /** Why no request is sent to a node; null if one is. A restarted node gets none before it has responded to init. */
     private @Nullable String obstacle(String node) {
-        return failure.get() != null ? "a node has failed" : isUp(node) ? null : "the node is down";
+        return failure.get() != null ? MaelstromTasks.NODE_FAILED : isUp(node) ? null : "the node is down";
     }
 
     @Override

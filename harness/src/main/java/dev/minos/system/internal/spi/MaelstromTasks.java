@@ -7,6 +7,12 @@ import java.util.Set;
 public final class MaelstromTasks {
     public static final String WORKLOAD = "maelstrom";
 
+    /** The guarantee that {@code --availability} adds. */
+    public static final String AVAILABILITY = "availability";
+
+    /** Why requests are not sent once a failure has ended the run. */
+    public static final String NODE_FAILED = "a node has failed";
+
     private static final Set<String> OF_A_STORE = Set.of("lin-kv", "txn-list-append", "txn-rw-register");
 
     private MaelstromTasks() {}

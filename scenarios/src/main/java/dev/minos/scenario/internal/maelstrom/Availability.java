@@ -6,6 +6,7 @@ import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.system.Reply;
+import dev.minos.system.internal.spi.MaelstromTasks;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -16,15 +17,16 @@ import java.util.stream.IntStream;
 /** How many requests of a history were served. A cas that finds another value was; an aborted transaction was not. */
 final class Availability {
     /** The name of the guarantee. */
-    static final String NAME = "availability";
+    static final String NAME = MaelstromTasks.AVAILABILITY;
 
     private static final int EXAMPLES = 3;
 
     private final History history;
     private final int[] unserved;
 
-    Availability(History history) {
-        this.history = history;
+    /** Requests that Minos withheld because the run had already failed do not count. */
+    Availability(History all) {
+        this.history = all.select(i -> !("not sent: " + MaelstromTasks.NODE_FAILED).equals(all.error(i)));
         this.unserved = IntStream.range(0, history.size())
                 .filter(i -> history.outcome(i) != Outcome.OK)
                 .filter(i -> !(history.f(i).equals(Operation.CAS) && Reply.MISMATCH.equals(history.error(i))))

@@ -22,4 +22,11 @@ final class AvailabilityTest {
                 text("timeout", "timeout", "error 22 (x): 1", "error 22 (x): 2", "error 22 (x): 3"));
         assertEquals("0 of 1 requests were served; 1 ended with 'error 13 (x): a: b'.", text("error 13 (x): a: b"));
     }
+
+    @Test
+    void requestsWithheldAfterAFailureDoNotCount() {
+        assertEquals(
+                "0 of 1 requests were served; 1 ended with 'timeout'.",
+                text("timeout", "not sent: a node has failed", "not sent: a node has failed"));
+    }
 }
