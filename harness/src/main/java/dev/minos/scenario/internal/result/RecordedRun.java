@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The directory of a run of any release, and its verdict: as it was stored, or derived again. Immutable. */
 public final class RecordedRun {
+    /** The file with the warnings of the preflight, one a line. */
+    public static final String WARNINGS = "warnings.txt";
 
     private final RunDirectory directory;
     private final JsonNode run;
@@ -58,6 +60,26 @@ public final class RecordedRun {
                     : new VerdictReader(nodeLocal).read(verdict);
         } catch (IllegalArgumentException e) {
             throw new HistoryFormatException(reading.toString(), 1, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Whether Minos wrote the directory's {@code run.json}. Other tools use that name too. */
+    public static boolean isRun(Path path) throws IOException {
+        RunDirectory files = new RunDirectory(path);
+        if (Files.exists(files.faults()) && Files.exists(files.status())) {
+            // Damage to our own file is reported when it is read.
+            return Files.isRegularFile(files.run());
+        }
+        try {
+            JsonNode run = RunFiles.object(files.run());
+            JsonNode expected = run.path("expectations");
+            if (run.path("modes").isArray()) {
+                return expected.isObject();
+            }
+            expected.forEach(word -> RunFiles.named(word, Expectation.ANY));
+            return expected.isObject() && !expected.isEmpty();
+        } catch (HistoryFormatException | IllegalArgumentException foreign) {
+            return Files.exists(files.verdict()) && hasVerdict(path);
         }
     }
 
