@@ -7,6 +7,7 @@ import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.internal.verdict.LeaderOnlyReads;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Capability;
+import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.FailureSource;
@@ -17,10 +18,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the clients of one run share, with the parts that only the harness uses. */
 public final class ClientContext implements WorkloadRun {
+    /** Of the keys with which the final checks test that writes are accepted. They are in no history. */
+    public static final String PROBE_PREFIX = "final-";
+
     private final Workload workload;
     private final SystemUnderTest system;
     private final Recorder recorder;
@@ -167,7 +172,17 @@ public final class ClientContext implements WorkloadRun {
                 : Set.of();
     }
 
-    String replicasDiffer(String where) {
+    /** The node-local modes through which replicas are compared. One that the clients have used is known to work. */
+    public List<String> replicaModes() {
+        Stream<String> declared =
+                workload.systemModes().stream().map(ReadMode::name).filter(mode -> system.showsReplicas());
+        return Stream.concat(workload.readModes().stream(), declared)
+                .filter(mode -> workload.role(mode) == ReadMode.Role.NODE_LOCAL)
+                .distinct()
+                .toList();
+    }
+
+    public String replicasDiffer(String where) {
         return "the replicas still differ " + settleWithin.toSeconds() + " s after the last write: " + where;
     }
 

@@ -44,18 +44,13 @@ final class FinalReads {
     List<String> read() throws InterruptedException {
         List<String> wrong = new ArrayList<>();
         Workload workload = shift.workload();
-        String local = workload.nodeLocalMode();
         for (String mode : workload.readModes()) {
             if (workload.role(mode) != ReadMode.Role.NODE_LOCAL) {
                 Set<String> byDesign = shift.rejectionsByDesign(mode);
                 wrong.addAll(shift.require(() -> refused(mode, byDesign)));
-            } else if (!mode.equals(local)) {
-                shift.system().members().forEach(node -> all(node, mode));
             }
         }
-        // A mode that the clients have used is known to work.
-        if (local != null
-                && (shift.system().showsReplicas() || workload.readModes().contains(local))) {
+        for (String local : shift.replicaModes()) {
             wrong.addAll(shift.require(() -> difference(local)));
         }
         return wrong;

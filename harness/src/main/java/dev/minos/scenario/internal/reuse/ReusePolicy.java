@@ -29,7 +29,7 @@ public final class ReusePolicy {
     /** Options with which a cluster does not end as it began. */
     private static final Set<String> ONE_WAY_OPTIONS = Set.of(SystemFactory.UPGRADE_OPTION, "spares");
 
-    private static final String REGISTERS = "registers";
+    static final String REGISTERS = "registers";
     private static final String MAELSTROM = MaelstromTasks.WORKLOAD;
     /** Workloads whose requests {@link KeySpace} knows. */
     private static final Set<String> SEPARABLE_WORKLOADS = Set.of(

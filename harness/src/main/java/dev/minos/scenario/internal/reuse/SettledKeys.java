@@ -1,10 +1,12 @@
 package dev.minos.scenario.internal.reuse;
 
 import dev.minos.history.Outcome;
-import dev.minos.scenario.Expectation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadRun;
+import dev.minos.scenario.internal.client.ClientContext;
+import dev.minos.scenario.internal.client.ClientLog;
+import dev.minos.scenario.internal.verdict.LossProof;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
@@ -13,6 +15,7 @@ import dev.minos.system.SystemUnderTest;
 import dev.minos.system.Transaction;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -67,7 +70,7 @@ final class SettledKeys {
             settled.clear();
             return Rereads.NONE;
         }
-        Reader reader = new Reader(system, run);
+        Reader reader = new Reader(system, run, null);
         Random random = new Random(episode.seedOr(0) + keys.number());
         List<Settled> sample = sample(random);
         String violation = reader.firstWrong(sample, null);
@@ -82,8 +85,13 @@ final class SettledKeys {
         for (ChangedKeys.Key key : changed.sample(PER_EPISODE, random)) {
             unread.add(new Settled(episode.name(), key.name, keys.stored(read(key, mode)), null, key.pending));
         }
+        // These reads become the truth for later episodes, so this episode's check must see them.
+        boolean isChecked = run.workload().kind().word().equals(ReusePolicy.REGISTERS)
+                && run.workload().readModes().contains(mode);
+        Reader settling = new Reader(
+                system, run, isChecked && run instanceof ClientContext context ? context.closingLog() : null);
         for (String node : system.members()) {
-            reader.read(node, List.copyOf(unread), null, (key, reply) -> {
+            settling.read(node, List.copyOf(unread), null, (key, reply) -> {
                 settled.add(new Settled(key.episode, key.key, key.read, value(reply), key.pending));
                 return unread.remove(key);
             });
@@ -93,9 +101,7 @@ final class SettledKeys {
 
     /** Null if the system has none, or the episode does not require that acknowledged writes survive. */
     private static @Nullable String linearizableMode(Workload workload, Scenario episode) {
-        boolean showsViolation = episode.expectations().entrySet().stream()
-                .anyMatch(expected -> expected.getValue() == Expectation.VIOLATION
-                        && workload.role(expected.getKey()) != ReadMode.Role.NODE_LOCAL);
+        boolean showsViolation = LossProof.isIntended(episode, workload);
         // For a mode that the episode does not use, such as beside a set that may lose elements.
         List<String> checked = workload.modes().stream()
                 .filter(mode -> workload.role(mode) != ReadMode.Role.NODE_LOCAL)
@@ -105,9 +111,9 @@ final class SettledKeys {
         return workload.systemModes().stream()
                 .filter(mode -> !showsViolation && mode.guarantee().impliesLinearizability())
                 .map(ReadMode::name)
-                .findFirst()
                 .filter(mode ->
                         workload.modes().contains(mode) ? episode.expected(mode).isStrict() : isStrict)
+                .min(Comparator.comparing(mode -> !workload.modes().contains(mode)))
                 .orElse(null);
     }
 
@@ -156,7 +162,10 @@ final class SettledKeys {
     }
 
     /** Reads keys as they are stored. A read that fails proves nothing: some stores serve them only at the leader. */
-    private record Reader(SystemUnderTest system, WorkloadRun run) {
+    private record Reader(
+            SystemUnderTest system,
+            WorkloadRun run,
+            @Nullable ClientLog log) {
         /** @param local a node-local mode; null for the linearizable one */
         @Nullable
         String firstWrong(List<Settled> keys, @Nullable String local) {
@@ -180,7 +189,13 @@ final class SettledKeys {
             }
             try (SystemClient client = system.client(node, run.workload().timeout())) {
                 for (Settled key : keys) {
-                    Reply reply = client.execute(local == null ? key.read : new Request.Read(key.read.key(), local));
+                    Request read = local == null ? key.read : new Request.Read(key.read.key(), local);
+                    Reply reply = log == null || key.key.startsWith(ClientContext.PROBE_PREFIX)
+                            ? client.execute(read)
+                            : log.record(
+                                    new Request.Read(key.key, String.valueOf(read.mode())),
+                                    node,
+                                    () -> client.execute(read));
                     if (run.isInterrupted() || reply.outcome() != Outcome.OK || !onOk.test(key, reply)) {
                         return;
                     }

@@ -22,7 +22,7 @@ record FinalChecks(ClientContext shift, Supervisor supervisor, LongSupplier cloc
     private static final Duration AFTER_VIOLATION = Duration.ofSeconds(5);
     /** So many that every Raft group of a cluster has one. */
     private static final List<String> KEYS =
-            IntStream.range(0, 16).mapToObj(i -> "final-" + i).toList();
+            IntStream.range(0, 16).mapToObj(i -> ClientContext.PROBE_PREFIX + i).toList();
 
     /** What is wrong; not to be believed when somebody has stopped the run meanwhile. Nothing where a node is lost for good. */
     List<LivenessViolation> ask(Clients clients) throws IOException, InterruptedException {

@@ -4,58 +4,60 @@ import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.Observations;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.ClientLog;
+import dev.minos.scenario.internal.client.ReadBack;
 import dev.minos.scenario.internal.verdict.LossProof;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
-import dev.minos.system.Reply;
-import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
+import dev.minos.system.ReadMode.Role;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
+import java.util.Random;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for lost writes after the final reads ({@link LossProof}). A key that seems to have lost writes is read again
- * from every node in every mode for a while, because all nodes may lag at once. Its loss is claimed only if every node
- * responds in the last round. Belongs to one thread.
+ * Reads the write-once keys after the final reads, and looks for lost writes ({@link LossProof}). The strongest mode that
+ * responds decides, so a weaker one cannot excuse a loss. A key that seems to have lost writes is read again for a while,
+ * because all nodes may lag at once, and its loss is claimed only if every node responds in the last round. Belongs to one
+ * thread.
  */
 final class LossCheck {
     static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    /** Limits for the write-once keys of a long run; the count of lost writes is a lower bound anyway. */
+    /** For reading every write-once key of a long run once. */
     private static final Duration SEARCH_PATIENCE = Duration.ofSeconds(30);
-
-    private static final int MAX_MISSING = 500;
+    /** For reading them at the other nodes, in each mode. */
+    private static final Duration SWEEP_PATIENCE = Duration.ofSeconds(5);
 
     private final ClientContext shift;
     private final ClientLog log;
     private final History history;
     private final LossProof proof;
+    private final ReadBack reads;
     private final Duration searchPatience;
     private final int readers;
+    /** Those of the workload, the strongest first, and then those that only show replicas. */
+    private final Set<String> modes = new LinkedHashSet<>();
+    /** The keys that were read and have lost nothing. */
+    private final Set<String> kept = new LinkedHashSet<>();
+
     private long undecided;
+    private long skipped;
 
     LossCheck(ClientContext shift) {
         this(shift, shift.recorder().snapshot(), shift.closingLog(), Duration.ZERO, 1);
@@ -64,7 +66,7 @@ final class LossCheck {
     /**
      * For a history other than the workload's.
      *
-     * @param log records the reads that prove a loss
+     * @param log records the reads
      * @param moreSearch how much longer than usual the write-once keys may be read
      * @param readers how many clients read them at once
      */
@@ -73,13 +75,36 @@ final class LossCheck {
         this.log = log;
         this.history = history;
         this.proof = new LossProof(history);
+        this.reads = new ReadBack(shift, log);
         this.searchPatience = SEARCH_PATIENCE.plus(moreSearch);
         this.readers = readers;
+        Workload workload = shift.workload();
+        List<Role> order = List.of(Role.STRONGEST, Role.LEADER_LOCAL, Role.OTHER, Role.NODE_LOCAL);
+        workload.modes().stream()
+                .filter(workload.readModes()::contains)
+                .sorted(Comparator.comparing(mode -> order.indexOf(workload.role(mode))))
+                .forEach(modes::add);
+        modes.addAll(shift.replicaModes());
     }
 
-    /** How many keys {@link #run} could not read, or missed at some nodes while others did not respond. */
+    /** How many keys {@link #run} did not read, or missed at some nodes while others did not respond. */
     long undecided() {
         return undecided;
+    }
+
+    /** A store that withholds keys has not passed. Keys that Minos had no time for are only a warning. */
+    Observations doubts(Scenario scenario) {
+        boolean isGap = undecided > skipped && !LossProof.isIntended(scenario, shift.workload());
+        String text = "the acknowledged writes to " + undecided + (undecided == 1 ? " key" : " keys")
+                + (undecided > skipped ? " could not be read back" : " were not read back, for lack of time");
+        return undecided == 0 || modes.isEmpty() || shift.isInterrupted()
+                ? Observations.NONE
+                : new Observations(
+                        List.of(),
+                        List.of(),
+                        isGap ? List.of(text) : List.of(),
+                        false,
+                        isGap ? "" : "Warning: " + text + ".");
     }
 
     /**
@@ -87,157 +112,158 @@ final class LossCheck {
      * @param patience how long a write may take to reappear
      */
     LostWrites run(long finalFromNanos, Duration patience) throws InterruptedException {
-        Map<String, Set<@Nullable Object>> finalValues = finalValues(finalFromNanos);
-        missingWriteOnceKeys().forEach(key -> finalValues.put(key, Collections.singleton(null)));
-        Map<String, LostWrites.Key> lost = losses(finalValues);
-        Set<String> suspects = new TreeSet<>(lost.keySet());
-        long deadline = System.nanoTime() + patience.toNanos();
-        while (!suspects.isEmpty() && !shift.state().interrupted()) {
-            // Only the round that proves the loss is recorded; the others would inflate the count of stale reads.
-            boolean isLast = System.nanoTime() - deadline >= 0;
-            Map<String, Set<@Nullable Object>> values =
-                    readAgain(suspects, isLast ? this::recorded : (client, node, request) -> client.execute(request));
-            lost = losses(values);
-            if (isLast) {
-                suspects.removeAll(values.keySet());
-                break;
+        noteFinalReads(finalFromNanos);
+        search();
+        List<String> suspects = kept.stream().filter(this::seemsLost).sorted().toList();
+        BooleanSupplier hasTime = within(patience);
+        for (boolean isLast = false; !isLast && !suspects.isEmpty(); ) {
+            // Waiting on one key keeps these reads from swamping the history.
+            while (hasTime.getAsBoolean() && !readAgain(suspects.subList(0, 1)).isEmpty()) {
+                Thread.sleep(Math.min(PAUSE.toMillis(), patience.toMillis()));
             }
-            Set<String> still = lost.keySet();
-            suspects.removeIf(key -> values.containsKey(key) && !still.contains(key));
-            if (!suspects.isEmpty()) {
-                Thread.sleep(PAUSE.toMillis());
-            }
+            isLast = !hasTime.getAsBoolean();
+            suspects = readAgain(suspects);
         }
-        undecided += suspects.size();
-        return shift.state().interrupted()
-                ? LostWrites.NONE
-                : new LostWrites(lost.values().stream()
-                        .sorted(Comparator.comparingInt(key -> -key.operations().size()))
-                        .toList());
+        suspects.forEach(kept::remove);
+        List<LostWrites.Key> lost = suspects.stream()
+                .filter(key -> everyNodeResponded(key) && seemsLost(key))
+                .map(this::loss)
+                .sorted(Comparator.comparingInt(key -> -key.operations().size()))
+                .toList();
+        undecided += suspects.size() - lost.size();
+        return shift.isInterrupted() ? LostWrites.NONE : new LostWrites(lost);
     }
 
-    /** By key, what the last final read at each node in each mode returned. */
-    private Map<String, Set<@Nullable Object>> finalValues(long fromNanos) {
-        Map<String, Map<String, @Nullable Object>> byReader = new HashMap<>();
+    /** After {@link #run}, gives the check of the history the rest: the keys of refused writes, and every node and mode. */
+    void readTheRest() throws InterruptedException {
+        readAnywhere(shuffled(WriteOnceKeys.refused(history)), log, within(SWEEP_PATIENCE));
+        sweep(
+                modes.stream()
+                        .filter(mode -> !shift.replicaModes().contains(mode))
+                        .toList(),
+                WriteOnceKeys::includes);
+    }
+
+    /** After {@link #run}, a sentence if a replica does not catch up with a write that has survived. */
+    List<String> compareReplicas() throws InterruptedException {
+        sweep(shift.replicaModes(), key -> true);
+        return shift.require(this::replicaBehind);
+    }
+
+    private void sweep(List<String> inModes, Predicate<String> keys) throws InterruptedException {
+        for (String mode : inModes) {
+            BooleanSupplier hasTime = within(SWEEP_PATIENCE);
+            reads.inParallel(shift.system().members(), (node, own) -> {
+                Queue<String> unread = new ArrayDeque<>(kept);
+                unread.removeIf(
+                        key -> !keys.test(key) || reads.latest(key, mode).containsKey(node));
+                reads.drain(unread, node, mode, own, hasTime);
+            });
+        }
+    }
+
+    private @Nullable String replicaBehind() {
+        for (String mode : shift.replicaModes()) {
+            for (String node : shift.system().members()) {
+                Predicate<String> lags = key -> reads.latest(key, mode).containsKey(node)
+                        && isOutdated(key, reads.latest(key, mode).get(node));
+                List<String> behind = kept.stream().filter(lags).toList();
+                Queue<String> unread = new ArrayDeque<>(behind);
+                // The others are read only once the first has arrived.
+                reads.drain(unread, node, mode, log, () -> unread.size() == behind.size() || !lags.test(behind.get(0)));
+                String key = behind.stream().filter(lags).findFirst().orElse(null);
+                if (key != null) {
+                    return shift.replicasDiffer(mode + " reads on " + node + " miss the acknowledged write to " + key);
+                }
+            }
+        }
+        return null;
+    }
+
+    private boolean isOutdated(String key, @Nullable Object value) {
+        return WriteOnceKeys.includes(key)
+                ? !key.equals(WriteOnceKeys.keyOf(String.valueOf(value)))
+                : !proof.lost(key, Collections.singleton(value)).isEmpty();
+    }
+
+    private void noteFinalReads(long fromNanos) {
         for (int i = 0; i < history.size(); i++) {
-            if (history.invokedNanos(i) >= fromNanos && history.outcome(i) == Outcome.OK && history.mode(i) != null) {
+            String mode = history.mode(i);
+            if (history.invokedNanos(i) >= fromNanos && history.outcome(i) == Outcome.OK && mode != null) {
                 Operation read = history.operation(i);
-                byReader.computeIfAbsent(String.valueOf(read.key()), key -> new HashMap<>())
-                        .put(read.node() + " " + read.mode(), read.result());
-            }
-        }
-        Map<String, Set<@Nullable Object>> values = new HashMap<>();
-        byReader.forEach((key, results) -> values.put(key, new HashSet<>(results.values())));
-        return values;
-    }
-
-    /** The write-once keys that one node lacks. */
-    private Collection<String> missingWriteOnceKeys() throws InterruptedException {
-        Queue<String> unread = new ConcurrentLinkedQueue<>(WriteOnceKeys.acknowledged(history));
-        Set<String> missing = ConcurrentHashMap.newKeySet();
-        long deadline = System.nanoTime() + searchPatience.toNanos();
-        Runnable reader = () -> search(unread, missing, deadline);
-        ExecutorService threads = Executors.newFixedThreadPool(readers);
-        try {
-            for (Future<?> done : threads.invokeAll(Collections.nCopies(readers, Executors.callable(reader)))) {
-                done.get();
-            }
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof Error error) {
-                throw error;
-            }
-            throw e.getCause() instanceof RuntimeException thrown ? thrown : new IllegalStateException(e);
-        } finally {
-            threads.shutdownNow();
-        }
-        undecided += unread.size();
-        return missing;
-    }
-
-    /** One reader; the next node takes over when two reads in a row fail, since one may only reveal a dead connection. */
-    private void search(Queue<String> unread, Set<String> missing, long deadlineNanos) {
-        for (String node : shift.system().members()) {
-            if (unread.isEmpty()) {
-                return;
-            }
-            try (SystemClient client = shift.system().client(node, TIMEOUT)) {
-                int failures = 0;
-                while (failures < 2
-                        && missing.size() < MAX_MISSING
-                        && System.nanoTime() - deadlineNanos < 0
-                        && !shift.state().interrupted()) {
-                    String key = unread.poll();
-                    if (key == null) {
-                        return;
-                    }
-                    Reply reply = client.execute(new Request.Read(key, modes().first()));
-                    failures = reply.outcome() == Outcome.OK ? 0 : failures + 1;
-                    if (failures > 0) {
-                        unread.add(key);
-                    } else if (reply.value() == null) {
-                        missing.add(key);
-                    }
-                }
+                kept.add(String.valueOf(read.key()));
+                reads.latest(String.valueOf(read.key()), mode).put(String.valueOf(read.node()), read.result());
             }
         }
     }
 
-    /** The values of those keys that every node returned in at least one mode. */
-    private Map<String, Set<@Nullable Object>> readAgain(Set<String> keys, Reader reader) {
-        Map<String, Set<@Nullable Object>> values = new TreeMap<>();
-        keys.forEach(key -> values.put(key, new LinkedHashSet<>()));
-        for (String node : shift.system().members()) {
-            Set<String> returned = new HashSet<>();
-            try (SystemClient client = shift.system().client(node, TIMEOUT)) {
-                for (String mode : modes()) {
-                    for (Map.Entry<String, Set<@Nullable Object>> key : values.entrySet()) {
-                        if (shift.state().interrupted()) {
-                            break;
-                        }
-                        Reply reply = reader.read(client, node, new Request.Read(key.getKey(), mode));
-                        if (reply.outcome() != Outcome.OK) {
-                            break; // Every further failure may take a whole timeout.
-                        }
-                        key.getValue().add(reply.value());
-                        returned.add(key.getKey());
-                    }
-                }
-            }
-            values.keySet().retainAll(returned);
-        }
-        return values;
+    /** Reads each write-once key once. */
+    private void search() throws InterruptedException {
+        Queue<String> unread = shuffled(WriteOnceKeys.acknowledged(history));
+        kept.addAll(unread);
+        BooleanSupplier hasTime = within(searchPatience);
+        reads.inParallel(Collections.nCopies(readers, unread), (keys, own) -> readAnywhere(keys, own, hasTime));
+        unread.forEach(kept::remove);
+        undecided = unread.size();
+        skipped = hasTime.getAsBoolean() ? 0 : undecided;
     }
 
-    /** A replica may hold a write that the modes of the workload do not show. */
-    private SortedSet<String> modes() {
-        SortedSet<String> modes = new TreeSet<>(shift.workload().readModes());
-        String local = shift.workload().nodeLocalMode();
-        if (local != null && shift.system().showsReplicas()) {
-            modes.add(local);
-        }
-        return modes;
+    /** Only the strongest mode counts: a weaker one may still show what that has lost. */
+    private void readAnywhere(Queue<String> keys, ClientLog own, BooleanSupplier hasTime) {
+        modes.stream()
+                .limit(1)
+                .forEach(mode -> shift.system().members().forEach(node -> reads.drain(keys, node, mode, own, hasTime)));
     }
 
-    private interface Reader {
-        Reply read(SystemClient client, String node, Request.Read request);
+    /** Whatever part of them there is time for covers the whole run. */
+    private static Queue<String> shuffled(List<String> keys) {
+        List<String> copy = new ArrayList<>(keys);
+        Collections.shuffle(copy, new Random(keys.size()));
+        return new ConcurrentLinkedQueue<>(copy);
     }
 
-    private Reply recorded(SystemClient client, String node, Request.Read request) {
-        return shift.workload().readModes().contains(request.mode())
-                ? log.record(request, node, () -> client.execute(request))
-                : client.execute(request);
-    }
-
-    private Map<String, LostWrites.Key> losses(Map<String, Set<@Nullable Object>> finalValues) {
-        Map<String, LostWrites.Key> losses = new TreeMap<>();
-        finalValues.forEach((key, values) -> {
-            List<Operation> lost = proof.lost(key, values);
-            if (!lost.isEmpty()) {
-                List<Integer> indexes = lost.stream().map(Operation::index).toList();
-                losses.put(key, new LostWrites.Key(key, indexes, sentence(lost.get(lost.size() - 1), values)));
-            }
+    /** Asks every node, in the strongest mode that it serves, and returns the keys that still seem lost. */
+    private List<String> readAgain(List<String> keys) throws InterruptedException {
+        keys.forEach(key -> modes.forEach(mode -> reads.latest(key, mode).clear()));
+        BooleanSupplier hasTime = within(searchPatience);
+        reads.inParallel(shift.system().members(), (node, own) -> {
+            Queue<String> unread = new ArrayDeque<>(keys);
+            modes.forEach(mode -> reads.drain(unread, node, mode, own, hasTime));
         });
-        return losses;
+        return keys.stream()
+                .filter(key -> reads.latest(key, modes.iterator().next()).isEmpty() || seemsLost(key))
+                .toList();
+    }
+
+    private boolean seemsLost(String key) {
+        return !proof.lost(key, values(key)).isEmpty();
+    }
+
+    /** What the nodes returned in the strongest mode in which any responded. */
+    private Set<@Nullable Object> values(String key) {
+        for (String mode : modes) {
+            if (!reads.latest(key, mode).isEmpty()) {
+                return new LinkedHashSet<>(reads.latest(key, mode).values());
+            }
+        }
+        return new LinkedHashSet<>();
+    }
+
+    private boolean everyNodeResponded(String key) {
+        return shift.system().members().stream()
+                .allMatch(node ->
+                        modes.stream().anyMatch(mode -> reads.latest(key, mode).containsKey(node)));
+    }
+
+    private BooleanSupplier within(Duration time) {
+        long deadline = System.nanoTime() + time.toNanos();
+        return () -> System.nanoTime() - deadline < 0 && !shift.isInterrupted();
+    }
+
+    private LostWrites.Key loss(String key) {
+        List<Operation> lost = proof.lost(key, values(key));
+        return new LostWrites.Key(
+                key, lost.stream().map(Operation::index).toList(), sentence(lost.get(lost.size() - 1), values(key)));
     }
 
     private static String sentence(Operation last, Set<@Nullable Object> values) {

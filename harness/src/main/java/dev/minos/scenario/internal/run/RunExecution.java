@@ -30,6 +30,7 @@ import dev.minos.scenario.internal.verdict.RunningTally;
 import dev.minos.scenario.internal.verdict.TrafficKinds;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.BoundedLag;
 import dev.minos.system.internal.spi.FailureSource;
 import dev.minos.system.internal.spi.ForwardingSystem;
 import dev.minos.system.internal.spi.MessageSource;
@@ -96,7 +97,7 @@ public final class RunExecution {
     /** How it went when the clients had stopped. */
     private record End(
             List<String> troubles,
-            List<String> wrongRereads,
+            Observations readBack,
             List<LivenessViolation> late,
             LostWrites lost,
             long nanos,
@@ -243,7 +244,7 @@ public final class RunExecution {
                 recorder,
                 state,
                 scenario.needs(),
-                scenario.timing().settleWithin(),
+                BoundedLag.of(system, scenario.timing().settleWithin()),
                 writeOnceInterval());
         try (WriteModeClients writers = new WriteModeClients(run, shift)) {
             return drive(faults, shift, writers, events);
@@ -303,21 +304,36 @@ public final class RunExecution {
                 && allStopped
                 && tally == null
                 && scenario.workload().kind().isOfRegisters();
-        LostWrites lost = canProveLoss ? new LossCheck(shift).run(finalFromNanos, LossCheck.PATIENCE) : LostWrites.NONE;
-        List<WriteModeResult> modes = isAsked ? writers.check(LossCheck.PATIENCE) : writers.unchecked();
-        boolean isWhole = isAsked && allStopped && late.isEmpty() && last.wereComplete();
+        Duration patience = BoundedLag.of(system, LossCheck.PATIENCE);
         long rereadFromNanos = run.clock().getAsLong();
+        LostWrites lost = LostWrites.NONE;
+        Observations doubts = Observations.NONE;
+        List<String> lagging = new ArrayList<>();
+        if (canProveLoss) {
+            LossCheck check = new LossCheck(shift);
+            lost = check.run(finalFromNanos, patience);
+            // A node that has failed the final checks would only add its timeouts.
+            if (late.isEmpty() && last.wereComplete()) {
+                check.readTheRest();
+                lagging.addAll(check.compareReplicas());
+                doubts = check.doubts(scenario);
+            }
+        }
+        List<WriteModeResult> modes = isAsked ? writers.check(patience, lagging) : writers.unchecked();
+        boolean isWhole = isAsked && allStopped && late.isEmpty() && lagging.isEmpty() && last.wereComplete();
         Rereads rereads = isWhole && lease != null ? lease.finish(shift) : Rereads.NONE;
+        lagging.addAll(rereads.lagging());
         // A crash meanwhile has cut the replicas' time short.
-        for (String replica : last.wereComplete() ? rereads.lagging() : List.<String>of()) {
+        for (String replica : last.wereComplete() ? lagging : List.<String>of()) {
             late.add(new LivenessViolation(replica, rereadFromNanos, run.clock().getAsLong()));
         }
-        return new End(troubles, rereads.violations(), late, new LostWrites(lost.keys(), modes), endNanos, allStopped);
+        Observations readBack = new Observations(rereads.violations(), List.of(), List.of(), false, "").and(doubts);
+        return new End(troubles, readBack, late, new LostWrites(lost.keys(), modes), endNanos, allStopped);
     }
 
     /** On Minos' own nodes, written scenarios keep the exact workloads with which the planted bugs are found. */
     private int writeOnceInterval() {
-        boolean canShowLoss = scenario.breaks()
+        boolean canShowLoss = (scenario.breaks() || !system.isExternal())
                 && tally == null
                 && (run.setup().drawn()
                         || scenario.description().equals(WriteOnceKeys.GENERATED)
@@ -410,9 +426,8 @@ public final class RunExecution {
                     untested.add("the final checks of the external cluster did not pass: " + check.sentence()));
             late = List.of();
         }
-        List<String> failures = new ArrayList<>(complaints.atTheEnd(timeline.verbs()));
-        failures.addAll(end.wrongRereads());
-        return new Observations(failures, troubles, untested, false, "")
+        return new Observations(complaints.atTheEnd(timeline.verbs()), troubles, untested, false, "")
+                .and(end.readBack())
                 .and(LivenessViolation.observations(late, machine));
     }
 }

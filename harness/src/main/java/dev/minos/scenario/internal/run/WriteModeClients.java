@@ -115,8 +115,12 @@ final class WriteModeClients implements AutoCloseable {
         return results;
     }
 
-    /** Reads the acknowledged writes back. A client that still waits for a response changes nothing about them. */
-    List<WriteModeResult> check(Duration patience) throws InterruptedException {
+    /**
+     * Reads the acknowledged writes back. A client that still waits for a response changes nothing about them.
+     *
+     * @param lagging gets a sentence if a replica never shows a durable write
+     */
+    List<WriteModeResult> check(Duration patience, List<String> lagging) throws InterruptedException {
         List<WriteModeResult> results = new ArrayList<>();
         for (Map.Entry<WriteModes.Mode, Recorder> entry : recorders.entrySet()) {
             WriteModes.Mode mode = entry.getKey();
@@ -128,6 +132,9 @@ final class WriteModeClients implements AutoCloseable {
             LossCheck check = new LossCheck(
                     context, history, log(recorder, writers), context.state().elapsed(), writers);
             LostWrites lost = check.run(Long.MAX_VALUE, patience);
+            if (mode.durable()) {
+                lagging.addAll(check.compareReplicas());
+            }
             long checked = context.state().interrupted() ? 0 : acknowledged - check.undecided();
             results.add(new WriteModeResult(mode.name(), mode.durable(), acknowledged, checked, lost.keys()));
         }

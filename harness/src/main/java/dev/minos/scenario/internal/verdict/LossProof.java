@@ -3,6 +3,10 @@ package dev.minos.scenario.internal.verdict;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.scenario.Expectation;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Workload;
+import dev.minos.system.ReadMode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -46,6 +50,13 @@ public final class LossProof {
                         .add(i);
             }
         }
+    }
+
+    /** Whether the scenario is there to show a violation that lost writes would explain. */
+    public static boolean isIntended(Scenario scenario, Workload workload) {
+        return scenario.expectations().entrySet().stream()
+                .anyMatch(expected -> expected.getValue() == Expectation.VIOLATION
+                        && workload.role(expected.getKey()) != ReadMode.Role.NODE_LOCAL);
     }
 
     /**

@@ -25,7 +25,9 @@ public final class WriteOnceKeys {
     private final int interval;
     private long writes;
 
-    public WriteOnceKeys(int interval) {
+    /** Clients take different turns, also those at one node, so that no stretch of writes is without such a key. */
+    public WriteOnceKeys(int interval, int client, int nodes) {
+        this.writes = nodes % USUAL_INTERVAL == 0 ? client + client / nodes : client;
         this.interval = interval;
     }
 
@@ -43,10 +45,23 @@ public final class WriteOnceKeys {
 
     /** The keys of this kind whose write was acknowledged, oldest first. */
     public static List<String> acknowledged(History history) {
+        return keys(history, Outcome.OK);
+    }
+
+    /** Those whose write definitely failed, and which must therefore be absent. */
+    public static List<String> refused(History history) {
+        return keys(history, Outcome.FAIL);
+    }
+
+    public static boolean includes(String key) {
+        return key.startsWith(PREFIX);
+    }
+
+    private static List<String> keys(History history, Outcome outcome) {
         return IntStream.range(0, history.size())
-                .filter(i -> history.outcome(i) == Outcome.OK && history.mode(i) == null)
+                .filter(i -> history.outcome(i) == outcome && history.mode(i) == null)
                 .mapToObj(i -> String.valueOf(history.keys().get(history.key(i))))
-                .filter(key -> key.startsWith(PREFIX))
+                .filter(WriteOnceKeys::includes)
                 .toList();
     }
 }

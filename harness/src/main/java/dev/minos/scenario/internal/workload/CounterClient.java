@@ -62,7 +62,7 @@ final class CounterClient implements WorkloadClients.Client {
             Belief before = beliefs.get(key);
             if (before == null) {
                 // Which level this reads at does not matter: the compare-and-set finds out.
-                Reply read = store.read(new Request.Read(key, cheapMode));
+                Reply read = store.read(new Request.Read(key, cheapMode), CounterWorkload::number);
                 if (read.outcome() != Outcome.OK) {
                     return Reply.fail("nothing was sent: " + read.error(), read.node());
                 }

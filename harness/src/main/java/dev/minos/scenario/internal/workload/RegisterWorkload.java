@@ -35,8 +35,10 @@ public final class RegisterWorkload implements WorkloadProvider {
     /** Sends each request once, to its own node. */
     private static WorkloadClients.Client client(WorkloadRun run, ClientSession session) {
         Generator generator = new Generator(session.number(), run.workload().keys(), session.random());
-        WriteOnceKeys writeOnce =
-                new WriteOnceKeys(run.checksForLostWrites() ? WriteOnceKeys.USUAL_INTERVAL : WriteOnceKeys.NEVER);
+        WriteOnceKeys writeOnce = new WriteOnceKeys(
+                run.checksForLostWrites() ? WriteOnceKeys.USUAL_INTERVAL : WriteOnceKeys.NEVER,
+                session.number(),
+                run.system().nodes().size());
         return operation -> {
             Request request = writeOnce.divert(generator.next(operation));
             Reply reply = session.execute(request);

@@ -8,6 +8,8 @@ import dev.minos.scenario.ClientGroup;
 import dev.minos.scenario.FakeSystem;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.OperationKind;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.ClientLog;
@@ -25,12 +27,22 @@ import java.util.Set;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** "old" and then "new" are acknowledged, and the first final read returns "old", as n1 and n2 always do. */
 final class LossCheckTest {
+    private static final Scenario LENIENT = ScenarioFile.parse("s.yaml", """
+            name: s
+            description: Expects nothing of its reads.
+            workload: {keys: 1, clients: [{count: 1, mix: {write: 1, consistent-read: 1, stale-read: 1}}]}
+            time: 1s
+            expect: {consistent: any, stale: any}
+            """);
+
     private final AtomicLong clock = new AtomicLong();
 
     @TempDir
@@ -60,7 +72,7 @@ final class LossCheckTest {
         Function<Request, Reply> node = request -> Reply.ok(store.get(request.key()), -1, "n1");
         try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), clock::incrementAndGet)) {
             ClientContext shift = shift(new FakeSystem(node, node), recorder);
-            WriteOnceKeys writeOnce = new WriteOnceKeys(2);
+            WriteOnceKeys writeOnce = new WriteOnceKeys(2, 0, 3);
             for (int i = 1; i <= 9; i++) {
                 String value = "0-" + i;
                 Request write = writeOnce.divert(new Request.Write("k0", value));
@@ -100,6 +112,43 @@ final class LossCheckTest {
     @Test
     void keysThatNoNodeReturnsAreUndecided() throws Exception {
         assertEquals(new Found(List.of(), 20), readBack(request -> Reply.fail("timeout", null), 3));
+    }
+
+    @Test
+    void aWeakerModeThatHasTheWriteDoesNotExcuseItsLoss() throws Exception {
+        Function<Request, Reply> node = request -> Reply.ok("consistent".equals(request.mode()) ? null : "1", -1, "n1");
+        assertEquals(1, afterOneWrite(node, (check, lost) -> lost).count());
+    }
+
+    @Test
+    void aKeyThatOnlyWeakerModesReturnLeavesTheRunUnknown() throws Exception {
+        Function<Request, Reply> node =
+                request -> "consistent".equals(request.mode()) ? Reply.fail("corrupt", null) : Reply.ok("1", -1, "n1");
+        assertEquals(
+                List.of("the acknowledged writes to 1 key could not be read back"),
+                afterOneWrite(node, (check, lost) -> check.doubts(LENIENT)).untested());
+    }
+
+    @Test
+    void clientsInLockstepTakeDifferentTurnsAtEveryNode() {
+        for (int nodes : List.of(1, 3, 4, 5, 10)) {
+            long diverted = IntStream.range(0, 5)
+                    .mapToObj(i -> new WriteOnceKeys(5, i * nodes, nodes).divert(new Request.Write("k0", "v")))
+                    .filter(write -> WriteOnceKeys.includes(write.key()))
+                    .count();
+            assertEquals(1, diverted, nodes + " nodes");
+        }
+    }
+
+    private <T> T afterOneWrite(Function<Request, Reply> node, BiFunction<LossCheck, LostWrites, T> result)
+            throws Exception {
+        try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), clock::incrementAndGet)) {
+            ClientContext shift = new ClientContext(
+                    LENIENT.workload(), new FakeSystem(node, node), recorder, new RunState(), Set.of(), Duration.ZERO);
+            shift.log(0).record(new Request.Write("once-1", "1"), "n1", () -> Reply.ok(null, -1, "n1"));
+            LossCheck check = new LossCheck(shift);
+            return result.apply(check, check.run(Long.MAX_VALUE, Duration.ZERO));
+        }
     }
 
     private record Found(List<String> lost, long undecided) {}

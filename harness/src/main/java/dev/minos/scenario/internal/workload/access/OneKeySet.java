@@ -50,25 +50,29 @@ public final class OneKeySet {
     }
 
     public Reply add(String set, String element) {
-        return change(set, elements -> Stream.concat(elements, Stream.of(element)));
+        return change(set, element, elements -> Stream.concat(elements, Stream.of(element)));
     }
 
     /** Also writes if the element is missing: only the compare-and-set proves that the read was current. */
     public Reply remove(String set, String element) {
-        return change(set, elements -> elements.filter(other -> !other.equals(element)));
+        return change(set, null, elements -> elements.filter(other -> !other.equals(element)));
     }
 
-    private Reply change(String set, UnaryOperator<Stream<String>> change) {
+    private Reply change(String set, @Nullable String added, UnaryOperator<Stream<String>> change) {
         Reply.Actual known = null;
         for (int conflicts = 1; ; conflicts++) {
             if (known == null) {
-                Reply read = store.read(new Request.Read(set, run.workload().strongestMode()));
+                Reply read = store.read(new Request.Read(set, run.workload().strongestMode()), OneKeySet::elements);
                 if (read.outcome() != Outcome.OK) {
                     return Reply.fail("nothing was sent: " + read.error(), read.node());
                 }
                 known = new Reply.Actual(read.value());
             }
             String before = Objects.requireNonNullElse(known.value(), EMPTY);
+            if (added != null && elements(before).contains(added)) {
+                // Trying again would hide that. The check finds the element of this failed add.
+                return Reply.fail("a refused attempt took effect", null);
+            }
             String after = Stream.concat(
                             Stream.of("v" + client + "-" + ++stamps), change.apply(elements(before).stream()))
                     .collect(Collectors.joining(SEPARATOR));

@@ -10,7 +10,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a write that is to happen once until the store has decided it: to the client's node first, then to the others in
@@ -31,6 +33,7 @@ public final class Retries {
     private final String client;
     private final boolean isIdempotent;
     private final List<ClientSession> nodes = new ArrayList<>();
+    private @Nullable ClientSession reader;
     private long sequence;
     private long stoppedNanos;
 
@@ -49,18 +52,38 @@ public final class Retries {
     public Reply once(Request write) {
         return isIdempotent
                 ? decide(new Request.Once(write, client + ":" + ++sequence))
-                : inTurn(write, reply -> reply.decided() || reply.outcome() == Outcome.INFO || run.isStopping());
+                : inTurn(
+                        node -> node.send(write),
+                        reply -> reply.decided() || reply.outcome() == Outcome.INFO || run.isStopping());
     }
 
-    /** Asks for what changes nothing, at one node after another, until one answers. */
+    /** Reads at one node after another, until one responds. */
     public Reply read(Request request) {
-        return inTurn(request, reply -> reply.outcome() == Outcome.OK || isOver());
+        return inTurn(node -> node.send(request), this::endsRead);
     }
 
-    private Reply inTurn(Request request, Predicate<Reply> isLast) {
+    private boolean endsRead(Reply reply) {
+        return reply.outcome() == Outcome.OK || isOver();
+    }
+
+    /**
+     * The same, but recorded if the workload checks the mode, so that a retry cannot hide a stale read. That takes a second
+     * process, because the client's own operation is still open.
+     */
+    public Reply read(Request.Read request, Function<Reply, @Nullable Object> result) {
+        if (!run.workload().readModes().contains(request.mode())) {
+            return read(request);
+        }
+        ClientSession second = reader == null ? nodes.get(0).newProcess() : reader;
+        reader = second;
+        ClientSession.Invocation entry = ClientSession.Invocation.of(request);
+        return inTurn(node -> second.at(node.node()).record(entry, () -> node.send(request), result), this::endsRead);
+    }
+
+    private Reply inTurn(Function<ClientSession, Reply> send, Predicate<Reply> isLast) {
         Reply reply = Reply.fail("no request was sent", null);
         for (ClientSession node : nodes) {
-            reply = node.send(request);
+            reply = send.apply(node);
             if (isLast.test(reply)) {
                 break;
             }
