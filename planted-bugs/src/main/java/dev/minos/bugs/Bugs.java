@@ -11,6 +11,7 @@ import dev.minos.bugs.planted.ForgottenVote;
 import dev.minos.bugs.planted.FsyncLeftOut;
 import dev.minos.bugs.planted.IfMatchIgnored;
 import dev.minos.bugs.planted.JoinsRunningRound;
+import dev.minos.bugs.planted.LeaseNeverEnds;
 import dev.minos.bugs.planted.LogTailDropped;
 import dev.minos.bugs.planted.LostUpdate;
 import dev.minos.bugs.planted.PageSkips;
@@ -45,6 +46,7 @@ public final class Bugs {
             new FsyncLeftOut(),
             new IfMatchIgnored(),
             new JoinsRunningRound(),
+            new LeaseNeverEnds(),
             new LogTailDropped(),
             new LostUpdate(),
             new PageSkips(),

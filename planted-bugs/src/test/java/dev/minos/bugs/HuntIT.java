@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.bugs.client.Plain;
 import dev.minos.bugs.planted.CasWithoutCompare;
+import dev.minos.bugs.planted.LeaseNeverEnds;
 import dev.minos.bugs.planted.ReadBeforeApply;
 import dev.minos.bugs.planted.TxnAbortedWrites;
 import dev.minos.bugs.planted.TxnIgnoresReadCompares;
@@ -41,6 +42,17 @@ final class HuntIT {
             Hunted hunted = Hunted.of(bug, new Hunter(runs), 1, (unused, trial) -> {});
             assertTrue(hunted.caught(), hunted.trials().toString());
         }
+    }
+
+    @Test
+    @TakesLong
+    void aLeaseThatNeverEndsViolatesTheStalenessBound() throws IOException, InterruptedException {
+        Hunted hunted = Hunted.of(new LeaseNeverEnds(), new Hunter(runs), 1, (unused, trial) -> {});
+
+        assertTrue(hunted.caught(), hunted.trials().toString());
+        assertTrue(
+                hunted.last().sentence().startsWith("Staleness bound of 1s violated in default reads"),
+                hunted.last().sentence());
     }
 
     private void caught(PlantedBug bug) throws IOException, InterruptedException {

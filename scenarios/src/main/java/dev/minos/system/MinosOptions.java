@@ -1,12 +1,15 @@
 package dev.minos.system;
 
 import dev.minos.kv.NodeMain;
+import dev.minos.kv.http.Durations;
+import dev.minos.kv.raft.RaftSettings;
 import dev.minos.system.internal.minos.NodeCommandLine;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -67,6 +70,19 @@ public final class MinosOptions {
                     "The node option '" + SPARES + "' is " + number + ", expected less than the " + nodes + " nodes.");
         }
         return Integer.parseInt(number);
+    }
+
+    /** The lease of nodes whose options name it or an election timeout; null if the nodes will reject them. */
+    static @Nullable Duration leaderLease(Map<String, String> options) {
+        String lease = options.get("leader-lease");
+        String electionMax = options.getOrDefault("election-timeout", "").replaceFirst(".*\\.\\.", "");
+        try {
+            return lease == null
+                    ? RaftSettings.defaultLeaderLease(Durations.parse(electionMax))
+                    : Durations.parse(lease);
+        } catch (IllegalArgumentException reportedByTheNode) {
+            return null;
+        }
     }
 
     /** What the first node would be started with, at addresses that mean nothing. */

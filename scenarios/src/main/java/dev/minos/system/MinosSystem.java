@@ -104,6 +104,18 @@ public final class MinosSystem extends ProcessSystem {
         return command(node).words(program == null ? NodeCommandLine.jvm(of) : program, options(node));
     }
 
+    /** The leader lease bounds the staleness of default reads. Another build may have no lease, or another default. */
+    @Override
+    public List<ReadMode> readModes() {
+        boolean isOwnBuild =
+                later == null && build.classPath().equals(Build.own().classPath());
+        return ReadMode.STANDARD.stream()
+                .map(mode -> isOwnBuild && mode.role() == ReadMode.Role.LEADER_LOCAL
+                        ? mode.withMaxStaleness(MinosOptions.leaderLease(options))
+                        : mode)
+                .toList();
+    }
+
     @Override
     public List<String> voters() {
         List<String> listeners = List.of(options.getOrDefault("listeners", "").split(","));
