@@ -3,6 +3,7 @@ package dev.minos.scenario;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.checker.Anomaly;
 import dev.minos.checker.CheckResult;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RunRecord;
@@ -28,5 +29,36 @@ class WarningsTest {
         assertEquals(Conclusion.EXPECTED, verdict.conclusion());
         assertEquals(List.of("an element came twice"), mode.details().get("warnings"));
         assertTrue(verdict.sentence().endsWith(". Warning: an element came twice."), verdict.sentence());
+    }
+
+    @Test
+    void anAnomalyDoesNotHideAFailureOfTheStore() {
+        RunVerdict verdict =
+                Verdicts.of(List.of(violated("availability"), violated("echo")), failing("the replicas differ"));
+        assertEquals(Cause.ANOMALY, verdict.cause());
+        assertEquals(
+                "Guarantee violated (echo holds). Anomaly odd: It is odd. The replicas differ. Also violated: availability.",
+                verdict.sentence());
+    }
+
+    @Test
+    void aCrashComesBeforeTheUnavailabilityThatItCauses() {
+        RunVerdict verdict = Verdicts.of(List.of(violated("availability")), failing("node n0 exited"));
+        assertEquals(Cause.SYSTEM_FAILURE, verdict.cause());
+        assertEquals("Node n0 exited. Also violated: availability.", verdict.sentence());
+    }
+
+    private static RunRecord failing(String failure) {
+        return RunRecord.NONE.with(new Observations(List.of(failure), List.of(), List.of(), false, ""));
+    }
+
+    private static ModeResult violated(String mode) {
+        CheckResult check = CheckResult.of(3, List.of(new Anomaly("odd", "It is odd.", List.of())));
+        return Judge.result(
+                mode,
+                new ModeResult.Subject(mode, "holds", null, false, false),
+                Expectation.KEPT,
+                check,
+                Judge.size(check, 1, "test", 0));
     }
 }

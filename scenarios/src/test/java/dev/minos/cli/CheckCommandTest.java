@@ -40,6 +40,21 @@ class CheckCommandTest {
     }
 
     @Test
+    void anotherToolsRunJsonChangesNothing() throws IOException {
+        Path history = Files.writeString(directory.resolve("history.edn"), """
+                {:type :invoke, :process 0, :f :write, :value 1}
+                {:type :ok, :process 0, :f :write, :value 1}
+                {:type :invoke, :process 0, :f :read, :value nil}
+                {:type :ok, :process 0, :f :read, :value 2}
+                """);
+        for (String foreign :
+                List.of("{\"workload\":\"a\"}", "{\"expectations\":{\"p99\":5}}", "[1]", "", "not JSON")) {
+            Files.writeString(directory.resolve("run.json"), foreign);
+            assertEquals(1, check(history.toString()), foreign + out);
+        }
+    }
+
+    @Test
     void healthyHistoryIsLinearizable() throws IOException {
         Histories.writeJsonl(healthy().build(), history);
         assertEquals(0, check(history.toString()));

@@ -42,6 +42,11 @@ public record RunVerdict(
         return ModeStatus.of(mode, lostWrites() > 0, conclusion);
     }
 
+    /** The warnings of the modes' checks, a sentence each. */
+    public List<String> warnings() {
+        return Verdicts.warnings(modes);
+    }
+
     public long lostWrites() {
         return recorded.lostWrites().count();
     }

@@ -12,7 +12,9 @@ import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.StalenessBound;
 import dev.minos.scenario.WriteModeResult;
+import dev.minos.system.internal.spi.MaelstromTasks;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -38,19 +40,20 @@ public final class Verdicts {
                         Cause.TESTBED_FAILURE,
                         "the online and final checks disagree: " + String.join("; ", contradictions));
         String remark = recorded.observations().remark();
-        String sentence = (verdict.sentence() + " " + remark).strip() + rules.warnings();
+        String sentence = (verdict.sentence() + " " + remark).strip()
+                + verdict.warnings().stream().map(warning -> " " + warning).collect(Collectors.joining());
         return verdict.saying(verdict.conclusion(), verdict.cause(), sentence);
     }
 
-    /** The warnings of the modes' checks, each after a space. */
-    private String warnings() {
+    /** The warnings of the modes' checks, a sentence each. */
+    static List<String> warnings(List<ModeResult> modes) {
         return modes.stream()
                 .flatMap(mode -> Stream.concat(
                         mode.details().getOrDefault(Judge.WARNINGS, List.of()).stream(),
                         undecidedBound(mode, StalenessBound.Status.UNCHECKED)))
                 .distinct()
-                .map(warning -> " Warning: " + AnomalyText.plain(warning) + ".")
-                .collect(Collectors.joining());
+                .map(warning -> "Warning: " + AnomalyText.plain(warning) + ".")
+                .toList();
     }
 
     /** Why the mode's staleness bound has this status; empty if it has another. */
@@ -63,13 +66,12 @@ public final class Verdicts {
 
     private RunVerdict firstThatApplies() {
         Observations seen = recorded.observations();
-        for (ModeResult mode : modes) {
-            if (!mode.met() && mode.verdict() == ModeResult.Word.VIOLATED) {
-                return verdict(Conclusion.VIOLATED, Cause.ANOMALY, violated(mode));
-            }
-        }
-        if (!seen.storeFailures().isEmpty()) {
-            return verdict(Conclusion.VIOLATED, Cause.SYSTEM_FAILURE, String.join("; ", seen.storeFailures()));
+        List<ModeResult> broken = modes.stream()
+                .filter(mode -> !mode.met() && mode.verdict() == ModeResult.Word.VIOLATED)
+                .sorted(Comparator.comparing(Verdicts::isAvailability))
+                .toList();
+        if (!broken.isEmpty() || !seen.storeFailures().isEmpty()) {
+            return everyFailure(broken, seen);
         }
         if (seen.interrupted()) {
             return verdict(
@@ -101,6 +103,29 @@ public final class Verdicts {
                                 + ModeStatus.of(mode, false, Conclusion.EXPECTED)
                                         .text())
                         .collect(Collectors.joining(", ", "as expected; ", "")));
+    }
+
+    /** Names each kind of failure, the cause first. Unavailability follows from any other, so it leads only alone. */
+    private RunVerdict everyFailure(List<ModeResult> broken, Observations seen) {
+        boolean isAnomaly = !broken.isEmpty() && (seen.storeFailures().isEmpty() || !isAvailability(broken.get(0)));
+        String others = broken.stream()
+                .skip(isAnomaly ? 1 : 0)
+                .map(mode -> mode.subject().title())
+                .collect(Collectors.joining(", "));
+        String testbed = seen.interrupted() ? "" : String.join("; ", seen.testbedFailures());
+        String text = Stream.of(
+                        isAnomaly ? violated(broken.get(0)) : "",
+                        String.join("; ", seen.storeFailures()),
+                        others.isEmpty() ? "" : "also violated: " + others,
+                        testbed.isEmpty() ? "" : "the testbed failed too: " + testbed)
+                .filter(part -> !part.isEmpty())
+                .map(Verdicts::sentence)
+                .collect(Collectors.joining(" "));
+        return verdict(Conclusion.VIOLATED, isAnomaly ? Cause.ANOMALY : Cause.SYSTEM_FAILURE, text);
+    }
+
+    private static boolean isAvailability(ModeResult mode) {
+        return mode.mode().equals(MaelstromTasks.AVAILABILITY);
     }
 
     /** The guarantees that hold although another check is undecided; none if the run itself tested too little. */
@@ -212,7 +237,10 @@ public final class Verdicts {
     }
 
     private RunVerdict verdict(Conclusion conclusion, Cause cause, String text) {
-        String sentence = Character.toUpperCase(text.charAt(0)) + text.substring(1) + (text.endsWith(".") ? "" : ".");
-        return new RunVerdict(conclusion, cause, sentence, modes, recorded);
+        return new RunVerdict(conclusion, cause, sentence(text), modes, recorded);
+    }
+
+    private static String sentence(String text) {
+        return Character.toUpperCase(text.charAt(0)) + text.substring(1) + (text.endsWith(".") ? "" : ".");
     }
 }

@@ -122,7 +122,7 @@ public record HistoryJudge(
         }
         Format format = format(content);
         History history = Histories.read(content, reading, progress.reading(Files.size(content)));
-        RecordedRun run = Files.isRegularFile(directory.resolve("run.json")) ? new RecordedRun(directory) : null;
+        RecordedRun run = RecordedRun.isRun(directory) ? new RecordedRun(directory) : null;
         Judge own = run == null ? null : ownJudge(run);
         Results found;
         try {
