@@ -159,4 +159,4 @@ errors:
   - {status: 400, means: fail}
 
 log:
-  snapshot: ['start to snapshot|triggering snapshot', '(send|sending|receiving) database snapshot', 'applying snapshot']
+  snapshot: ['start to snapshot|triggering snapshot', '(send|sending|receiving) database snapshot', '(?<!finished )(?<received>applying snapshot)']

@@ -6,6 +6,7 @@ description: PostgreSQL with one asynchronous streaming replica; reads go to the
 driver: jdbc
 compose: {port: 5432}
 nodes: 2
+failover: false
 program: postgres
 path: ['/usr/lib/postgresql/*/bin', '/usr/pgsql-*/bin']
 user: postgres

@@ -50,5 +50,5 @@ requests:
   create: {commands: 'SET {key} {value} NX'}
 
 log:
-  snapshot: ['Starting BGSAVE for SYNC', 'REPLICA sync: receiving']
+  snapshot: ['Starting BGSAVE for SYNC', '(?<received>REPLICA sync: receiving)']
   crash: ['(REDIS|VALKEY) BUG REPORT START']

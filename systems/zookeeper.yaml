@@ -51,4 +51,4 @@ requests:
     plain: {before: nothing, guarantee: sequential, role: node-local}
 
 log:
-  snapshot: ['Snapshotting: 0x', 'Sending snapshot', 'Getting a snapshot from leader']
+  snapshot: ['Snapshotting: 0x', 'Sending snapshot', '(?<received>Getting a snapshot from leader)']

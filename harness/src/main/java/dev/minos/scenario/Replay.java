@@ -3,6 +3,7 @@ package dev.minos.scenario;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.fault.Alias;
 import dev.minos.fault.Plan;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.result.RunVerdict;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A run to replay: the same scenario, the same seed, and every fault at the time at which it really happened, for as
@@ -43,7 +45,7 @@ public record Replay(
     }
 
     public static Replay of(RunDirectory run) throws IOException {
-        Scenario scenario = ScenarioFile.readRecorded(run.scenario());
+        Scenario scenario = withFailoverOfSteps(ScenarioFile.readRecorded(run.scenario()), run);
         JsonNode facts = RunFiles.object(run.run());
         Duration begun = Duration.ofNanos(facts.path("begun").asLong());
         RunVerdict verdict = new RecordedRun(run.path()).verdict();
@@ -66,6 +68,21 @@ public record Replay(
                 Files.exists(run.verdict()) || verdict.conclusion() == Conclusion.VIOLATED
                         ? verdict.conclusion().text()
                         : "");
+    }
+
+    /** A plan has no conditions. The failover for which steps were held becomes one of the whole replay. */
+    private static Scenario withFailoverOfSteps(Scenario scenario, RunDirectory run) throws IOException {
+        Condition failover = new Condition(Condition.Kind.FAILOVER, 1);
+        RunVerdict stored = new RecordedRun(run.path()).stored();
+        boolean wasSpared = stored.conclusion() == Conclusion.EXPECTED
+                && stored.recorded().conditions().reached().counts().getOrDefault(failover.text(), 0L) == 0;
+        return !scenario.asksFor(failover.kind()) || wasSpared
+                ? scenario
+                : ScenarioBuilder.of(
+                        scenario,
+                        draft -> draft.reach = Stream.concat(draft.reach.stream(), Stream.of(failover))
+                                .distinct()
+                                .toList());
     }
 
     /** How long its clients were at work; zero when the run never came to its end. */

@@ -26,6 +26,7 @@ public final class ResultsJson {
                 .put("report", report == null ? null : report.toString())
                 .put("outcome", worst.text())
                 .put("exit", worst.exitCode());
+        suite.skipped().forEach(root.putObject("skipped")::put);
         ArrayNode scenarios = root.putArray("scenarios");
         for (RunResult result : results) {
             ObjectNode one = scenarios

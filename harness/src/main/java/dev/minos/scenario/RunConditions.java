@@ -12,14 +12,20 @@ import org.jspecify.annotations.Nullable;
  * @param saturation null if no client ran, or the machine's load could not be measured
  * @param earlierScenarios the scenarios that ran on the same cluster before, in order; empty for a fresh cluster
  * @param figures what the system itself measured, such as its messages, by name
+ * @param reached the situations that arose
  */
 public record RunConditions(
-        @Nullable Saturation saturation, List<String> earlierScenarios, Map<String, Number> figures) {
+        @Nullable Saturation saturation, List<String> earlierScenarios, Map<String, Number> figures, Reached reached) {
     public static final RunConditions NONE = new RunConditions(null, List.of());
 
     public RunConditions {
         earlierScenarios = List.copyOf(earlierScenarios);
         figures = Collections.unmodifiableMap(new LinkedHashMap<>(figures));
+    }
+
+    /** Conditions of a run whose situations were not counted. */
+    public RunConditions(@Nullable Saturation saturation, List<String> earlierScenarios, Map<String, Number> figures) {
+        this(saturation, earlierScenarios, figures, Reached.NONE);
     }
 
     /** Conditions without figures. */

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param nodeOptions settings of the nodes, as their command-line flags without the dashes
  * @param evidence what the nodes' logs must contain; a run without it has missed its purpose
  * @param seed the random seed, unless overridden; null for any
+ * @param reach what must arise in the run as a whole; steps have conditions of their own
+ * @param reachWithin how long the run waits for each condition
  */
 public record Scenario(
         String name,
@@ -46,7 +48,9 @@ public record Scenario(
         Map<String, Expectation> expectations,
         Map<String, String> nodeOptions,
         List<String> evidence,
-        @Nullable Long seed) {
+        @Nullable Long seed,
+        List<Condition> reach,
+        Duration reachWithin) {
     /** After the last fault of a plan. */
     static final Duration SHORTEST_END = Duration.ofSeconds(1);
 
@@ -59,9 +63,49 @@ public record Scenario(
         }
         schedule = List.copyOf(schedule);
         evidence = List.copyOf(evidence);
+        reach = List.copyOf(reach);
         stopAt = Collections.unmodifiableSet(new TreeSet<>(stopAt));
         expectations = Collections.unmodifiableMap(new LinkedHashMap<>(expectations));
         nodeOptions = Collections.unmodifiableMap(new LinkedHashMap<>(nodeOptions));
+    }
+
+    /** A scenario without conditions for the whole run. */
+    public Scenario(
+            String name,
+            String description,
+            int nodes,
+            Workload workload,
+            Timing timing,
+            List<Step> schedule,
+            Plan plan,
+            @Nullable String until,
+            Set<String> stopAt,
+            Map<String, Expectation> expectations,
+            Map<String, String> nodeOptions,
+            List<String> evidence,
+            @Nullable Long seed) {
+        this(
+                name,
+                description,
+                nodes,
+                workload,
+                timing,
+                schedule,
+                plan,
+                until,
+                stopAt,
+                expectations,
+                nodeOptions,
+                evidence,
+                seed,
+                List.of(),
+                Condition.WITHIN);
+    }
+
+    /** Whether it or one of its steps has a condition of this kind. */
+    public boolean asksFor(Condition.Kind kind) {
+        return Stream.concat(reach.stream(), schedule.stream().flatMap(step -> step.reach().stream()))
+                .anyMatch(condition -> condition.kind() == kind);
     }
 
     /** Whether it has any fault. */
@@ -100,6 +144,10 @@ public record Scenario(
 
     /** The least time for which its clients run. */
     Duration length() {
+        if (until != null && breaks(schedule)) {
+            // Its time is only a limit: one pass usually shows the stale read.
+            return schedule.stream().map(Step::length).reduce(timing.warmUp().plus(timing.quiet()), Duration::plus);
+        }
         return timing.all().plus(timing.time().equals(Timing.AS_PLANNED) ? plan.length() : Duration.ZERO);
     }
 

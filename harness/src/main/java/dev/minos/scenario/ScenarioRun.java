@@ -24,6 +24,7 @@ import dev.minos.scenario.internal.verdict.RunningTally;
 import dev.minos.scenario.internal.verdict.Traffic;
 import dev.minos.scenario.internal.verdict.TrafficCount;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
+import dev.minos.system.Capability;
 import dev.minos.system.Means;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.FigureSource;
@@ -56,6 +57,7 @@ public final class ScenarioRun {
     private Liveness.@Nullable Rule liveness;
     private @Nullable String latencyWarning;
     private @Nullable IOException unwritten;
+    private boolean failsOver;
 
     /** Makes the cluster that a scenario needs, not yet started. */
     public interface Systems {
@@ -137,6 +139,7 @@ public final class ScenarioRun {
                     .map(Scenario::name)
                     .toList();
             facts = facts.on(system);
+            failsOver = !system.capabilities().contains(Capability.NO_FAILOVER);
             liveness = Liveness.Rule.of(facts.scenario(), system);
             AtomicFiles.write(directory.scenario(), ScenarioYaml.text(facts.scenario()));
             if (!facts.setup().drawn()) {
@@ -153,7 +156,8 @@ public final class ScenarioRun {
             conditions = new RunConditions(
                     execution.saturation(),
                     earlier,
-                    source.map(one -> one.figures(operations)).orElse(Map.of()));
+                    source.map(one -> one.figures(operations)).orElse(Map.of()),
+                    execution.reached(observed.history()));
             written(() -> RunJson.describe(
                     facts,
                     system,
@@ -290,7 +294,8 @@ public final class ScenarioRun {
                         (stop.nanos() - observed.begunNanos()) / 1e9,
                         stop.mode());
         return new RunRecord(
-                seen.and(new Observations(List.of(), List.of(), traffic.gaps(facts.scenario()), false, stopped)),
+                seen.and(new Observations(
+                        List.of(), List.of(), traffic.gaps(facts.scenario(), failsOver), false, stopped)),
                 observed.lostWrites(),
                 observed.online(),
                 traffic.whole().values().stream()

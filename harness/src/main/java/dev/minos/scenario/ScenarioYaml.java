@@ -26,6 +26,12 @@ public final class ScenarioYaml {
             lines.add("evidence:");
             scenario.evidence().forEach(words -> lines.add("  - " + quoted(words)));
         }
+        if (!scenario.reach().isEmpty()) {
+            lines.add(reach(scenario.reach()));
+        }
+        if (!scenario.reachWithin().equals(Condition.WITHIN)) {
+            lines.add("reach-within: " + Durations.text(scenario.reachWithin()));
+        }
         if (scenario.seed() != null) {
             lines.add("seed: " + scenario.seed());
         }
@@ -101,7 +107,8 @@ public final class ScenarioYaml {
 
     private static String step(Step step) {
         String before = "wait: " + Durations.text(step.before())
-                + (step.on() == null ? "" : ", on: " + quoted(step.on().text()));
+                + (step.on() == null ? "" : ", on: " + quoted(step.on().text()))
+                + (step.reach().isEmpty() ? "" : ", " + reach(step.reach()));
         Step.Until until = step.until();
         String end = until == null
                 ? "}"
@@ -117,6 +124,10 @@ public final class ScenarioYaml {
                         + Durations.text(drawn.rhythm().quiet()) + ", hold: "
                         + Durations.text(drawn.rhythm().hold());
         return "{" + before + ", faults: [" + faults + "]" + pattern + ", for: " + Durations.text(step.hold()) + end;
+    }
+
+    private static String reach(List<Condition> conditions) {
+        return conditions.stream().map(Condition::text).collect(Collectors.joining(", ", "reach: [", "]"));
     }
 
     private static String quoted(String text) {

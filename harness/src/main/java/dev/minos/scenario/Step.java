@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param drawn how faults are chosen at random from the lines during {@code hold}; null holds all of them all the time
  * @param until prolongs the hold, or the wait of a step without faults; null if the step has a fixed length
  * @param on the event for which the faults wait after {@code before}; null if they do not
+ * @param reach what the faults must cause; the step lasts until they have
  */
 public record Step(
         Duration before,
@@ -20,7 +21,8 @@ public record Step(
         Duration hold,
         @Nullable Drawn drawn,
         @Nullable Until until,
-        @Nullable Trigger on) {
+        @Nullable Trigger on,
+        List<Condition> reach) {
     public Step {
         if (before.isNegative() || hold.isNegative()) {
             throw new IllegalArgumentException("a duration must not be negative");
@@ -31,7 +33,21 @@ public record Step(
         if (on != null && (drawn != null || faults.isEmpty())) {
             throw new IllegalArgumentException("a step with a trigger needs faults and has no pattern");
         }
+        if (!reach.isEmpty() && (on != null || drawn != null || faults.isEmpty())) {
+            throw new IllegalArgumentException("a step with conditions needs faults and has no trigger or pattern");
+        }
+        reach = List.copyOf(reach);
         faults = List.copyOf(faults);
+    }
+
+    public Step(
+            Duration before,
+            List<String> faults,
+            Duration hold,
+            @Nullable Drawn drawn,
+            @Nullable Until until,
+            @Nullable Trigger on) {
+        this(before, faults, hold, drawn, until, on, List.of());
     }
 
     public Step(Duration before, List<String> faults, Duration hold, @Nullable Drawn drawn, @Nullable Until until) {

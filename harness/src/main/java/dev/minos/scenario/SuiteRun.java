@@ -105,7 +105,7 @@ public final class SuiteRun {
             if (!isOne()) {
                 write(directory.suite(), RunJson.suite(suite, facts, results));
             }
-            write(directory.junit(), JUnitXml.of(suite.name(), results));
+            write(directory.junit(), JUnitXml.of(suite.name(), results, suite.skipped()));
             if (mismatch != null) {
                 throw mismatch;
             }

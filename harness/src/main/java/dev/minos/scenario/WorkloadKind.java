@@ -102,7 +102,7 @@ public interface WorkloadKind {
         return switch (operation.verb()) {
             case CAS -> Set.of(Capability.CAS);
             case DELETE -> Set.of(Capability.DELETE);
-            default -> Set.of();
+            default -> operation.name().equals("racing-cas") ? Set.of(Capability.CAS) : Set.of();
         };
     }
 

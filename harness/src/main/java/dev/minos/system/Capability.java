@@ -59,6 +59,9 @@ public record Capability(String name) {
     /** Nodes log their snapshots in lines that {@link LogRules#snapshots} recognises. {@link #MINOS_NODE} implies it. */
     public static final Capability SNAPSHOT_LOG = new Capability("snapshot-log");
 
+    /** A restriction: by design, no other node takes over from a lost leader. Scenarios then wait for no failover. */
+    public static final Capability NO_FAILOVER = new Capability("no-failover");
+
     public Capability {
         if (!name.matches("[a-z0-9][a-z0-9-]*")) {
             throw new IllegalArgumentException(

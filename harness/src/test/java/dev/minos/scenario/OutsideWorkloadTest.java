@@ -341,7 +341,7 @@ public final class OutsideWorkloadTest {
         assertEquals("rw", mode.at("/anomalies/0/evidence/1/edge").asText());
         assertEquals(10, mode.path("anomalies").size());
         assertEquals("12 G2-item", mode.at("/details/found/0").asText());
-        String xml = JUnitXml.of("suite", List.of(result));
+        String xml = JUnitXml.of("suite", List.of(result), Map.of());
         assertTrue(
                 xml.contains("type=\"G2-item\"") && xml.contains("second before first") && !xml.contains("<other>"),
                 xml);

@@ -92,7 +92,7 @@ public final class ReportPage {
                 """
                 <a class="skip" href="#verdict">Skip to the verdict</a>
                 <header class="top"><span class="brand">Minos</span> <span>{}</span> <span class="meta">{}</span></header>
-                {}<main>{}{}{}</main>
+                {}<main>{}{}{}{}</main>
                 <footer><p>This page is computed from the files of the run: <code>history.jsonl</code>,
                 <code>faults.jsonl</code>, <code>status.jsonl</code>, <code>links.jsonl</code>, <code>verdict.json</code>, <code>nodes/</code>.
                 Use <code>minos check</code> to check the history again and <code>minos replay</code> to repeat the faults.</p></footer>
@@ -102,6 +102,7 @@ public final class ReportPage {
                 Markup.when(isSuite, index.navigation(top)),
                 summary.markup(),
                 Markup.when(isSuite, Markup.of("{}{}", top.markup(), index.matrix())),
+                skipped(),
                 sections);
         String title = VerdictMarkup.outcome(summary.outcome()) + ": " + Formats.visible(name, 80) + " – Minos";
         String json = data.append('}').toString();
@@ -149,6 +150,19 @@ public final class ReportPage {
                 answers / seconds,
                 writes == null ? -1 : writes.all().longestGapNanos() / 1e6);
         Files.writeString(runDirectory.resolve(RunDirectories.SUMMARY), json);
+    }
+
+    private Markup skipped() throws IOException {
+        List<Markup> items = RunFiles.object(directory.resolve("suite.json"))
+                .path("skipped")
+                .propertyStream()
+                .map(one -> Markup.of(
+                        "<li><b>{}</b>: {}</li>",
+                        Formats.visible(one.getKey(), 60),
+                        Formats.visible(one.getValue().asText(), 400)))
+                .toList();
+        return Markup.when(
+                !items.isEmpty(), Markup.of("<section><h2>Skipped scenarios</h2><ul>{}</ul></section>", items));
     }
 
     private String suiteName(RunInfo first) throws IOException {

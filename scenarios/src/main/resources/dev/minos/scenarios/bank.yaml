@@ -10,10 +10,9 @@ workload:
 warm-up: 1s
 time: 13s
 schedule:
-  # Only a new leader can acknowledge these writes.
-  - {fault: isolate leader, for: 3s, until: {writes: 30, within: 7s}}
-  - {wait: 1500ms, fault: kill leader, for: 2500ms, until: {writes: 30, within: 7s}}
-  - {wait: 2500ms, fault: partition halves, for: 2500ms, until: {writes: 30, within: 7s}}
+  - {fault: isolate leader, for: 3s, reach: failover, until: {writes: 30, within: 7s}}
+  - {wait: 1500ms, fault: kill leader, for: 2500ms, reach: [failover, restart], until: {writes: 30, within: 7s}}
+  - {wait: 2500ms, fault: partition halves, for: 2500ms, reach: failover, until: {writes: 30, within: 7s}}
   - {wait: 1s}
 quiet: 1s
 expect: {strongest: kept}

@@ -34,4 +34,5 @@ schedule:
     for: 3s
   - wait: 2s
 quiet: 1s
+reach: recovery
 expect: {strongest: linearizable, leader-local: any, node-local: any}

@@ -31,4 +31,5 @@ schedule:
     for: 2s
   - wait: 1s
 quiet: 1s
+reach: recovery
 expect: {strongest: linearizable, leader-local: any, node-local: any}

@@ -13,9 +13,9 @@ workload:
 warm-up: 2s
 time: 16s
 schedule:
-  - {fault: isolate leader, for: 3s, until: {writes: 10, within: 10s}}
-  - {wait: 2s, fault: kill leader, for: 2s}
-  - {wait: 2s, fault: pause leader, for: 3s}
+  - {fault: isolate leader, for: 3s, reach: failover, until: {writes: 10, within: 10s}}
+  - {wait: 2s, fault: kill leader, for: 2s, reach: [failover, restart]}
+  - {wait: 2s, fault: pause leader, for: 3s, reach: failover}
   - {wait: 2s, fault: transfer followers, for: 1s}
   - {wait: 1s}
 quiet: 1s

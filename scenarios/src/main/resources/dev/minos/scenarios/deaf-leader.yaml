@@ -20,10 +20,12 @@ time: 12s
 schedule:
   - fault: cut all>leader
     for: 4s
+    reach: failover
   - wait: 2s
     fault: cut all>leader
     # On a busy machine an election takes several seconds.
     for: 4s
+    reach: failover
     until: {writes: 50, within: 7s}
   - wait: 2s
 quiet: 1s

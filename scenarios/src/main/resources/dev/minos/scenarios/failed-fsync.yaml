@@ -13,6 +13,6 @@ schedule:
   # The followers commit the entry under a new leader. The old leader's page cache holds it as if it were written.
   - {fault: disk-error leader fsync, for: 3s}
   # Wait until it has restarted and appended after that entry.
-  - {wait: 6s, fault: unsync-drop all, for: 1s}
+  - {wait: 6s, fault: unsync-drop all, for: 1s, reach: restart}
 quiet: 2s
 expect: {strongest: linearizable}

@@ -22,12 +22,15 @@ schedule:
   # 'leader' is the leader of the first group; the other groups may have other leaders.
   - fault: isolate leader
     for: 3s
+    reach: failover
   - wait: 1s
     fault: kill one
     for: 3s
+    reach: [failover, restart]
   - wait: 1s
     fault: partition halves
     for: 3s
+    reach: failover
   - wait: 2s
 quiet: 1s
 expect: {strongest: linearizable, leader-local: any, node-local: any}

@@ -23,14 +23,16 @@ time: 7s
 schedule:
   - fault: partition halves
     for: 3s
-    # If the leader is in the minority, the majority must elect another one first.
+    reach: failover
     until: {writes: 50, within: 7s}
   - wait: 1s
     until: {writes: 50, within: 5s}
   - fault: partition halves
     for: 2s
+    reach: failover
     until: {writes: 50, within: 7s}
   - wait: 1s
     until: {writes: 50, within: 5s}
 quiet: 0s
+reach: recovery
 expect: {strongest: linearizable, leader-local: any, node-local: any}

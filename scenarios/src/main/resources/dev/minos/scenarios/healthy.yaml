@@ -22,4 +22,5 @@ workload:
 warm-up: 3s
 time: 6s
 quiet: 0s
+reach: 10 write
 expect: {strongest: linearizable, leader-local: linearizable, node-local: any}

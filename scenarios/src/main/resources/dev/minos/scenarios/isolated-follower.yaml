@@ -18,4 +18,5 @@ schedule:
   - {fault: isolate follower, for: 2s, until: {writes: 40, within: 7s}}
   - {wait: 1s, until: {writes: 20, within: 5s}}
 quiet: 0s
+reach: recovery
 expect: {strongest: linearizable, leader-local: any, node-local: violation}

@@ -26,6 +26,7 @@ until: leader-local
 schedule:
   - fault: isolate leader
     for: 15s
+    reach: failover
   - wait: 1s
     until: {writes: 50, within: 5s}
 quiet: 1s

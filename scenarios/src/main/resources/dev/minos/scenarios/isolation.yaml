@@ -16,4 +16,5 @@ time: 6s
 schedule:
   - {wait: 6s, until: {writes: 2500, within: 30s}}
 quiet: 0s
+reach: 100 write
 expect: {strongest: strict-serializable}

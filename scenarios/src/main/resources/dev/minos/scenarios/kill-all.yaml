@@ -21,6 +21,7 @@ schedule:
   - wait: 2s
     fault: kill all
     for: 1s
+    reach: restart
   - wait: 8s
 quiet: 1s
 expect: {strongest: linearizable, leader-local: any, node-local: any}

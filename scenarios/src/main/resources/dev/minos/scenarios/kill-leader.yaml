@@ -21,12 +21,13 @@ time: 6s
 schedule:
   - fault: kill leader
     for: 3s
-    # Only a new leader can acknowledge these writes.
+    reach: [failover, restart]
     until: {writes: 50, within: 7s}
   - wait: 1s
     until: {writes: 50, within: 5s}
   - fault: kill leader
     for: 1s
+    reach: [failover, restart]
     until: {writes: 50, within: 7s}
   - wait: 1s
     until: {writes: 50, within: 5s}

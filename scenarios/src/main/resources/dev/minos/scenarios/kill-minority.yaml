@@ -20,9 +20,11 @@ time: 14s
 schedule:
   - fault: kill minority
     for: 3s
+    reach: [failover, restart]
   - wait: 3s
     fault: kill minority
     for: 3s
+    reach: [failover, restart]
   - wait: 3s
 quiet: 1s
 expect: {strongest: linearizable, leader-local: any, node-local: any}

@@ -18,4 +18,5 @@ plan:
   # The followers elect a new leader while five seconds of their responses are still in flight to the old one.
   - 6500ms +5s cut leader>followers
 quiet: 2s
+reach: failover
 expect: {strongest: linearizable}

@@ -20,10 +20,12 @@ time: 12s
 schedule:
   - fault: partition leader-minority
     for: 4s
+    reach: failover
   - wait: 2s
     fault: partition leader-minority
     # On a busy machine an election takes several seconds.
     for: 4s
+    reach: failover
     until: {writes: 50, within: 7s}
   - wait: 2s
 quiet: 1s

@@ -27,6 +27,7 @@ schedule:
   - wait: 1s
     fault: kill leader
     for: 3s
+    reach: [failover, restart]
   - wait: 3s
 quiet: 1s
 expect: {strongest: linearizable, leader-local: any, node-local: any}

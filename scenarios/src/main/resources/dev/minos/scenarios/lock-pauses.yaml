@@ -14,8 +14,8 @@ workload:
 warm-up: 2s
 time: 9s
 schedule:
-  - {fault: pause leader, for: 3s, until: {writes: 1, within: 10s}}
-  - {wait: 3s, fault: pause one, for: 2s}
+  - {fault: pause leader, for: 3s, reach: failover, until: {writes: 1, within: 10s}}
+  - {wait: 3s, fault: pause one, for: 2s, reach: failover}
   - {wait: 1s}
 quiet: 1s
 expect: {strongest: linearizable, fencing: kept, exclusion: violation}

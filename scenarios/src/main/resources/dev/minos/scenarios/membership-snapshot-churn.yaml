@@ -34,4 +34,5 @@ schedule:
     for: 500ms
   - wait: 1s
 quiet: 1s
+reach: snapshot
 expect: {strongest: linearizable, leader-local: any, node-local: any}

@@ -23,4 +23,5 @@ plan:
   - '8s +3s kill one'
   - '9s +3s partition halves'
 quiet: 1s
+reach: recovery
 expect: {strongest: linearizable, leader-local: any, node-local: any}

@@ -27,4 +27,5 @@ schedule:
     for: 2s
   - wait: 2s
 quiet: 1s
+reach: recovery
 expect: {strongest: linearizable, leader-local: any, node-local: any}

@@ -22,9 +22,12 @@ time: 11s
 schedule:
   - fault: pause minority
     for: 3s
+    reach: failover
   - wait: 2s
     fault: pause minority
     for: 3s
+    reach: failover
   - wait: 2s
 quiet: 1s
+reach: recovery
 expect: {strongest: linearizable, leader-local: any, node-local: any}

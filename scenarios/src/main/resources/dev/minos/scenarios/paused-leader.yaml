@@ -23,12 +23,13 @@ time: 7s
 schedule:
   - fault: pause leader
     for: 3s
-    # Only a new leader can acknowledge these writes.
+    reach: failover
     until: {writes: 50, within: 7s}
   - wait: 1s
     until: {writes: 50, within: 5s}
   - fault: pause leader
     for: 2s
+    reach: failover
     until: {writes: 50, within: 7s}
   - wait: 1s
     until: {writes: 50, within: 5s}

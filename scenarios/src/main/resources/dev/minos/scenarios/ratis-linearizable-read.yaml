@@ -28,6 +28,7 @@ until: strongest
 schedule:
   - fault: isolate leader
     for: 5s
+    reach: failover
   - wait: 2s
 quiet: 1s
 expect: {strongest: violation, leader-local: any}

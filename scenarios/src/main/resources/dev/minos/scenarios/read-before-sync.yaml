@@ -19,4 +19,5 @@ plan:
   - '25s +3s slow-fsync all 200ms'
   - '27s +2s unsync-drop all'
 quiet: 1s
+reach: restart
 expect: {strongest: linearizable}

@@ -25,4 +25,5 @@ schedule:
     for: 4s
   - wait: 2s
 quiet: 1s
+reach: recovery
 expect: {strongest: linearizable, leader-local: any, node-local: any}

@@ -21,6 +21,7 @@ schedule:
   - wait: 1s
     fault: roll all
     for: 1s
+    reach: restart
   - wait: 3s
 quiet: 1s
 expect: {strongest: linearizable, leader-local: any, node-local: any}

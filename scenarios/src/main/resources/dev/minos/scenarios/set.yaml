@@ -14,10 +14,10 @@ workload:
 warm-up: 2s
 time: 17s
 schedule:
-  - {fault: kill leader, for: 2s}
-  - {wait: 2s, fault: partition halves, for: 3s}
-  - {wait: 2s, fault: kill minority, for: 2s}
-  - {wait: 2s, fault: isolate leader, for: 3s, until: {writes: 10, within: 10s}}
+  - {fault: kill leader, for: 2s, reach: [failover, restart]}
+  - {wait: 2s, fault: partition halves, for: 3s, reach: failover}
+  - {wait: 2s, fault: kill minority, for: 2s, reach: [failover, restart]}
+  - {wait: 2s, fault: isolate leader, for: 3s, reach: failover, until: {writes: 10, within: 10s}}
   - {wait: 1s}
 quiet: 1s
 expect: {strongest: kept, leader-local: any, node-local: any}

@@ -23,4 +23,5 @@ schedule:
     for: 5s
   - wait: 4s
 quiet: 1s
+reach: recovery
 expect: {strongest: linearizable, leader-local: any, node-local: any}

@@ -29,4 +29,5 @@ plan:
   - '20s +15s block elections n4'
   - '21s +16s crash snapshot-chunks n4 after 2'
 quiet: 1s
+reach: snapshot
 expect: {strongest: linearizable, leader-local: any, node-local: any}

@@ -27,4 +27,5 @@ plan:
   - 3s +1s transfer n1
   - 6s +1s transfer n2
 quiet: 1s
+reach: [restart, snapshot]
 expect: {strongest: linearizable, leader-local: any, node-local: any}

@@ -27,4 +27,5 @@ schedule:
   - {wait: 10s, fault: kill all, for: 1s}
   - {wait: 20s}
 quiet: 5s
+reach: recovery
 expect: {strongest: linearizable, leader-local: any, node-local: any}

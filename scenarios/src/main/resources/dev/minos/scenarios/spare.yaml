@@ -28,6 +28,7 @@ schedule:
   - wait: 2s
     fault: kill leader
     for: 2s
+    reach: [failover, restart]
   - wait: 2s
 quiet: 1s
 expect: {strongest: linearizable, leader-local: any, node-local: any}

@@ -14,7 +14,7 @@ time: 13s
 schedule:
   # The follower lags on any machine: its clients read old lists, then append to them at the leader.
   - {fault: slow follower 250ms, for: 5s, until: {writes: 200, within: 15s}}
-  - {wait: 2s, fault: isolate leader, for: 4s, until: {writes: 30, within: 7s}}
+  - {wait: 2s, fault: isolate leader, for: 4s, reach: failover, until: {writes: 30, within: 7s}}
   - {wait: 2s}
 quiet: 1s
 expect: {strongest: strict-serializable, node-local: not serializable}

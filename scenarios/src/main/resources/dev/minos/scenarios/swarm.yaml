@@ -26,4 +26,5 @@ schedule:
     for: 30s
   - wait: 4s
 quiet: 1s
+reach: recovery
 expect: {strongest: linearizable, leader-local: any, node-local: any}

@@ -25,4 +25,5 @@ schedule:
     for: 14500ms
   - wait: 1500ms
 quiet: 1s
+reach: recovery
 expect: {strongest: linearizable, leader-local: any, node-local: any}

@@ -20,9 +20,11 @@ time: 12s
 schedule:
   - fault: torn-write leader raft/**
     for: 2s
+    reach: [failover, restart]
   - wait: 3s
     fault: torn-write one raft/**
     for: 2s
+    reach: [failover, restart]
   - wait: 3s
 quiet: 1s
 expect: {strongest: linearizable, leader-local: any, node-local: any}

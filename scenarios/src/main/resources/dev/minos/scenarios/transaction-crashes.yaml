@@ -13,7 +13,7 @@ schedule:
   # Longer than the timeout, so that clients give up on transactions that the store can still commit.
   - {wait: 1s, fault: pause all, for: 2s}
   - {wait: 2s, until: {writes: 30, within: 10s}}
-  - {fault: kill all, for: 1s}
+  - {fault: kill all, for: 1s, reach: restart}
   - {wait: 3s, until: {writes: 30, within: 20s}}
 quiet: 1s
 expect: {strongest: strict-serializable}

@@ -26,4 +26,5 @@ schedule:
     for: 3s
   - wait: 500ms
 quiet: 1s
+reach: failover
 expect: {strongest: linearizable, leader-local: any, node-local: any}

@@ -22,4 +22,5 @@ plan:
   - '2s +4s slow-fsync all 50ms'
   - '5s +1s unsync-drop all'
 quiet: 1s
+reach: restart
 expect: {strongest: linearizable, leader-local: any, node-local: any}

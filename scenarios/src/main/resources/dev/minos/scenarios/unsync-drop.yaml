@@ -20,9 +20,11 @@ time: 12s
 schedule:
   - fault: unsync-drop leader
     for: 2s
+    reach: [failover, restart]
   - wait: 3s
     fault: unsync-drop one
     for: 2s
+    reach: [failover, restart]
   - wait: 3s
 quiet: 1s
 expect: {strongest: linearizable, leader-local: any, node-local: any}

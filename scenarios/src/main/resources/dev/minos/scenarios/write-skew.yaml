@@ -14,4 +14,5 @@ time: 5s
 schedule:
   - {wait: 5s, until: {writes: 5000, within: 50s}}
 quiet: 0s
+reach: 100 write
 expect: {strongest: strict-serializable}

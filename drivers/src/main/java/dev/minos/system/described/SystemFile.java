@@ -43,6 +43,7 @@ public final class SystemFile {
                     "ready",
                     "leads",
                     "capabilities",
+                    "failover",
                     "log",
                     WriteModeReader.KEY),
             LaunchReader.KEYS);

@@ -72,6 +72,7 @@ public final class ClientLog {
             throw e;
         }
         long nanos = System.nanoTime() - asked;
+        state.listener().completed(entry, node, reply, nanos);
         complete(handle, entry, reply, returned);
         state.completed(Objects.requireNonNullElse(entry.mode(), Workload.WRITE), reply, nanos);
         return reply;

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.client;
 
+import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.internal.verdict.RunningTally;
 import dev.minos.system.Reply;
 import java.time.Duration;
@@ -23,6 +24,20 @@ public final class RunState {
     private volatile boolean failed;
     private volatile String phase = "starting";
     private volatile long begunNanos;
+    private volatile Listener listener = (operation, node, reply, tookNanos) -> {};
+
+    /** Gets each operation as it completes, on its client's thread. */
+    public interface Listener {
+        void completed(Invocation operation, String node, Reply reply, long tookNanos);
+    }
+
+    public void reportTo(Listener other) {
+        listener = other;
+    }
+
+    Listener listener() {
+        return listener;
+    }
 
     /** From now on {@code other} hears of every answer, by the clock {@code clock}, until the clients stop. */
     public void tellOf(RunningTally other, LongSupplier clock) {

@@ -12,6 +12,7 @@ import dev.minos.fault.Trigger;
 import dev.minos.fault.Trigger.Event;
 import dev.minos.scenario.internal.file.SampleFile;
 import dev.minos.scenario.internal.output.RunFacts;
+import dev.minos.scenario.internal.reach.Situations;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.SystemUnderTest;
@@ -31,6 +32,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +56,7 @@ public final class EventMonitor implements Events, AutoCloseable {
     private final SampleFile logTimes;
     private final Supplier<LongSupplier> writes;
     private final Runnable sampleNow;
+    private final Situations situations;
     private final List<Pattern> snapshots;
     private final EventLog log;
     private final Elections elections;
@@ -76,9 +79,10 @@ public final class EventMonitor implements Events, AutoCloseable {
             RunFacts run,
             ToLongFunction<String> logStarts,
             Supplier<LongSupplier> writes,
-            Runnable sampleNow)
+            Runnable sampleNow,
+            Situations situations)
             throws IOException {
-        EventMonitor monitor = new EventMonitor(system, run, logStarts, writes, sampleNow);
+        EventMonitor monitor = new EventMonitor(system, run, logStarts, writes, sampleNow, situations);
         system.nodes().forEach(monitor::attach);
         return monitor;
     }
@@ -88,7 +92,8 @@ public final class EventMonitor implements Events, AutoCloseable {
             RunFacts run,
             ToLongFunction<String> logStarts,
             Supplier<LongSupplier> writes,
-            Runnable sampleNow)
+            Runnable sampleNow,
+            Situations situations)
             throws IOException {
         this.system = system;
         this.directory = run.directory().path();
@@ -96,6 +101,7 @@ public final class EventMonitor implements Events, AutoCloseable {
         this.logStarts = logStarts;
         this.writes = writes;
         this.sampleNow = sampleNow;
+        this.situations = situations;
         this.snapshots = system.logRules().snapshots();
         this.file = SampleFile.create(directory.resolve(RunEvents.FILE));
         this.logTimes = SampleFile.create(directory.resolve(RunEvents.LOG_TIMES));
@@ -171,8 +177,16 @@ public final class EventMonitor implements Events, AutoCloseable {
         log.happened(Event.LOG, node, line);
         if (snapshots.stream().anyMatch(pattern -> pattern.matcher(line).find())) {
             log.happened(Event.SNAPSHOT, node, line);
+            if (snapshots.stream().anyMatch(pattern -> showsReceipt(pattern, line))) {
+                situations.snapshotReceived();
+            }
         }
         templates.add(line);
+    }
+
+    private static boolean showsReceipt(Pattern pattern, String line) {
+        Matcher matcher = pattern.matcher(line);
+        return pattern.pattern().contains(Situations.RECEIVED) && matcher.find() && matcher.group("received") != null;
     }
 
     /** A node's status; null if it did not respond. */
@@ -183,11 +197,13 @@ public final class EventMonitor implements Events, AutoCloseable {
         } else {
             elections.answered(status);
             recoveries.answered(status);
+            situations.status(status);
         }
     }
 
     public void fault(FaultLog.Entry entry) {
         recoveries.fault(entry, elections.leader());
+        situations.fault(entry);
     }
 
     /** Whether a trigger waits for an event that shows in the statuses. */

@@ -1,11 +1,13 @@
 package dev.minos.scenario.internal.file;
 
 import dev.minos.fault.Plan;
+import dev.minos.scenario.Condition;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Step;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.Workload;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,6 +32,8 @@ public final class ScenarioBuilder {
     public List<String> evidence;
 
     public @Nullable Long seed;
+    public List<Condition> reach;
+    public Duration reachWithin;
 
     private ScenarioBuilder(Scenario scenario) {
         name = scenario.name();
@@ -45,6 +49,8 @@ public final class ScenarioBuilder {
         nodeOptions = scenario.nodeOptions();
         evidence = scenario.evidence();
         seed = scenario.seed();
+        reach = scenario.reach();
+        reachWithin = scenario.reachWithin();
     }
 
     /** The same scenario but for what is changed. */
@@ -64,6 +70,8 @@ public final class ScenarioBuilder {
                 draft.expectations,
                 draft.nodeOptions,
                 draft.evidence,
-                draft.seed);
+                draft.seed,
+                draft.reach,
+                draft.reachWithin);
     }
 }

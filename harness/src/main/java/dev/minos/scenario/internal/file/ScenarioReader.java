@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.file;
 
 import dev.minos.fault.Durations;
 import dev.minos.fault.Plan;
+import dev.minos.scenario.Condition;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Step;
 import dev.minos.scenario.Timing;
@@ -36,6 +37,8 @@ public final class ScenarioReader {
             Expectations.MAX_STALENESS,
             "node-options",
             "evidence",
+            "reach",
+            "reach-within",
             "seed");
 
     private ScenarioReader() {}
@@ -93,7 +96,9 @@ public final class ScenarioReader {
                 expected.byMode(),
                 options(yaml, workload),
                 yaml.has("evidence") ? yaml.texts("evidence") : List.of(),
-                seed(yaml));
+                seed(yaml),
+                ScheduleReader.conditions(yaml),
+                yaml.has("reach-within") ? Fields.positive(yaml, "reach-within") : Condition.WITHIN);
     }
 
     private static Timing timing(YamlMap yaml) {

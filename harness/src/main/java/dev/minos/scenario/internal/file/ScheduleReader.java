@@ -5,6 +5,7 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Schedules;
 import dev.minos.fault.Trigger;
+import dev.minos.scenario.Condition;
 import dev.minos.scenario.Step;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the faults of a scenario file: its {@code schedule} or its {@code plan}. */
 public final class ScheduleReader {
     public static final List<String> STEP_KEYS =
-            List.of("wait", "fault", "faults", "for", "pattern", "rest", "hold", "until", "on");
+            List.of("wait", "fault", "faults", "for", "pattern", "rest", "hold", "until", "on", "reach");
 
     private static final Pattern FAULT_OF_STEP =
             Pattern.compile("(?:then |with )?\\s*\\S+\\s+\\+\\S*\\s++(?:.*:\\s+)?+(?!on\\b|until\\b)(.+)");
@@ -46,13 +47,44 @@ public final class ScheduleReader {
             Duration hold = faults.isEmpty() ? Duration.ZERO : step.duration("for");
             Duration wait = step.duration("wait", Duration.ZERO);
             Step.Until until = step.has("until") ? until(step, faults.isEmpty() ? wait : hold) : null;
-            Step parsed = new Step(wait, faults, hold, drawn(step, faults, hold), until, trigger(step, faults));
+            if (step.has("reach") && (faults.isEmpty() || step.has("on") || step.has("pattern"))) {
+                throw step.mistake("reach", "In a step, 'reach' requires a 'fault', and excludes 'on' and 'pattern'.");
+            }
+            if (step.has("on")
+                    && wait.isZero()
+                    && !steps.isEmpty()
+                    && !steps.get(steps.size() - 1).reach().isEmpty()) {
+                throw step.mistake(
+                        "on",
+                        "This step runs together with the one before it; move that one's 'reach' to the top level.");
+            }
+            Step parsed = new Step(
+                    wait, faults, hold, drawn(step, faults, hold), until, trigger(step, faults), conditions(step));
             if (parsed.length().isZero()) {
                 throw step.mistake("wait", "This step has no duration.");
             }
             steps.add(parsed);
         }
         return steps;
+    }
+
+    /** The {@code reach} of a step or of the whole file. */
+    static List<Condition> conditions(YamlMap yaml) {
+        List<String> known =
+                Arrays.stream(Condition.Kind.values()).map(Condition.Kind::text).toList();
+        List<Condition> conditions = new ArrayList<>();
+        for (String text : yaml.has("reach") ? yaml.texts("reach") : List.<String>of()) {
+            String word = text.replaceFirst("^[1-9]\\d{0,8} +", "");
+            if (!known.contains(word)) {
+                throw yaml.mistake(
+                        "reach",
+                        conditions.size(),
+                        "There is no condition '" + word + "'." + Suggestion.of(word, known));
+            }
+            int times = word.equals(text) ? 1 : Integer.parseInt(text.substring(0, text.indexOf(' ')));
+            conditions.add(new Condition(Condition.Kind.values()[known.indexOf(word)], times));
+        }
+        return conditions;
     }
 
     private static @Nullable Trigger trigger(YamlMap step, List<String> faults) {

@@ -10,13 +10,14 @@ import dev.minos.scenario.internal.result.RunVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** {@code junit.xml}, as CI servers read it: a scenario is a test class, a read mode is a test case. */
 public final class JUnitXml {
     private JUnitXml() {}
 
-    /** @param problem {@code failure}, {@code error}, or empty */
+    /** @param problem {@code failure}, {@code error}, {@code skipped}, or empty */
     private record Case(String scenario, String name, double millis, String problem, String inside) {
         String xml() {
             String start = String.format(
@@ -29,16 +30,18 @@ public final class JUnitXml {
         }
     }
 
-    public static String of(String suite, List<RunResult> results) {
+    public static String of(String suite, List<RunResult> results, Map<String, String> skipped) {
         List<Case> cases = new ArrayList<>();
         for (RunResult result : results) {
             cases.add(ofRun(result));
             result.modes().forEach(mode -> cases.add(ofMode(result, mode)));
         }
+        skipped.forEach((name, reason) ->
+                cases.add(new Case(name, "as expected", 0, "skipped", element("skipped", reason, List.of()))));
         return String.format(
                         Locale.ROOT,
                         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>%n<testsuite name=\"%s\" tests=\"%d\" failures=\"%d\""
-                                + " errors=\"%d\" time=\"%.3f\">%n%s</testsuite>%n",
+                                + " errors=\"%d\" skipped=\"%d\" time=\"%.3f\">%n%s</testsuite>%n",
                         escape(suite),
                         cases.size(),
                         cases.stream()
@@ -47,6 +50,7 @@ public final class JUnitXml {
                         cases.stream()
                                 .filter(one -> one.problem.equals("error"))
                                 .count(),
+                        skipped.size(),
                         results.stream().mapToLong(run -> run.took().toMillis()).sum() / 1000.0,
                         cases.stream().map(Case::xml).collect(Collectors.joining()))
                 .replace("\r\n", "\n");

@@ -143,6 +143,7 @@ public final class RunJson {
         }
         conditions.earlierScenarios().forEach(root.putArray("earlierScenarios")::add);
         figures(root, conditions.figures());
+        root.put("restsOn", conditions.reached().text()).set("reached", RunFiles.fields(conditions.reached()));
     }
 
     private static void figures(ObjectNode json, Map<String, ? extends Number> figures) {
@@ -256,6 +257,7 @@ public final class RunJson {
                 .put("outcome", worst.text())
                 .put("exit", worst.exitCode())
                 .put("command", facts.command());
+        suite.skipped().forEach(root.putObject("skipped")::put);
         ArrayNode scenarios = root.putArray("scenarios");
         for (RunResult result : results) {
             scenarios

@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.result;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.minos.fault.Trigger;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.RunDirectory;
@@ -11,6 +12,7 @@ import dev.minos.scenario.promise.WatchPromise;
 import dev.minos.system.Reply;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -44,6 +46,7 @@ public final class Availability {
     private final long endNanos;
     private final Map<String, Map<String, Outages>> byModeAndNode = new TreeMap<>();
     private final Map<String, Histogram> latencyMicros = new HashMap<>();
+    private final List<Long> electedNanos = new ArrayList<>();
     private long lastNanos;
 
     /** The times and nodes that a share covers. */
@@ -116,6 +119,9 @@ public final class Availability {
         long ended = run.path("ended").asLong();
         Availability read =
                 new Availability(nodes, phases, run.path("begun").asLong(), ended > 0 ? ended : Long.MAX_VALUE);
+        RunEvents.events(directory.resolve(RunEvents.FILE)).stream()
+                .filter(event -> event.kind().equals(Trigger.Event.NEW_LEADER.text()))
+                .forEach(event -> read.electedNanos.add(event.fromNanos()));
         Map<String, Invocation> pending = new HashMap<>();
         RunFiles.lines(files.history(), event -> read.add(event, pending));
         pending.values().forEach(request -> request.outages.failed(request.nanos));
@@ -214,11 +220,21 @@ public final class Availability {
         }
         Share sum = Share.NONE;
         for (FaultPhase phase : faults) {
+            if (scope != Scope.FAULTS && phase.isMostlyElection(electedNanos)) {
+                continue;
+            }
             Collection<String> at =
                     scope == Scope.FAULTS ? nodes : scope == Scope.MAJORITY ? phase.majority() : phase.minority();
             sum = sum.plus(share(mode, at, phase.fromNanos(), phase.toNanos()));
         }
         return sum;
+    }
+
+    /** How many partitions do not count for the sides, because an election took most of their time. */
+    public long shortPartitions() {
+        return faults.stream()
+                .filter(phase -> phase.isMostlyElection(electedNanos))
+                .count();
     }
 
     /** At all nodes, between two times of the run's clock. */

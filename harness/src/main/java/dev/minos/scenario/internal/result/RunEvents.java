@@ -58,7 +58,7 @@ public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> te
         return new RunEvents(events, strikes, templates);
     }
 
-    private static List<Event> events(Path file) throws IOException {
+    static List<Event> events(Path file) throws IOException {
         List<Event> events = new ArrayList<>();
         Map<List<String>, Integer> open = new HashMap<>();
         RunFiles.lines(file, line -> {

@@ -12,6 +12,7 @@ import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.OnlineResult;
+import dev.minos.scenario.Reached;
 import dev.minos.scenario.Recovery;
 import dev.minos.scenario.RunConditions;
 import dev.minos.scenario.Saturation;
@@ -72,7 +73,9 @@ record VerdictReader(Set<String> nodeLocal) {
                                         load.path("cpuUtilization").asDouble(-1),
                                         load.path("schedulingDelayMillis").asDouble(-1))
                                 : null,
-                        RunFiles.texts(json.path("earlierScenarios"))));
+                        RunFiles.texts(json.path("earlierScenarios")),
+                        Map.of(),
+                        RunFiles.record(json.path("reached"), Reached.class)));
         return new RunVerdict(conclusion, cause, json.path("sentence").asText(""), modes, recorded);
     }
 

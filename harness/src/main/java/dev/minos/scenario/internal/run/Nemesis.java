@@ -11,6 +11,7 @@ import dev.minos.scenario.Step;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.event.EventMonitor;
+import dev.minos.scenario.internal.reach.Conditions;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Nemesis {
     private static final Duration LEADER_PATIENCE = Duration.ofSeconds(10);
+    /** The old and the new leader can disagree only once the new one has served for a while. */
+    private static final Duration AFTER_FAILOVER = Duration.ofSeconds(1);
+
     private static final Pattern LEADER = Pattern.compile("\\b(leader|followers?)\\b");
     private static final Pattern CURRENT_LEADER = Pattern.compile("(?<!-)\\b(leader|followers?)\\b(?!-\\d)");
     private static final long GLANCE_NANOS = Duration.ofMillis(50).toNanos();
@@ -40,6 +44,7 @@ public final class Nemesis {
     private final Runnable beforehand;
     private final Supplier<@Nullable String> leader;
     private final BooleanSupplier seen;
+    private final Conditions conditions;
     /** Those of the last step. */
     private List<Injection> last = List.of();
 
@@ -54,7 +59,9 @@ public final class Nemesis {
             AcknowledgedWrites writes,
             Runnable beforehand,
             Supplier<@Nullable String> leader,
-            BooleanSupplier seen) {
+            BooleanSupplier seen,
+            Conditions conditions) {
+        this.conditions = conditions;
         this.injector = injector;
         this.state = state;
         this.writes = writes;
@@ -130,16 +137,22 @@ public final class Nemesis {
         // What could not be undone then may be undone now.
         last.forEach(Injection::close);
         step.faults().forEach(this::prepare);
+        Conditions.OfStep reach = conditions.of(step);
         Deque<Injection> newestFirst = new ArrayDeque<>();
         try {
             for (String line : step.faults()) {
                 newestFirst.push(injector.inject(Fault.parse(line)));
             }
-            pass(step.hold(), step.until());
+            long start = System.nanoTime();
+            boolean hasFailedOver = reach.hold();
+            Duration rest = step.hold().minusNanos(System.nanoTime() - start);
+            boolean needsTraffic = hasFailedOver && step.until() == null && rest.compareTo(AFTER_FAILOVER) < 0;
+            pass(needsTraffic ? AFTER_FAILOVER : rest, step.until());
         } finally {
             newestFirst.forEach(Injection::close);
             last = List.copyOf(newestFirst);
         }
+        reach.healed();
     }
 
     /** Waits for the time, and then for the condition, up to its limit. */

@@ -9,6 +9,7 @@ import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Progress;
+import dev.minos.scenario.Reached;
 import dev.minos.scenario.Saturation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.WriteModeResult;
@@ -18,6 +19,8 @@ import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.event.EventMonitor;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
+import dev.minos.scenario.internal.reach.Conditions;
+import dev.minos.scenario.internal.reach.Situations;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.reuse.ClusterLease;
 import dev.minos.scenario.internal.reuse.Rereads;
@@ -70,6 +73,8 @@ public final class RunExecution {
 
     private final AcknowledgedWrites writes;
     private final RunDisplays displays;
+    private final Situations situations;
+    private final Conditions conditions;
     private volatile @Nullable Injector activeInjector;
     private @Nullable Saturation saturation;
     private long begunNanos;
@@ -86,6 +91,13 @@ public final class RunExecution {
                 scenario.breaks() || (lease != null && lease.earlier().stream().anyMatch(Scenario::breaks));
         this.supervisor = new Supervisor(system, hasFaults && !system.isExternal());
         this.state = state;
+        this.situations = new Situations(system.nodes(), run.clock(), writes::isWrite);
+        this.conditions = new Conditions(
+                scenario,
+                system,
+                situations,
+                () -> state.ending() || !system.crashes().isEmpty());
+        state.reportTo(situations::completed);
         this.complaints = new NodeFailures(run, system, state);
         this.timeline = new FaultTimeline(scenario.timing().endless());
         this.liveness = Liveness.Rule.of(scenario, system);
@@ -140,7 +152,8 @@ public final class RunExecution {
                     run,
                     node -> lease == null ? 0 : lease.logStart(node),
                     writes::fromNow,
-                    sampler::expectChange)) {
+                    sampler::expectChange,
+                    situations)) {
                 sampler.reportTo(events);
                 faults.onEntry(events::fault);
                 end = drive(faults, recorder, events);
@@ -153,7 +166,8 @@ public final class RunExecution {
                     system.voters(),
                     history,
                     timeline.spans(),
-                    timeline.attempts(),
+                    Stream.concat(timeline.attempts().stream(), conditions.excused().stream())
+                            .toList(),
                     found,
                     online,
                     begunNanos,
@@ -169,6 +183,10 @@ public final class RunExecution {
     /** The machine's load while the clients ran; null if they did not, or it could not be measured. */
     public @Nullable Saturation saturation() {
         return saturation;
+    }
+
+    public Reached reached(History history) {
+        return conditions.reached(history);
     }
 
     private void heal() {
@@ -358,13 +376,15 @@ public final class RunExecution {
                 writes,
                 () -> keepUp(injector),
                 () -> system.cluster().leader(),
-                () -> until != null && Judge.isStale(recorder.snapshot(), until));
+                () -> until != null && Judge.isStale(recorder.snapshot(), until),
+                conditions);
         try (StopMonitor lookout = lookout(clients)) {
             nemesis.follow(scenario, run.setup().seed(), events);
         }
         injector.healAll();
         state.enter("quiet");
         pause(scenario.timing().quiet(), () -> true);
+        conditions.awaitRest();
     }
 
     /** Null for a run that nothing but a violation ends early. */
@@ -413,6 +433,7 @@ public final class RunExecution {
             timeline.loses(node);
         }
         untested.addAll(WriteModeClients.untested(end.lost().modes()));
+        untested.addAll(conditions.missed());
         system.fetchLogs();
         for (String words : scenario.evidence()) {
             if (!LogScan.tells(run.directory().nodes(), system.nodes(), words)) {

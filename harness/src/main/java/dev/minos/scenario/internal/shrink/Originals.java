@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.shrink;
 
 import dev.minos.fault.Plan;
+import dev.minos.scenario.Condition;
 import dev.minos.scenario.Replay;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
@@ -86,6 +87,13 @@ record Originals(Scenario scenario, long seed, List<Candidate> forms) {
             draft.plan = candidate.plan();
             draft.timing = new Timing(timing.warmUp(), time, timing.quiet(), timing.recoverWithin(), timing.endless());
             draft.seed = seed;
+            // Fewer faults need not reach what all of them did. A slow failover stays excused only while it is asked
+            // for.
+            boolean isLong = candidate.plan().steps().stream()
+                    .anyMatch(step -> step.hold().compareTo(timing.recoverWithin()) > 0);
+            draft.reach = draft.reach.stream()
+                    .filter(condition -> isLong && condition.kind() == Condition.Kind.FAILOVER)
+                    .toList();
         });
     }
 }

@@ -48,7 +48,7 @@ public final class FaultTimeline {
             return new Span(entry.id(), fault, entry.begunNanos(), entry.nanos(), entry.links(), entry.nodes());
         }
 
-        Span until(long nanos) {
+        public Span until(long nanos) {
             return new Span(id, fault, fromNanos, nanos, links, nodes);
         }
     }

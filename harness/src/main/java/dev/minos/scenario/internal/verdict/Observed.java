@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param voters the nodes of which a majority is needed
  * @param history empty when it was only counted, in {@code tally}
- * @param attempts at faults that were given up
+ * @param attempts at faults that were given up, and other times in which no service is owed
  * @param begunNanos when clients started; 0 if they never did
  * @param endNanos when clients were told to stop; what came later are the final reads
  * @param linkBytes what nodes have sent each other through the proxies that faults of links are made with

@@ -60,6 +60,11 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
 
     /** What keeps the run from showing anything, a sentence each. */
     public List<String> gaps(Scenario scenario) {
+        return gaps(scenario, true);
+    }
+
+    /** The same for a store that may have no failover, and then need not serve during faults. */
+    public List<String> gaps(Scenario scenario, boolean failsOver) {
         List<String> gaps = new ArrayList<>();
         whole.forEach((kind, counts) -> {
             if (matters(kind, scenario) && counts.oks() < LEAST_OKS) {
@@ -91,7 +96,7 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
                     .forEach(kind ->
                             gaps.add("while faults were active, no client attempted a " + name(kind, scenario)));
         }
-        if (isMeantToBeBrief(scenario)) {
+        if (!failsOver || isMeantToBeBrief(scenario)) {
             return gaps;
         }
         List<Window> answerable = windows.stream()

@@ -35,7 +35,22 @@ public final class Vacuity {
         return reason(mode, !acknowledged.isEmpty(), seen);
     }
 
-    /** The same for counters, sets and other workloads, whose reads see a write when they are not empty or zero. */
+    /** How many acknowledged writes of registers had their value returned by a read. */
+    public static long readBack(History history) {
+        BitSet acknowledged = new BitSet();
+        BitSet read = new BitSet();
+        for (int i = 0; i < history.size(); i++) {
+            if (isAcknowledgedWrite(history, i, f -> false)) {
+                acknowledged.set(history.argument(i));
+            } else if (history.outcome(i) == Outcome.OK && history.f(i).equals(Operation.READ)) {
+                read.set(history.result(i));
+            }
+        }
+        read.and(acknowledged);
+        return read.cardinality();
+    }
+
+    /** Like {@link #ofRegisters}, for counters, sets and other workloads, whose reads see a write when they are not empty or zero. */
     public static @Nullable String ofReads(History history, String mode, Predicate<String> writes) {
         boolean seen = false;
         for (int i = 0; i < history.size() && !seen; i++) {

@@ -76,7 +76,7 @@ public final class Generator {
         }
     }
 
-    private String value() {
+    String value() {
         return client + "-" + ++written;
     }
 }

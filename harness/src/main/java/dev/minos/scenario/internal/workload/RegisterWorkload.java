@@ -10,7 +10,9 @@ import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.yaml.YamlMap;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Keys that hold values: {@code write}, {@code cas}, {@code delete} and reads in every mode, one attempt each, recorded
@@ -25,21 +27,34 @@ public final class RegisterWorkload implements WorkloadProvider {
         return new WorkloadDefinition(
                         "registers",
                         "Reads, writes, deletes and compare-and-sets of single keys, checked for linearizability.")
-                .generator(List.of("write", "cas"), List.of("delete", "MODE-read"))
-                .clients(run -> new SimpleClients(
-                        session -> client(run, session),
-                        session -> run.readFromEveryNode(SimpleClients.keys(run, "k"), Reply::value)))
+                .generator(List.of("write", "cas", RacingClient.OPERATION.name()), List.of("delete", "MODE-read"))
+                .clients(RegisterWorkload::clients)
                 .registers();
     }
 
+    private static WorkloadClients clients(WorkloadRun run) {
+        List<String> keys = new ArrayList<>(SimpleClients.keys(run, "k"));
+        String contested = "k" + keys.size();
+        if (run.workload().groups().stream().anyMatch(group -> group.mix().containsKey(RacingClient.OPERATION))) {
+            keys.add(contested);
+        }
+        AtomicReference<String> latest = new AtomicReference<>("");
+        return new SimpleClients(
+                session -> client(run, session, new RacingClient(session, contested, latest)),
+                session -> run.readFromEveryNode(keys, Reply::value));
+    }
+
     /** Sends each request once, to its own node. */
-    private static WorkloadClients.Client client(WorkloadRun run, ClientSession session) {
+    private static WorkloadClients.Client client(WorkloadRun run, ClientSession session, RacingClient racer) {
         Generator generator = new Generator(session.number(), run.workload().keys(), session.random());
         WriteOnceKeys writeOnce = new WriteOnceKeys(
                 run.checksForLostWrites() ? WriteOnceKeys.USUAL_INTERVAL : WriteOnceKeys.NEVER,
                 session.number(),
                 run.system().nodes().size());
         return operation -> {
+            if (operation.equals(RacingClient.OPERATION)) {
+                return racer.race(generator.value());
+            }
             Request request = writeOnce.divert(generator.next(operation));
             Reply reply = session.execute(request);
             generator.learn(request, reply);

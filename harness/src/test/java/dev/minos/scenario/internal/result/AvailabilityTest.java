@@ -65,6 +65,18 @@ final class AvailabilityTest {
     }
 
     @Test
+    void aPartitionThatEndsSoonAfterTheElectionDoesNotCountForTheSides() throws IOException {
+        Path run = run("isolate n0", ISOLATE_N0);
+        String elected = "{\"time\":%s,\"event\":\"new-leader\",\"node\":\"n1\"}\n";
+
+        Files.writeString(run.resolve(RunEvents.FILE), elected.formatted(3_000 * MS));
+        assertEquals(List.of("60 %", "0 %", "no client", "0 %"), row(run, "fails"));
+
+        Files.writeString(run.resolve(RunEvents.FILE), elected.formatted(5_000 * MS));
+        assertEquals(List.of("60 %", "0 %", "no such side", "no such side"), row(run, "fails"));
+    }
+
+    @Test
     void onlyAPartitionHasSides() throws IOException {
         List<String> none = List.of("60 %", "0 %", "no such side", "no such side");
 

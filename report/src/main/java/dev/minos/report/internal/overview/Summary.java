@@ -46,7 +46,7 @@ public final class Summary {
                 """
                 <section id="verdict" class="verdict verdict-{}" aria-labelledby="verdict-heading">
                 <p class="badge"><span aria-hidden="true">{}</span> {}</p>
-                <h1 id="verdict-heading">{}</h1>{}
+                <h1 id="verdict-heading">{}</h1>{}{}
                 <ul class="sentences">{}</ul>
                 </section>
                 {}{}{}
@@ -55,6 +55,7 @@ public final class Summary {
                 VerdictMarkup.mark(outcome),
                 VerdictMarkup.outcome(outcome),
                 headline.title(),
+                Markup.when(runs.size() == 1, runs.get(0).basis()),
                 Markup.when(!headline.detail().isEmpty(), Markup.of("<p>{}</p>", headline.detail())),
                 runs.size() == 1
                         ? VerdictMarkup.sentences(

@@ -55,6 +55,16 @@ public final class ModeComparison {
         return runs.stream().flatMap(run -> run.figures().values().stream()).anyMatch(one -> one.reads() > 0);
     }
 
+    /** Those that occurred in some run. */
+    private List<Availability.Scope> scopes() {
+        return Stream.of(Availability.Scope.values())
+                .filter(scope -> scope == Availability.Scope.OVERALL
+                        || runs.stream()
+                                .flatMap(run -> run.figures().values().stream())
+                                .anyMatch(figures -> figures.availability(scope).wholeNanos() > 0))
+                .toList();
+    }
+
     private List<Markup> headings() {
         List<Markup> headings = new ArrayList<>();
         if (measuresStaleness()) {
@@ -63,7 +73,8 @@ public final class ModeComparison {
             headings.add(Terms.MAX_STALENESS);
         }
         headings.addAll(List.of(Terms.P50, Terms.P99));
-        headings.addAll(Terms.AVAILABILITIES);
+        scopes().forEach(scope -> headings.add(
+                Terms.AVAILABILITIES.get(List.of(Availability.Scope.values()).indexOf(scope))));
         return headings;
     }
 
@@ -72,7 +83,7 @@ public final class ModeComparison {
                 .flatMap(run -> modes.stream().flatMap(mode -> run.finding(mode).stream()))
                 .anyMatch(finding -> finding.kind().isTolerated());
         return Markup.of(
-                "<p class=\"note\">{}Availability is the share of time in which a mode was served: overall, during faults, and on each side of a partition.</p>",
+                "<p class=\"note\">{}Availability is the share of time in which a mode was served: overall, during faults, and on each side of a partition, unless an election took most of it.</p>",
                 tolerated ? "◇ marks a violation that the scenario expects or allows; it is not a failure. " : "");
     }
 
@@ -122,7 +133,7 @@ public final class ModeComparison {
         }
         cells.add(cell(figures.all().latency(50), ""));
         cells.add(cell(figures.all().latency(99), ""));
-        for (Availability.Scope scope : Availability.Scope.values()) {
+        for (Availability.Scope scope : scopes()) {
             Availability.Share share = figures.availability(scope);
             cells.add(share.percent() < 0 ? cell("", share.text(scope)) : cell(share.text(scope), ""));
         }

@@ -2,6 +2,7 @@ package dev.minos.report.internal.section;
 
 import dev.minos.report.internal.data.RunInfo;
 import dev.minos.report.internal.html.Formats;
+import dev.minos.report.internal.html.Markup;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.result.ModeStatus;
@@ -40,6 +41,14 @@ public record RunOverview(String anchor, RunInfo info, RunVerdict judgement, Map
 
     public boolean isAsExpected() {
         return judgement.conclusion() == Conclusion.EXPECTED;
+    }
+
+    /** What a pass rests on; nothing for other outcomes, and for releases that did not record it. */
+    public Markup basis() {
+        String text = judgement.recorded().conditions().reached().text();
+        return Markup.when(
+                isAsExpected() && !text.isEmpty(),
+                Markup.of("<p class=\"note\">The pass rests on {}.</p>", Formats.visible(text, 600)));
     }
 
     /** Empty if the mode was not checked in this run. */

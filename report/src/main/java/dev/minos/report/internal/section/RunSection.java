@@ -71,7 +71,7 @@ public final class RunSection {
                 """
                 <article class="run" id="{}"><details class="scenario"{}>
                 <summary><h2>{}</h2> <span class="badge badge-{}"><span aria-hidden="true">{}</span> {}</span>{}</summary>
-                {}<ul class="sentences">{}</ul>{}{}</details></article>
+                {}{}<ul class="sentences">{}</ul>{}{}</details></article>
                 """,
                 run.anchor(),
                 outcome == Conclusion.VIOLATED || outcome == Conclusion.FAILED ? " open" : "",
@@ -83,6 +83,7 @@ public final class RunSection {
                 Markup.when(
                         !overview.isAsExpected(),
                         Markup.of("<p>{}</p>", Formats.visible(run.judgement().sentence(), 600))),
+                overview.basis(),
                 VerdictMarkup.sentences(run.info(), run.judgement()),
                 new ModeComparison(List.of(overview)).markup(),
                 body(messages));

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Scenario × read mode and scenario × write mode, for the terminal. */
 final class Matrix {
@@ -31,7 +32,7 @@ final class Matrix {
     }
 
     /** The table, and under it a line for everything that was not as expected. */
-    String of(List<RunResult> results) {
+    String of(List<RunResult> results, Map<String, String> skipped) {
         List<String> modes = columns(results);
         Map<String, Integer> widths = new HashMap<>();
         for (RunResult result : results) {
@@ -40,8 +41,9 @@ final class Matrix {
                 widths.merge(mode.mode(), Math.max(MIN_WIDTH, width), Math::max);
             }
         }
-        int first = results.stream()
-                .mapToInt(result -> result.scenario().name().length())
+        int first = Stream.concat(
+                        results.stream().map(result -> result.scenario().name()), skipped.keySet().stream())
+                .mapToInt(String::length)
                 .reduce("scenario".length(), Math::max);
         StringBuilder text = new StringBuilder();
         text.append(pad("scenario", first));
@@ -53,6 +55,8 @@ final class Matrix {
             text.append(
                     String.format(Locale.ROOT, "  %10d  %s%n", result.operations(), outcome(result) + lost(result)));
         }
+        skipped.forEach((name, reason) ->
+                text.append(pad(name, first) + "  " + paint(YELLOW, "skipped") + ": " + reason + "\n"));
         text.append(writeModes(results, first));
         for (RunResult result : results) {
             if (result.conclusion() != Conclusion.EXPECTED) {

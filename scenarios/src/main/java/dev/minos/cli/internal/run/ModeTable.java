@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The terminal's comparison of the read modes of one run: staleness, latency and availability. */
 final class ModeTable {
-    private static final String ROW = "%11s %13s %16s %9s %9s  %9s %13s %13s %13s";
+    private static final String ROW = "%11s %13s %16s %9s %9s  %9s";
 
     private ModeTable() {}
 
@@ -23,7 +23,13 @@ final class ModeTable {
                 .filter(mode -> availability.modes().contains(mode.mode()))
                 .toList();
         int width = modes.stream().mapToInt(mode -> mode.mode().length()).reduce("mode".length(), Math::max);
-        String format = "  %-" + width + "s  " + ROW;
+        List<Availability.Scope> scopes = Stream.of(Availability.Scope.values())
+                .filter(scope -> scope == Availability.Scope.OVERALL
+                        || modes.stream()
+                                .anyMatch(mode ->
+                                        availability.share(mode.mode(), scope).wholeNanos() > 0))
+                .toList();
+        String format = "  %-" + width + "s  " + ROW + " %13s".repeat(scopes.size() - 1);
         List<String> lines = new ArrayList<>();
         for (ModeResult mode : modes) {
             List<String> cells = new ArrayList<>(List.of(mode.mode(), stale(mode.staleness())));
@@ -31,7 +37,7 @@ final class ModeTable {
             cells.add(mode.bound() == null ? "-" : mode.bound().text());
             cells.add(millis(availability.latencyMillis(mode.mode(), 50)));
             cells.add(millis(availability.latencyMillis(mode.mode(), 99)));
-            for (Availability.Scope scope : Availability.Scope.values()) {
+            for (Availability.Scope scope : scopes) {
                 cells.add(availability.share(mode.mode(), scope).text(scope));
             }
             lines.add(format.formatted(cells.toArray()));
@@ -39,8 +45,13 @@ final class ModeTable {
         if (!lines.isEmpty()) {
             List<String> head = new ArrayList<>(
                     List.of("mode", "stale reads", "max staleness", "bound", "p50", "p99", "available"));
-            Stream.of(Availability.Scope.values()).skip(1).forEach(scope -> head.add(scope.title));
+            scopes.stream().skip(1).forEach(scope -> head.add(scope.title));
             lines.add(0, format.formatted(head.toArray()));
+            long omitted = availability.shortPartitions();
+            if (omitted > 0) {
+                lines.add("  the sides of " + omitted + (omitted == 1 ? " partition" : " partitions")
+                        + " are not compared: the election took most of the time");
+            }
         }
         return lines;
     }

@@ -8,6 +8,7 @@ import dev.minos.scenario.Fitting;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Suite;
 import dev.minos.scenario.Swarm;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.generate.Nightly;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.system.Build;
@@ -20,7 +21,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
@@ -74,6 +77,12 @@ public final class RunCommand implements Callable<Integer> {
             description = "Duration of the fault phase. Default: the scenario's. For 'nightly', the"
                     + " approximate duration of the whole suite (3h).")
     private @Nullable String time;
+
+    @Option(
+            names = "--reach-within",
+            paramLabel = "60s",
+            description = "Longest wait for each condition of a scenario, such as a failover. Default: the scenario's.")
+    private @Nullable String reachWithin;
 
     @Option(
             names = "--stop-at-violation",
@@ -237,6 +246,7 @@ public final class RunCommand implements Callable<Integer> {
         boolean mayLeaveOut =
                 suite.scenarios().size() > 1 && Catalogue.suite(suite.name()).isPresent();
         List<Scenario> fitted = new ArrayList<>();
+        Map<String, String> skipped = new LinkedHashMap<>();
         String lastReason = "";
         for (Scenario scenario : suite.scenarios()) {
             try {
@@ -250,6 +260,7 @@ public final class RunCommand implements Callable<Integer> {
                     throw new UsageException("Nothing to run: " + lastReason + ".");
                 }
                 told.accept("skipped: " + lastReason);
+                skipped.put(scenario.name(), lastReason);
             }
         }
         if (fitted.isEmpty()) {
@@ -261,7 +272,7 @@ public final class RunCommand implements Callable<Integer> {
                     .forEach(scenario -> told.accept(
                             scenario.name() + " without the availability check, which needs a client at every node"));
         }
-        return new Suite(suite.name(), suite.description(), fitted);
+        return new Suite(suite.name(), suite.description(), fitted, skipped);
     }
 
     /** With {@code --nodes} there may be fewer than the faults name. */
@@ -334,9 +345,13 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     private Duration time() {
-        Duration duration = YamlMap.parseDuration(String.valueOf(time));
+        return duration("--time", String.valueOf(time));
+    }
+
+    private static Duration duration(String option, String text) {
+        Duration duration = YamlMap.parseDuration(text);
         if (duration == null || duration.isZero()) {
-            throw new UsageException("--time is '" + time + "', expected a time such as 30s or 5m.");
+            throw new UsageException(option + " is '" + text + "', expected a time such as 30s or 5m.");
         }
         return duration;
     }
@@ -371,6 +386,10 @@ public final class RunCommand implements Callable<Integer> {
         }
         if (upgradeTo != null && adjusted.nodeOptions().containsKey(Build.UPGRADE)) {
             adjusted = adjusted.withNodeOption(Build.UPGRADE, upgradeTo);
+        }
+        if (reachWithin != null) {
+            Duration limit = duration("--reach-within", reachWithin);
+            adjusted = ScenarioBuilder.of(adjusted, draft -> draft.reachWithin = limit);
         }
         return stopAtViolation ? adjusted.withStopAtViolation() : adjusted;
     }

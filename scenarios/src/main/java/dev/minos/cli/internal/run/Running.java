@@ -158,7 +158,7 @@ final class Running {
     /** The page of the runs; null where there is none. */
     private @Nullable Path conclude(Suite suite, List<RunResult> results, RunDirectory directory) throws IOException {
         terminal.println();
-        terminal.print(new Matrix(people.colours()).of(results));
+        terminal.print(new Matrix(people.colours()).of(results, suite.skipped()));
         terminal.println();
         Path page = page(suite, directory);
         terminal.println("recheck  minos check " + directory.path());
@@ -173,6 +173,10 @@ final class Running {
 
     private void tell(RunResult result) {
         terminal.printf("%-16s %s%n", result.scenario().name(), result.sentence());
+        String basis = result.conditions().reached().text();
+        if (result.conclusion() == Conclusion.EXPECTED && !basis.isEmpty()) {
+            terminal.printf("%-16s rests on %s%n", "", basis);
+        }
         String recovery = RecoveryText.of(result.windows());
         if (!recovery.isEmpty()) {
             terminal.printf("%-16s %s%n", "", recovery);

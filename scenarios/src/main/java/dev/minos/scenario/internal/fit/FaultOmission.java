@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.fit;
 
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
+import dev.minos.scenario.Condition;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Step;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
@@ -35,7 +36,10 @@ public final class FaultOmission {
             List<String> faults =
                     step.faults().stream().filter(stays).map(rewrite).toList();
             if (!faults.isEmpty() || step.faults().isEmpty()) {
-                schedule.add(new Step(step.before(), faults, step.hold(), step.drawn(), step.until(), step.on()));
+                // The omitted fault may be the one that causes them.
+                List<Condition> reach = faults.size() == step.faults().size() ? step.reach() : List.of();
+                schedule.add(
+                        new Step(step.before(), faults, step.hold(), step.drawn(), step.until(), step.on(), reach));
             }
         }
         List<Plan.Step> plan = scenario

@@ -188,6 +188,7 @@ public final class Generator {
             draft.plan = Plan.parse(faults.lines());
             draft.until = null;
             draft.evidence = List.of();
+            draft.reach = List.of();
             draft.nodeOptions = cluster.options();
             draft.seed = choices.seed();
         });

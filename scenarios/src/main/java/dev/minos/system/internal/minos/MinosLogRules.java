@@ -27,7 +27,7 @@ public final class MinosLogRules {
 
     public static LogRules rules() {
         return LogRules.general()
-                .withSnapshots(List.of(Pattern.compile("snapshot (taken|installed)")))
+                .withSnapshots(List.of(Pattern.compile("snapshot (taken|(?<received>installed))")))
                 .with(
                         List.of(Pattern.compile("\\blevel=error\\b")),
                         List.of(

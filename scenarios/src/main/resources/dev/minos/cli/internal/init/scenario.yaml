@@ -29,6 +29,8 @@ quiet: 2s
 schedule:
   - fault: isolate leader
     for: 4s
+    # Hold the fault until another node acknowledges writes as leader; without that, the run is unknown.
+    reach: failover
   - wait: 2s
 # For faults at fixed times, which may overlap, replace `schedule` by:
 # plan:

@@ -41,6 +41,9 @@ public final class CapabilityReader {
         if (file.has("log") && file.map("log").has("snapshot")) {
             capabilities.add(Capability.SNAPSHOT_LOG);
         }
+        if (file.has("failover") && !file.truth("failover")) {
+            capabilities.add(Capability.NO_FAILOVER);
+        }
         if (file.has(KEY)) {
             List<String> names = file.texts(KEY);
             for (int i = 0; i < names.size(); i++) {

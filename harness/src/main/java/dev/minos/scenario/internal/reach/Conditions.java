@@ -1,0 +1,195 @@
+package dev.minos.scenario.internal.reach;
+
+import dev.minos.history.History;
+import dev.minos.scenario.Condition;
+import dev.minos.scenario.Condition.Kind;
+import dev.minos.scenario.Reached;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Step;
+import dev.minos.scenario.Timing;
+import dev.minos.scenario.internal.verdict.FaultTimeline.Span;
+import dev.minos.scenario.internal.verdict.Vacuity;
+import dev.minos.system.Capability;
+import dev.minos.system.SystemUnderTest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Waits for the conditions of a scenario, and reports those that were missed. Belongs to the thread of the run. */
+public final class Conditions {
+    private static final Set<Kind> AFTER_HEALING = Set.of(Kind.RESTART, Kind.SNAPSHOT, Kind.RECOVERY);
+    private static final Pattern RANDOM_TARGET = Pattern.compile("\\s(one|minority|halves)\\b");
+    private static final long GLANCE_NANOS = Duration.ofMillis(20).toNanos();
+
+    private final Scenario scenario;
+    private final SystemUnderTest system;
+    private final Situations situations;
+    private final BooleanSupplier isOver;
+    private final List<String> missed = new ArrayList<>();
+
+    /** @param isOver whether the run's outcome is settled, so that nothing is worth waiting for */
+    public Conditions(Scenario scenario, SystemUnderTest system, Situations situations, BooleanSupplier isOver) {
+        this.scenario = scenario;
+        this.system = system;
+        this.situations = situations;
+        this.isOver = isOver;
+    }
+
+    /** The conditions of one step, which count from its creation. */
+    public final class OfStep {
+        private final Step step;
+        private final Map<Kind, Long> before = new EnumMap<>(Kind.class);
+        private final long missedFaults = situations.missedFaults();
+
+        private OfStep(Step step) {
+            this.step = step;
+            step.reach().forEach(condition -> before.put(condition.kind(), situations.count(condition.kind())));
+        }
+
+        /** Waits while the faults are active; returns whether a failover ended the wait. */
+        public boolean hold() {
+            // A random fault that has spared the leader causes no failover.
+            boolean isSpared = !situations.isVacant()
+                    && step.faults().stream()
+                            .allMatch(line -> RANDOM_TARGET.matcher(line).find());
+            boolean hasFailedOver = false;
+            for (Condition condition : step.reach()) {
+                boolean isFailover = condition.kind() == Kind.FAILOVER;
+                if (!AFTER_HEALING.contains(condition.kind()) && !(isFailover && isSpared)) {
+                    boolean isMet = awaitInStep(condition, "during", true);
+                    hasFailedOver |= isMet && isFailover;
+                }
+            }
+            return hasFailedOver;
+        }
+
+        /** Waits after the faults were healed. */
+        public void healed() {
+            step.reach().stream()
+                    .filter(condition -> AFTER_HEALING.contains(condition.kind()))
+                    .forEach(condition -> awaitInStep(condition, "after", false));
+        }
+
+        /** A fault that did not take effect is reported as such. */
+        private boolean awaitInStep(Condition condition, String when, boolean isHeld) {
+            String where = when + " '" + String.join(", ", step.faults()) + "'";
+            return situations.missedFaults() == missedFaults
+                    && await(condition, before.getOrDefault(condition.kind(), 0L), where, isHeld);
+        }
+    }
+
+    /** Call this just before the step's faults are injected. */
+    public OfStep of(Step step) {
+        return new OfStep(step);
+    }
+
+    /** Waits for the conditions of the whole run, after the last fault and while the clients still run. */
+    public void awaitRest() {
+        scenario.reach().forEach(condition -> await(condition, 0, "in the whole run", false));
+    }
+
+    /** Whether the condition was met. One miss makes the run unknown, so later conditions get no time. */
+    private boolean await(Condition condition, long before, String where, boolean isHeld) {
+        Kind kind = condition.kind();
+        long start = System.nanoTime();
+        while (obstacle(kind) == null && missed.isEmpty() && !isOver.getAsBoolean()) {
+            boolean canRise = isHeld || situations.isPending(kind);
+            long count = situations.count(kind) - before;
+            if (count >= condition.times()) {
+                return true;
+            }
+            if (!canRise || Duration.ofNanos(System.nanoTime() - start).compareTo(scenario.reachWithin()) > 0) {
+                String waited = canRise
+                        ? ", despite a wait of " + scenario.reachWithin().toMillis() / 1e3 + " s"
+                        : "";
+                missed.add("the scenario did not reach '" + condition.text() + "': " + kind.counted(count) + " " + where
+                        + waited + " (" + advice(kind, canRise) + ")");
+            }
+            LockSupport.parkNanos(GLANCE_NANOS);
+        }
+        return false;
+    }
+
+    private static String advice(Kind kind, boolean hasWaited) {
+        if (!hasWaited) {
+            return kind == Kind.FAILOVER
+                    ? "lengthen the fault that hits the leader, or hold it with 'reach: failover' in a schedule step"
+                    : "add a fault that causes it, or raise --time";
+        }
+        return "raise --reach-within, or "
+                + switch (kind) {
+                    case FAILOVER ->
+                        "declare 'failover: false' in the system file if no other node takes over by design";
+                    case RESTART, RECOVERY -> "look in the nodes' logs for why they do not serve";
+                    case SNAPSHOT -> "make the store compact its log sooner";
+                    case CAS_RACE -> "give more clients the operation 'racing-cas'";
+                    case WRITE -> "add writers";
+                };
+    }
+
+    /** Why this system cannot show the situation; null if it can. */
+    private @Nullable String obstacle(Kind kind) {
+        if (system.nodes().size() == 1 && (kind == Kind.FAILOVER || kind == Kind.SNAPSHOT)) {
+            return "the cluster has one node";
+        }
+        return switch (kind) {
+            case FAILOVER ->
+                has(Capability.NO_FAILOVER)
+                        ? "the system declares that it has none"
+                        : has(Capability.LEADER) ? null : "the system reports no leader";
+            case SNAPSHOT ->
+                !system.isExternal()
+                                && system.logRules().snapshots().stream()
+                                        .anyMatch(pattern -> pattern.pattern().contains(Situations.RECEIVED))
+                        ? null
+                        : "no log line is known to show one";
+            case CAS_RACE -> has(Capability.CAS) ? null : "the system has no CAS";
+            case RESTART, RECOVERY, WRITE -> null;
+        };
+    }
+
+    private boolean has(Capability capability) {
+        return system.capabilities().contains(capability);
+    }
+
+    /** Why the run has missed its purpose, a clause each. */
+    public List<String> missed() {
+        return List.copyOf(missed);
+    }
+
+    /**
+     * The times without a leader in which no service is owed. Holding a fault for a slow failover must not convict a store
+     * of a stall under a default that its owner never chose.
+     */
+    public List<Span> excused() {
+        boolean isBounded =
+                has(Capability.MINOS_NODE) || !scenario.timing().recoverWithin().equals(Timing.RECOVER_WITHIN);
+        return has(Capability.NO_FAILOVER) || (scenario.asksFor(Kind.FAILOVER) && !isBounded)
+                ? situations.vacancies()
+                : List.of();
+    }
+
+    public Reached reached(History history) {
+        Map<String, Long> counts = new HashMap<>();
+        Map<String, String> notObserved = new HashMap<>();
+        for (Kind kind : Kind.values()) {
+            String obstacle = obstacle(kind);
+            long count = situations.count(kind);
+            if ((count > 0 && kind != Kind.RECOVERY) || (scenario.asksFor(kind) && obstacle == null)) {
+                counts.put(kind.text(), count);
+            } else if (scenario.asksFor(kind) && obstacle != null) {
+                notObserved.put(kind.text(), obstacle);
+            }
+        }
+        return new Reached(
+                counts, scenario.workload().kind().isOfRegisters() ? Vacuity.readBack(history) : 0, notObserved);
+    }
+}

@@ -1,0 +1,182 @@
+package dev.minos.scenario.internal.reach;
+
+import dev.minos.fault.Fault;
+import dev.minos.fault.FaultLog;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
+import dev.minos.scenario.ClientSession.Invocation;
+import dev.minos.scenario.Condition.Kind;
+import dev.minos.scenario.internal.verdict.FaultTimeline.Span;
+import dev.minos.system.NodeStatus;
+import dev.minos.system.Reply;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/** Counts each {@link Kind} of situation from a run's statuses, faults and responses. Safe for use by many threads. */
+public final class Situations {
+    /** The name of the group that marks a received snapshot in a pattern of {@code log.snapshot}. */
+    public static final String RECEIVED = "(?<received>";
+
+    private static final Set<String> RESTARTING =
+            Set.of("kill", "stop", "restart", "roll", "wipe", "unsync-drop", "torn-write");
+    private static final Set<String> STOPPING = Set.of("kill", "stop", "pause", "wipe", "unsync-drop", "torn-write");
+    private static final long OPEN = Long.MAX_VALUE;
+    /** Only an endless run has more. */
+    private static final int MOST_VACANCIES = 10_000;
+
+    private final List<String> nodes;
+    private final LongSupplier clock;
+    private final Predicate<Invocation> isWrite;
+    private final Map<Kind, Long> counts = new EnumMap<>(Kind.class);
+    private final Leadership leadership = new Leadership();
+    private final CasRaces races = new CasRaces();
+    /** When each node that has yet to serve again was restarted. */
+    private final Map<String, Long> restarted = new HashMap<>();
+    /** When the faults were healed after which no write has been acknowledged. */
+    private final List<Long> healed = new ArrayList<>();
+    /** From each fault that took the leader away to the failover or the healing, with the nodes that it took. */
+    private final List<Span> vacancies = new ArrayList<>();
+
+    private final Set<String> ready = new HashSet<>();
+    private long missedFaults;
+
+    public Situations(List<String> nodes, LongSupplier clock, Predicate<Invocation> isWrite) {
+        this.nodes = nodes;
+        this.clock = clock;
+        this.isWrite = isWrite;
+    }
+
+    public synchronized void status(NodeStatus status) {
+        leadership.answered(status, clock.getAsLong());
+        if (status.ready()) {
+            ready.add(status.node());
+        }
+    }
+
+    public synchronized void snapshotReceived() {
+        add(Kind.SNAPSHOT, 1);
+    }
+
+    public synchronized void fault(FaultLog.Entry entry) {
+        String verb = entry.fault().split(" ", 2)[0];
+        if (entry.phase() == FaultLog.Phase.INSTALLED) {
+            List<String> taken =
+                    nodes.stream().filter(node -> takes(entry, verb, node)).toList();
+            Leadership.Claim newest = leadership.newest();
+            if (newest != null && taken.contains(newest.node())) {
+                vacancies.add(new Span(entry.id(), Kind.FAILOVER.text(), entry.begunNanos(), OPEN, List.of(), taken));
+                leadership.lose(newest);
+                if (vacancies.size() > MOST_VACANCIES) {
+                    vacancies.remove(0);
+                }
+            }
+            return;
+        }
+        close(vacancy -> vacancy.id() == entry.id());
+        if (entry.phase() != FaultLog.Phase.HEALED) {
+            missedFaults++;
+            return;
+        }
+        healed.add(entry.nanos());
+        if (RESTARTING.contains(verb)) {
+            entry.nodes().forEach(ready::remove);
+            entry.nodes().stream().filter(nodes::contains).forEach(node -> restarted.put(node, entry.nanos()));
+        }
+    }
+
+    /** Whether the fault stops the node, or leaves it fewer than half of the nodes. */
+    private boolean takes(FaultLog.Entry entry, String verb, String node) {
+        if (!Fault.cutsLinks(entry.fault())) {
+            return STOPPING.contains(verb) && entry.nodes().contains(node);
+        }
+        long lost = nodes.stream()
+                .filter(other -> entry.links().contains(node + ">" + other)
+                        || entry.links().contains(other + ">" + node))
+                .count();
+        return 2 * lost > nodes.size();
+    }
+
+    /** An operation of the client of the node {@code home} has just completed. */
+    public synchronized void completed(Invocation operation, String home, Reply reply, long tookNanos) {
+        long now = clock.getAsLong();
+        long invoked = now - tookNanos;
+        boolean isOk = reply.outcome() == Outcome.OK;
+        if (reply.decided() && operation.f().equals(Operation.CAS) && operation.argument() instanceof List<?> values) {
+            add(Kind.CAS_RACE, races.add(Arrays.asList(operation.key(), values.get(0)), invoked, now, isOk));
+        }
+        String node = reply.node() != null && nodes.contains(reply.node()) ? reply.node() : home;
+        if (isOk && restarted.getOrDefault(node, OPEN) <= invoked) {
+            restarted.remove(node);
+            add(Kind.RESTART, 1);
+        }
+        if (isOk && isWrite.test(operation)) {
+            written(node, invoked);
+        }
+    }
+
+    private void written(String node, long invoked) {
+        add(Kind.WRITE, 1);
+        add(Kind.RECOVERY, removed(healed, nanos -> nanos <= invoked));
+        // A replica to which no request is routed can show no more than that it is ready in a working cluster.
+        add(
+                Kind.RESTART,
+                removed(restarted.entrySet(), one -> one.getValue() <= invoked && ready.contains(one.getKey())));
+        if (leadership.acknowledged(node, invoked)) {
+            add(Kind.FAILOVER, 1);
+            String leader = Objects.requireNonNull(leadership.serving()).node();
+            close(vacancy -> !vacancy.nodes().contains(leader));
+        }
+    }
+
+    private static <T> int removed(Collection<T> all, Predicate<T> filter) {
+        int before = all.size();
+        all.removeIf(filter);
+        return before - all.size();
+    }
+
+    private void close(Predicate<Span> filter) {
+        vacancies.replaceAll(one -> one.toNanos() == OPEN && filter.test(one) ? one.until(clock.getAsLong()) : one);
+    }
+
+    private void add(Kind kind, long number) {
+        counts.merge(kind, number, Long::sum);
+    }
+
+    synchronized long count(Kind kind) {
+        return counts.getOrDefault(kind, 0L);
+    }
+
+    /** Whether the count can still rise without another fault. */
+    synchronized boolean isPending(Kind kind) {
+        return switch (kind) {
+            case FAILOVER -> !Objects.equals(leadership.newest(), leadership.serving());
+            case RESTART -> !restarted.isEmpty();
+            case RECOVERY -> !healed.isEmpty();
+            case SNAPSHOT, CAS_RACE, WRITE -> true;
+        };
+    }
+
+    /** Whether an active fault has taken the leader away, and no other node has replaced it. */
+    synchronized boolean isVacant() {
+        return vacancies.stream().anyMatch(vacancy -> vacancy.toNanos() == OPEN);
+    }
+
+    synchronized List<Span> vacancies() {
+        return List.copyOf(vacancies);
+    }
+
+    /** How many faults were skipped, or could not be injected or healed. */
+    synchronized long missedFaults() {
+        return missedFaults;
+    }
+}
