@@ -1,0 +1,123 @@
+package dev.minos.kv.raft.internal.group;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import dev.minos.kv.store.Command;
+import dev.minos.kv.store.Position;
+import dev.minos.kv.store.Result;
+import dev.minos.kv.store.Store;
+import dev.minos.kv.store.StoreLimits;
+import dev.minos.kv.store.StoreMemory;
+import dev.minos.kv.store.internal.consul.Answer;
+import dev.minos.kv.store.internal.consul.Operation;
+import dev.minos.kv.store.internal.consul.Operation.Verb;
+import dev.minos.kv.store.internal.consul.Request;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Writes of Consul's API that arrive while an entry is under way, applied to a real store. */
+final class ConsulBatchingTest {
+    private final Queue<Runnable> log = new ArrayDeque<>();
+    private final WriteBatcher batcher =
+            new WriteBatcher(this::propose, Duration.ofHours(1), Duration.ofHours(1), Runnable::run);
+    private StoreMemory memory;
+    private Store store;
+    private long entries;
+
+    @BeforeEach
+    void open(@TempDir Path directory) throws IOException {
+        memory = StoreMemory.of(StoreMemory.LEAST_BYTES);
+        store = Store.open(directory, StoreLimits.DEFAULT, memory);
+        write(Verb.SET, "first", 1);
+    }
+
+    @AfterEach
+    void close() {
+        store.close();
+        memory.close();
+    }
+
+    @Test
+    void putsAndDeletesShareAnEntryAndGetTheirOwnResults() {
+        var z = write(Verb.SET, "z", 1);
+        var deleted = write(Verb.DELETE, "first", 0);
+        var a = write(Verb.SET, "a", 1);
+        applyAll();
+
+        assertEquals(2, entries);
+        assertEquals(List.of("z"), keys(z));
+        assertEquals(List.of(), keys(deleted));
+        assertEquals(List.of("a"), keys(a));
+        assertNull(store.get("first".getBytes(UTF_8)));
+    }
+
+    @Test
+    void twoPutsOfOneKeyGetDifferentVersions() {
+        var earlier = write(Verb.SET, "k", 1);
+        var later = write(Verb.SET, "k", 2);
+        applyAll();
+
+        assertEquals(earlier.join().index() + 1, later.join().index());
+    }
+
+    @Test
+    void aFailedConditionFailsNoOtherWrite() {
+        var put = write(Verb.SET, "k", 1);
+        var create = write(Verb.CAS, "first", 2);
+        applyAll();
+
+        assertEquals(List.of("k"), keys(put));
+        assertEquals(1, answer(create).failures().size());
+    }
+
+    @Test
+    void onlyTheWriteThatExceedsTheQuotaIsRejected() {
+        propose(new Command.SetQuota(1000));
+        var large = write(Verb.SET, "large", 2000);
+        var small = write(Verb.SET, "small", 1);
+        applyAll();
+
+        assertInstanceOf(Result.Rejected.class, large.getNow(null));
+        assertEquals(List.of("small"), keys(small));
+        assertNull(store.get("large".getBytes(UTF_8)));
+        assertNotNull(store.get("small".getBytes(UTF_8)));
+    }
+
+    private CompletableFuture<Result> write(Verb verb, String key, int bytes) {
+        Operation operation = new Operation(verb, key.getBytes(UTF_8), new byte[bytes], 0, 0, "");
+        return batcher.add(new Command.Consul(new Request.Transact(List.of(operation), 0)));
+    }
+
+    private CompletableFuture<Result> propose(Command command) {
+        return CompletableFuture.supplyAsync(() -> store.apply(new Position(1, ++entries), command), log::add);
+    }
+
+    private void applyAll() {
+        while (!log.isEmpty()) {
+            log.remove().run();
+        }
+    }
+
+    private static Answer answer(CompletableFuture<Result> result) {
+        return assertInstanceOf(Result.Consul.class, result.getNow(null)).answer();
+    }
+
+    private static List<String> keys(CompletableFuture<Result> result) {
+        return answer(result).items().stream()
+                .map(item -> new String(item.key(), UTF_8))
+                .toList();
+    }
+}
