@@ -81,6 +81,9 @@ class Node:
             self.send("PUT", f"/lease/{lease}")
             self.send("DELETE", f"/lease/{lease}")
             self.keys |= {f"{prefix}/txn": b"3", f"{prefix}/tree/leaf": None, f"{prefix}/leased": None}
+        session = json.loads(self.send("PUT", "/v1/session/create")[0])["ID"]
+        self.send("PUT", f"/v1/kv/{prefix}/locked?flags=7&acquire={session}", b"4")
+        self.keys[f"{prefix}/locked"] = b"4"
         time.sleep(3)  # for the expiry; stored_keys verifies it
 
     def stored_keys(self) -> Iterator[tuple[str, dict[str, str | None] | None]]:
@@ -118,6 +121,8 @@ def record_node(minos: str) -> list[str]:
         node.send("POST", "/snapshot")
         node.write("log", routes)
         Path("keys.json").write_text(json.dumps(dict(node.stored_keys()), indent=1))
+        paths = ["/v1/kv/snapshot/locked", "/v1/kv/log/locked", "/v1/session/list"]
+        Path("consul.json").write_text(json.dumps({path: json.loads(node.send("GET", path)[0]) for path in paths}))
         if "GET /backup" in routes:
             subprocess.run([minos, "kv", "backup", "backup", "--endpoint", node.address], check=True)
             export = subprocess.check_output([minos, "kv", "export", "--endpoint", node.address])

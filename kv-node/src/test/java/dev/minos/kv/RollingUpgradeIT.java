@@ -19,12 +19,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Upgrades from the previous release, and from 0.1.0, the last one with format 1. {@code compat/build} builds them. */
+/** Upgrades from the previous release, and from the last ones with formats 1 and 2. {@code compat/build} builds them. */
 @Execution(ExecutionMode.CONCURRENT)
 final class RollingUpgradeIT {
     @TempDir
@@ -34,15 +35,26 @@ final class RollingUpgradeIT {
     @TakesLong
     void aClusterOfThePreviousReleaseKeepsItsWritesAndItsIdentity() throws Exception {
         String previous = build("minos.old.classpath", "MINOS_OLD_CLASSPATH", "the previous release");
+        ExecutorService writers = Executors.newCachedThreadPool();
+        AtomicBoolean isDone = new AtomicBoolean();
         try (TestCluster cluster = TestCluster.prepare(directory, 3)) {
             start(cluster, previous);
             cluster.await("an identity", () -> !cluster.clusterId("n1").isEmpty());
             String identity = cluster.clusterId("n1");
+            // Several at a time, so that members of the previous release apply entries that writes share.
+            List<Future<Integer>> written = Stream.of("/key/load/a", "/v1/kv/load/b", "/v1/kv/load/c", "/v1/kv/load/d")
+                    .map(path -> writers.submit(() -> writeUntil(isDone, cluster, path)))
+                    .toList();
             for (String id : cluster.ids()) {
                 cluster.put("before-" + id, id);
                 upgrade(cluster, id);
                 cluster.makeLeader(id);
                 assertReplicasAgree(cluster, id);
+            }
+            isDone.set(true);
+            int count = 0;
+            for (Future<Integer> each : written) {
+                count += each.get();
             }
 
             for (String id : cluster.ids()) {
@@ -53,14 +65,28 @@ final class RollingUpgradeIT {
                             "{\"before-" + writer + "\":\"" + writer + "\"}",
                             cluster.read(id, "/key/before-" + writer).body());
                 }
+                String keys = cluster.get(id, "/v1/kv/load/?keys&stale").body();
+                assertEquals(count, new ObjectMapper().readTree(keys).size(), id);
             }
+        } finally {
+            isDone.set(true);
+            writers.shutdownNow();
         }
+    }
+
+    /** Returns the number of acknowledged writes, each of a new key. */
+    private static int writeUntil(AtomicBoolean isDone, TestCluster cluster, String path) {
+        int count = 0;
+        for (; !isDone.get(); count++) {
+            cluster.acknowledged("PUT", path + count, "1");
+        }
+        return count;
     }
 
     @Test
     @TakesLong
-    void format3BeginsWithTheLastMemberOfThePreviousReleaseAndNoWriteIsLost() throws Exception {
-        upgradeUnderLoad(build("minos.old.classpath", "MINOS_OLD_CLASSPATH", "the previous release"));
+    void format3BeginsWithTheLastMemberOfFormat2AndNoWriteIsLost() throws Exception {
+        upgradeUnderLoad(format2());
     }
 
     @Test
@@ -74,13 +100,7 @@ final class RollingUpgradeIT {
         try (TestCluster cluster = TestCluster.prepare(directory, 3)) {
             start(cluster, old);
             AtomicBoolean isDone = new AtomicBoolean();
-            Future<Integer> written = writer.submit(() -> {
-                int count = 0;
-                for (; !isDone.get(); count++) {
-                    cluster.put("load/" + count, "1");
-                }
-                return count;
-            });
+            Future<Integer> written = writer.submit(() -> writeUntil(isDone, cluster, "/key/load/"));
             upgradeEmbedded(cluster, "n1");
             upgradeEmbedded(cluster, "n2");
             cluster.await("n1 to lead and wait for n3", () -> {
@@ -118,8 +138,8 @@ final class RollingUpgradeIT {
     /** It must not receive what it cannot read, although the cluster did not wait for it. */
     @Test
     @TakesLong
-    void aLateFounderOfThePreviousReleaseIsShutOutUntilItIsUpgraded() throws Exception {
-        String previous = build("minos.old.classpath", "MINOS_OLD_CLASSPATH", "the previous release");
+    void aLateFounderOfFormat2IsShutOutUntilItIsUpgraded() throws Exception {
+        String previous = format2();
         try (TestCluster cluster = TestCluster.prepare(directory, 3)) {
             cluster.launch("n1");
             cluster.launch("n2");
@@ -282,6 +302,10 @@ final class RollingUpgradeIT {
         String classPath = System.getProperty(property, Objects.requireNonNullElse(System.getenv(variable), ""));
         assumeTrue(!classPath.isBlank(), "set " + variable + " or -D" + property + " to the jars of " + release);
         return classPath;
+    }
+
+    private static String format2() {
+        return build("minos.format2.classpath", "MINOS_FORMAT_2_CLASSPATH", "release 0.2.0");
     }
 
     private static String format1() {

@@ -72,6 +72,7 @@ final class StoredFilesIT {
         unpack(release);
         startNode("data");
         assertKeys(true);
+        assertLocks();
         minos(0, "kv", "put", "new", "1", "--endpoint", address);
     }
 
@@ -82,6 +83,7 @@ final class StoredFilesIT {
         minos(0, "kv", "restore", file("backup"), "--id", "n1", "--data", file("restored"));
         startNode("restored");
         assertKeys(true);
+        assertLocks();
 
         assertEquals(200, send("DELETE", "/key?all=true").statusCode());
         assertEquals(404, send("GET", "/key/log/a?level=consistent").statusCode());
@@ -119,6 +121,20 @@ final class StoredFilesIT {
                             response.headers().allValues("ETag"),
                             key);
                 }
+            }
+        }
+    }
+
+    /** Releases with Consul's API also recorded its responses about locked keys and their sessions. */
+    private void assertLocks() throws Exception {
+        Path responses = directory.resolve("consul.json");
+        if (Files.exists(responses)) {
+            ObjectMapper json = new ObjectMapper();
+            for (Map.Entry<String, JsonNode> stored :
+                    json.readTree(responses.toFile()).properties()) {
+                assertEquals(
+                        stored.getValue(),
+                        json.readTree(send("GET", stored.getKey()).body()));
             }
         }
     }
