@@ -181,25 +181,30 @@ public final class HttpServer implements AutoCloseable {
                 route.body(),
                 ClientTimeouts.LONGEST,
                 body -> exchange.dispatch(
-                        now != null && isPlainWrite(target, route, body) && takesWriteAtOnce(now.raft())
+                        now != null
+                                        && isPlainWrite(exchange, target, route, body)
+                                        && takesWriteAtOnce(exchange, now.raft())
                                 ? SameThreadExecutor.INSTANCE
                                 : exchange.getConnection().getWorker(),
                         () -> run(exchange, target, route, body, now)));
     }
 
     /** It needs no memory budget, and without a lease its checks read nothing from the disk. */
-    private static boolean isPlainWrite(Target target, Route route, byte[] body) {
+    private static boolean isPlainWrite(HttpServerExchange exchange, Target target, Route route, byte[] body) {
         return route.access() == Route.Access.WRITE
-                && route.path().equals("/key/{key}")
                 && body.length <= BodyReader.UNCOUNTED
-                && target.bytes("lease") == null;
+                && (route.path().equals(Route.CONSUL_KEY)
+                        ? exchange.getQueryString().isEmpty()
+                        : route.path().equals("/key/{key}") && target.bytes("lease") == null);
     }
 
     /** Whether a write is only queued or redirected. */
-    private boolean takesWriteAtOnce(RaftNode raft) {
+    private boolean takesWriteAtOnce(HttpServerExchange exchange, RaftNode raft) {
         KvGroup group = raft.groups().get(0);
         return raft.groups().size() == 1
-                && (group.leads() ? !group.isBacklogged() : settings.onFollower() == OnFollower.REDIRECT);
+                && (group.leads()
+                        ? !group.isBacklogged()
+                        : settings.onFollower() == OnFollower.REDIRECT && !Route.isConsul(exchange));
     }
 
     private void run(HttpServerExchange exchange, Target target, Route route, byte[] body, @Nullable Serving now) {
