@@ -32,6 +32,19 @@ class SuitePageTest {
     /** A read as the test made it; {@code ageNanos} is -1 unless it is stale. */
     private record Read(String mode, boolean ok, long nanos, boolean isFinal, long ageNanos) {}
 
+    @Test
+    void aPassedRunKeepsItsWarnings() throws IOException {
+        RunFixture run = new RunFixture(directory, "calm").verdict("expected", "As expected.");
+        run.mode("consistent", "linearizable", "linearizable", true)
+                .putObject("details")
+                .putArray("warnings")
+                .add("an element came twice");
+        Files.writeString(run.write().resolve("warnings.txt"), "no rule matches <b>\n");
+        String page = page(directory);
+        assertTrue(page.contains("Warning: an element came twice."));
+        assertTrue(page.contains("Warning: no rule matches &lt;b&gt;"));
+    }
+
     /** Runs of very different sizes and speeds, so that an average of their quantiles would be far off. */
     @Test
     void theComparisonAgreesWithCountingAllReadsOfAllScenarios() throws IOException {

@@ -90,6 +90,15 @@ public record Run(
                 warmUp(directory.resolve("scenario.yaml")));
     }
 
+    /** The warnings of the preflight and of the checks, a sentence each. */
+    public List<String> warnings() throws IOException {
+        List<String> all = new ArrayList<>(judgement.warnings());
+        if (directory != null && Files.isRegularFile(directory.resolve(RecordedRun.WARNINGS))) {
+            Files.readAllLines(directory.resolve(RecordedRun.WARNINGS)).forEach(line -> all.add("Warning: " + line));
+        }
+        return all;
+    }
+
     /** Zero if the scenario has none that can be read. */
     private static Duration warmUp(Path scenario) throws IOException {
         if (!Files.isRegularFile(scenario)) {

@@ -2,16 +2,36 @@ package dev.minos.report.internal.section;
 
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
+import dev.minos.scenario.Cause;
 import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.Observations;
 import dev.minos.scenario.internal.result.RunVerdict;
+import java.util.ArrayList;
 import java.util.List;
 
-/** What a run found beside its read modes: lost writes, and responses that the system file does not explain. */
-record FindingsSection(RunVerdict judgement) {
+/** What a run found beside its read modes: warnings, lost writes, and responses that the system file does not explain. */
+record FindingsSection(RunVerdict judgement, List<String> warnings) {
     private static final int MAX_KEYS = 10;
 
     Markup markup() {
-        return Markup.of("{}{}", lostWrites(), unexplained());
+        return Markup.of("{}{}{}", notes(), lostWrites(), unexplained());
+    }
+
+    /** The end of the verdict's sentence, which the page omits for a pass and may cut off after an anomaly. */
+    private List<Markup> notes() {
+        Observations seen = judgement.recorded().observations();
+        List<Markup> notes = new ArrayList<>();
+        if (judgement.cause() == Cause.ANOMALY) {
+            seen.storeFailures().forEach(text -> notes.add(warning("The store also failed: " + text)));
+        } else if (judgement.cause() == Cause.NONE && !seen.remark().isEmpty()) {
+            notes.add(Markup.of("<p>{}</p>", Formats.visible(seen.remark(), 2000)));
+        }
+        warnings.forEach(text -> notes.add(warning(text)));
+        return notes;
+    }
+
+    private static Markup warning(String text) {
+        return Markup.of("<p class=\"warning\">{}</p>", Formats.visible(text, 900));
     }
 
     private Markup lostWrites() {

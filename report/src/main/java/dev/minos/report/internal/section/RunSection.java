@@ -30,8 +30,10 @@ public final class RunSection {
     private final Availability availability;
     private final RunOverview overview;
     private final List<ReadStaleness> staleness;
+    private final List<String> warnings;
 
-    public RunSection(Run run, Availability availability) {
+    public RunSection(Run run, Availability availability) throws IOException {
+        warnings = run.warnings();
         this.run = run;
         this.availability = availability;
         kinds = OperationGroups.of(run);
@@ -64,7 +66,7 @@ public final class RunSection {
                 body(messages));
     }
 
-    /** A section that can be opened. It starts open if the run found a violation or the testbed failed. */
+    /** A section that can be opened. It starts open if the run has a violation or a warning, or the testbed failed. */
     public Markup inSuite(Markup messages) {
         Conclusion outcome = run.judgement().conclusion();
         return Markup.of(
@@ -74,7 +76,7 @@ public final class RunSection {
                 {}{}<ul class="sentences">{}</ul>{}{}</details></article>
                 """,
                 run.anchor(),
-                outcome == Conclusion.VIOLATED || outcome == Conclusion.FAILED ? " open" : "",
+                outcome == Conclusion.VIOLATED || outcome == Conclusion.FAILED || !warnings.isEmpty() ? " open" : "",
                 overview.name(),
                 outcome.text(),
                 VerdictMarkup.mark(outcome),
@@ -98,7 +100,7 @@ public final class RunSection {
     /** The parts that have content, after links to them. */
     private Markup body(Markup messages) {
         Map<String, Markup> parts = new LinkedHashMap<>();
-        parts.put("Findings", new FindingsSection(run.judgement()).markup());
+        parts.put("Findings", new FindingsSection(run.judgement(), warnings).markup());
         parts.put("Anomalies", new WhySection(run).markup());
         parts.put("Messages", messages);
         parts.put("Charts", charts());
