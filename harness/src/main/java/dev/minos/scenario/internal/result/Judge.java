@@ -12,6 +12,7 @@ import dev.minos.checker.measure.ModeConsistency;
 import dev.minos.checker.measure.ReadStaleness;
 import dev.minos.checker.measure.Staleness;
 import dev.minos.history.History;
+import dev.minos.history.Outcome;
 import dev.minos.scenario.CheckContext;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
@@ -19,6 +20,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.verdict.BoundCheck;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
+import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.ReadMode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -96,12 +98,20 @@ public record Judge(
         return workload.kind().isOfRegisters();
     }
 
+    /** Without the many reads at the end that find a write-once key, which would dilute the share of stale reads. */
+    public static Staleness staleness(History history) {
+        return Staleness.of(history.select(i -> history.mode(i) == null
+                || history.outcome(i) != Outcome.OK
+                || history.values().get(history.result(i)) == null
+                || !WriteOnceKeys.includes(String.valueOf(history.keys().get(history.key(i))))));
+    }
+
     /** Null where no read in this mode was made. */
     private static ModeResult.@Nullable StaleReads staleReads(History reads, String mode) {
         if (!reads.modes().contains(mode)) {
             return null;
         }
-        ReadStaleness staleness = Staleness.of(reads).in(mode);
+        ReadStaleness staleness = staleness(reads).in(mode);
         return new ModeResult.StaleReads(
                 staleness.size(),
                 staleness.stale(),

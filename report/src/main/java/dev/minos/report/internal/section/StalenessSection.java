@@ -1,11 +1,11 @@
 package dev.minos.report.internal.section;
 
 import dev.minos.checker.measure.ReadStaleness;
-import dev.minos.checker.measure.Staleness;
 import dev.minos.history.History;
 import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
+import dev.minos.scenario.internal.result.Judge;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -37,7 +37,7 @@ public final class StalenessSection {
             return List.of();
         }
         List<String> order = run.info().ordered(history.modes());
-        return Staleness.of(history).modes().stream()
+        return Judge.staleness(history).modes().stream()
                 .sorted(Comparator.comparingInt(reads -> order.indexOf(Objects.requireNonNullElse(reads.mode(), ""))))
                 .toList();
     }
