@@ -72,6 +72,8 @@ suites:
       - vote-storm
       - late-answers
       - slow-disk
+      - hung-leader-disk
+      - hung-follower-disk
   - name: findings
     description: Bugs that Minos found in other software; each scenario expects its violation.
     scenarios: [ratis-linearizable-read]

@@ -6,6 +6,8 @@ import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.promise.internal.Findings;
+import dev.minos.scenario.promise.internal.Timeliness;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -125,6 +127,11 @@ public final class WatchPromise {
             promise.findings.good(WATCH, promise.operations);
         }
         return promise.findings.result();
+    }
+
+    /** Checks that no watch stayed open and silent for longer than the limit while a write was undelivered. */
+    public static CheckResult checkTimeliness(History history, Duration limit) {
+        return Timeliness.check(history, WATCH, watch -> index(String.valueOf(watch.argument())), limit);
     }
 
     /** Whether an operation of a history is a watch that received something. */

@@ -124,10 +124,20 @@ public final class Liveness {
         if (gap.toNanos() - from <= rule.bound().toNanos()) {
             return Stream.empty();
         }
-        return MajorityHealth.stretches(nodes, faults, from, gap.toNanos()).stream()
+        List<FaultTimeline.Span> known =
+                faults.stream().map(Liveness::withHungLogAsPause).toList();
+        return MajorityHealth.stretches(nodes, known, from, gap.toNanos()).stream()
                 .filter(healthy ->
                         healthy.toNanos() - healthy.fromNanos() > rule.bound().toNanos())
                 .map(healthy -> violation(gap.kind(), healthy.fromNanos(), healthy.toNanos()));
+    }
+
+    /** Only for this rule: elsewhere a majority must serve within an election, and detecting a hung disk takes longer. */
+    private static FaultTimeline.Span withHungLogAsPause(FaultTimeline.Span fault) {
+        return fault.fault().startsWith("block log-sync ")
+                ? new FaultTimeline.Span(
+                        fault.id(), "pause", fault.fromNanos(), fault.toNanos(), List.of(), fault.nodes())
+                : fault;
     }
 
     private LivenessViolation violation(String kind, long fromNanos, long toNanos) {

@@ -8,6 +8,7 @@ import dev.minos.scenario.internal.workload.access.Retries;
 import dev.minos.system.Capability;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +18,12 @@ final class WatchClients implements WorkloadClients {
     private static final String END = "end";
 
     private final WorkloadRun run;
+    private final Duration maxSilence;
     private final List<Watcher> watchers = new ArrayList<>();
 
-    WatchClients(WorkloadRun run) {
+    WatchClients(WorkloadRun run, Duration maxSilence) {
         this.run = run;
+        this.maxSilence = maxSilence;
     }
 
     @Override
@@ -30,7 +33,7 @@ final class WatchClients implements WorkloadClients {
         if (!watches) {
             return writer(session);
         }
-        Watcher watcher = new Watcher(run, session);
+        Watcher watcher = new Watcher(run, session, maxSilence.isZero() ? null : session.node());
         watchers.add(watcher);
         return watcher;
     }

@@ -5,8 +5,10 @@ import dev.minos.scenario.Window;
 import dev.minos.scenario.WorkloadDefinition;
 import dev.minos.scenario.WorkloadProvider;
 import dev.minos.scenario.promise.WatchPromise;
+import dev.minos.scenario.promise.internal.Timeliness;
 import dev.minos.system.Capability;
 import dev.minos.yaml.YamlMap;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -26,18 +28,29 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WatchWorkload implements WorkloadProvider {
     static final String PREFIX = "w.";
+    private static final String MAX_SILENCE = "max-silence";
 
     @Override
     public WorkloadDefinition define(YamlMap settings) {
-        return new WorkloadDefinition("watch", "Watches that must deliver every change exactly once and in order.")
+        Duration maxSilence = settings.duration(MAX_SILENCE, Duration.ZERO);
+        WorkloadDefinition watch = new WorkloadDefinition(
+                        "watch", "Watches that must deliver every change exactly once and in order.")
                 .generator(List.of("write"), List.of("delete", "watch"))
-                .clients(WatchClients::new)
+                .clients(run -> new WatchClients(run, maxSilence))
                 .guarantee(
                         WatchPromise.WATCH,
                         "delivers every change exactly once and in order, and no change that did not happen",
                         (history, context) -> WatchPromise.check(history))
                 .untested(WatchWorkload::untested)
-                .needs(Capability.WATCH, Capability.RANGE);
+                .needs(Capability.WATCH, Capability.RANGE)
+                .setting(MAX_SILENCE, maxSilence);
+        if (!maxSilence.isZero()) {
+            watch.guarantee(
+                    Timeliness.NAME,
+                    "no open watch stays silent for long after a write",
+                    (history, context) -> WatchPromise.checkTimeliness(history, maxSilence));
+        }
+        return watch;
     }
 
     /** A watch is silent where nothing changes, and where nothing works. */

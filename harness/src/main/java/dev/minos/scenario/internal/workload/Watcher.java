@@ -28,6 +28,7 @@ final class Watcher implements WorkloadClients.Client {
     private static final Duration AFTER_FAILURE = Duration.ofMillis(50);
 
     private final WorkloadRun run;
+    private final @Nullable String home;
     private ClientSession session;
     private String cursor = "0";
     private int node;
@@ -40,8 +41,10 @@ final class Watcher implements WorkloadClients.Client {
 
     private @Nullable String forgottenTooSoon;
 
-    Watcher(WorkloadRun run, ClientSession session) {
+    /** @param home a node that it leaves only when the watch breaks, so that a long silence can show; null for none */
+    Watcher(WorkloadRun run, ClientSession session, @Nullable String home) {
         this.run = run;
+        this.home = home;
         this.session = session;
         this.node = run.system().nodes().indexOf(session.node());
     }
@@ -144,7 +147,7 @@ final class Watcher implements WorkloadClients.Client {
                 }
             }
         }
-        if (--batchesLeft <= 0) {
+        if (!asked.equals(home) && --batchesLeft <= 0) {
             leave();
         }
     }

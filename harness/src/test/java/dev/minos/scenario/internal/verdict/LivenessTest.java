@@ -101,6 +101,19 @@ final class LivenessTest {
         assertTrue(stalls.get(0).sentence().startsWith("no consistent read succeeded for"), stalls::toString);
     }
 
+    @Test
+    void aHungLogExcusesAStallOnlyIfItLeavesNoMajority() {
+        Duration bound = Duration.ofNanos(50);
+        assertFalse(stalls(List.of(), bound).isEmpty());
+        assertEquals(stalls(List.of(), bound), stalls(hungLogs("n1"), bound));
+        assertEquals(List.of(), stalls(hungLogs("n1", "n2"), bound));
+    }
+
+    private static List<FaultTimeline.Span> hungLogs(String... nodes) {
+        String line = "block log-sync " + String.join(",", nodes);
+        return List.of(new FaultTimeline.Span(1, line, 0, 500, List.of(), List.of(nodes)));
+    }
+
     private static Window window(History history, long endNanos) {
         return TrafficCount.of(history, NODES, List.of(KILL), WORKLOAD, endNanos)
                 .windows()
