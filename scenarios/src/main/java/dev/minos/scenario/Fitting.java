@@ -236,13 +236,20 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
         }
         if (builtIn == null
                 || written.workload().kind().isOfRegisters()
-                || !builtIn.schedule().containsAll(written.schedule())) {
+                || !withoutConditions(builtIn).containsAll(withoutConditions(written))) {
             return scenario;
         }
         Scenario supported =
                 FaultOmission.of(scenario, line -> line, fault -> obstacles.apply(fault) == null, leftOut::add);
         // Without any fault left, the reason is that of the first one.
         return supported.breaks() ? supported : scenario;
+    }
+
+    /** A copy of a built-in scenario from a release without conditions is still that scenario. */
+    private static List<Step> withoutConditions(Scenario scenario) {
+        return scenario.schedule().stream()
+                .map(step -> new Step(step.before(), step.faults(), step.hold(), step.drawn(), step.until(), step.on()))
+                .toList();
     }
 
     private void requireSchedule(Scenario scenario, Function<Fault, @Nullable String> obstacles) {
