@@ -3,7 +3,6 @@ package dev.minos.checker;
 import dev.minos.checker.internal.dispatch.CheckRun;
 import dev.minos.checker.internal.dispatch.RegisterCheck;
 import dev.minos.checker.internal.dispatch.Verdicts;
-import dev.minos.checker.internal.order.EarlierReads;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import java.time.Duration;
@@ -47,8 +46,7 @@ public final class BoundedStaleness {
         }
         long start = System.nanoTime();
         long boundNanos = TimeUnit.NANOSECONDS.convert(bound);
-        List<KeyResult> keys = RegisterCheck.check(
-                history, new CheckRun(options, start, done -> {}), key -> EarlierReads.of(history, key, boundNanos));
+        List<KeyResult> keys = RegisterCheck.check(history, new CheckRun(options, start, done -> {}), boundNanos);
         return CheckResult.of(Verdicts.of(keys, System.nanoTime() - start, "within the bound"));
     }
 }

@@ -57,6 +57,27 @@ class BoundedStalenessProperties {
     }
 
     @Example
+    void theCounterexampleNamesATimeAlsoIfTheOldValueWasNeverAcknowledged() {
+        History history = History.builder()
+                .at(1)
+                .invoke(1, "write", "x", "a")
+                .at(2)
+                .invokeCas(2, "x", "a", "b")
+                .at(3)
+                .ok(2)
+                .at(53)
+                .invoke(2, "read", "x")
+                .at(54)
+                .ok(2, "a")
+                .build();
+        String sentence = BoundedStaleness.check(history, Duration.ofNanos(10), CheckOptions.defaults())
+                .anomalies()
+                .get(0)
+                .description();
+        assertTrue(sentence.endsWith("(read #3 began 50 ns after #1 had completed)"), sentence);
+    }
+
+    @Example
     void writesWithEqualTimestampsKeepTheirOrder() {
         History history = History.builder()
                 .at(5)

@@ -16,29 +16,31 @@ import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
 import dev.minos.checker.internal.dispatch.KeyDecider.Recheck;
 import dev.minos.checker.internal.explain.Explanation;
 import dev.minos.checker.internal.explain.HeldValue;
+import dev.minos.checker.internal.explain.ReadAge;
 import dev.minos.checker.internal.minimize.SubHistory;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.InitialValues;
+import dev.minos.checker.internal.order.EarlierReads;
 import dev.minos.history.History;
 import dev.minos.history.Partition;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides the keys of a history of a register model, in normal form. One thread. */
 public final class RegisterCheck implements PartCheck.Decider {
+    private static final long NO_BOUND = -1;
+
     private final History history;
     private final Partition partition;
     private final Engine engine;
     private final KeyHistories normalForms;
     private final InitialValues initialValues;
-    private final UnaryOperator<KeyHistory> relaxation;
+    private final long boundNanos;
 
-    private RegisterCheck(
-            History history, Partition partition, CheckOptions options, UnaryOperator<KeyHistory> relaxation) {
-        this.relaxation = relaxation;
+    private RegisterCheck(History history, Partition partition, CheckOptions options, long boundNanos) {
+        this.boundNanos = boundNanos;
         this.history = history;
         this.partition = partition;
         this.engine = options.engine();
@@ -47,21 +49,22 @@ public final class RegisterCheck implements PartCheck.Decider {
     }
 
     public static List<KeyResult> check(History history, CheckRun run) {
-        return check(history, run, key -> key);
+        return check(history, run, NO_BOUND);
     }
 
-    /** @param relaxation widens the intervals of a key's operations before it is decided */
-    public static List<KeyResult> check(History history, CheckRun run, UnaryOperator<KeyHistory> relaxation) {
+    /** @param boundNanos the staleness bound to check instead of linearizability */
+    public static List<KeyResult> check(History history, CheckRun run, long boundNanos) {
         CheckOptions options = run.options();
         Partition partition = history.byKey();
-        new RegisterCheck(history, partition, options, relaxation); // Refuses operations that the model lacks.
-        return PartCheck.run(history, partition, run, () -> new RegisterCheck(history, partition, options, relaxation));
+        new RegisterCheck(history, partition, options, boundNanos); // Refuses operations that the model lacks.
+        return PartCheck.run(history, partition, run, () -> new RegisterCheck(history, partition, options, boundNanos));
     }
 
     @Override
     public KeyResult decide(int part, SearchBudget budget, Effort effort) {
         Stopwatch clock = new Stopwatch(System::nanoTime);
-        KeyHistory normalForm = relaxation.apply(normalForms.of(part));
+        KeyHistory recorded = normalForms.of(part);
+        KeyHistory normalForm = boundNanos == NO_BOUND ? recorded : EarlierReads.of(history, recorded, boundNanos);
         KeyDecider decider = new KeyDecider(normalForm, budget);
         int refusal = normalForms.contradictoryRefusal(part);
         if (refusal >= 0) {
@@ -107,6 +110,9 @@ public final class RegisterCheck implements PartCheck.Decider {
                         minimal,
                         smallest.isUnfinished())
                 .counterexample();
+        if (boundNanos != NO_BOUND) {
+            counterexample = ReadAge.addedTo(counterexample, boundNanos);
+        }
         return result(part, Decision.VIOLATED, normalForm, noted(decided, recheck), clock, counterexample);
     }
 
