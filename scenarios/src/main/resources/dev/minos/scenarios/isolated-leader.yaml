@@ -1,8 +1,11 @@
 name: isolated-leader
 description: The leader is partitioned from its followers while clients still reach it, until one of its default reads is stale.
 nodes: 3
-# Short, so that the random length of the election changes the availability by a few points only.
-node-options: {election-timeout: 400ms..1s}
+node-options:
+  # Short, so that the random length of the election changes the availability by a few points only.
+  election-timeout: 400ms..1s
+  # Default reads are stale from the new leader's first write until this lease ends. A busy machine takes seconds to fail over.
+  leader-lease: 6s
 workload:
   keys: 10
   # A client that was redirected to the old leader soon looks for the new one.
@@ -12,10 +15,6 @@ workload:
     - count: 3
       rate: 60
       mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}
-    # A Ratis leader does not step down while writes arrive. Without a steady writer, it would at a random time.
-    - count: 3
-      rate: 20
-      mix: {write: 1}
     - count: 3
       rate: 60
       mix: {strongest-read: 1, leader-local-read: 1, node-local-read: 1}

@@ -38,7 +38,9 @@ final class FittingTest {
                         Set.of("consistent", "stale"), false, true, Set.of(), Fitting.Raft.LEADER_TOLD)
                 .of(SCENARIO);
         assertEquals(Set.of("consistent", "stale"), fitted.scenario().workload().modes());
-        assertEquals(Set.of("delete", "default-read", "node option election-timeout"), Set.copyOf(fitted.leftOut()));
+        assertEquals(
+                Set.of("delete", "default-read", "node option election-timeout", "node option leader-lease"),
+                Set.copyOf(fitted.leftOut()));
         assertEquals(3, fitted.leftOut().size());
         assertEquals(
                 Map.of("consistent", Expectation.LINEARIZABLE, "stale", Expectation.ANY),
@@ -50,7 +52,7 @@ final class FittingTest {
     @Test
     void whatMinosNodesGetWrongIsNotExpectedOfOthers() {
         Fitting.Fitted fitted = withAll("election-timeout").of(SCENARIO);
-        assertEquals(List.of("the expected violation in default reads"), fitted.leftOut());
+        assertEquals(List.of("node option leader-lease", "the expected violation in default reads"), fitted.leftOut());
         assertEquals(Expectation.ANY, fitted.scenario().expected("default"));
         assertEquals(SCENARIO.workload(), fitted.scenario().workload());
     }
