@@ -13,5 +13,6 @@ workload:
 warm-up: 3s
 plan:
   - '0s +20s block log-sync follower-1'
+reach: recovery
 quiet: 2s
 expect: {watch: kept, timeliness: kept}

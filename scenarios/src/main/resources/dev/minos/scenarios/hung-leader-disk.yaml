@@ -13,5 +13,6 @@ warm-up: 3s
 recover-within: 15s
 plan:
   - '0s +20s block log-sync leader'
+reach: [failover, recovery]
 quiet: 2s
 expect: {strongest: linearizable}

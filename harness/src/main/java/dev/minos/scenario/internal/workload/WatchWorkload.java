@@ -47,7 +47,7 @@ public final class WatchWorkload implements WorkloadProvider {
         if (!maxSilence.isZero()) {
             watch.guarantee(
                     Timeliness.NAME,
-                    "no open watch stays silent for long after a write",
+                    "requires a watch to deliver a write soon, or to end",
                     (history, context) -> WatchPromise.checkTimeliness(history, maxSilence));
         }
         return watch;
