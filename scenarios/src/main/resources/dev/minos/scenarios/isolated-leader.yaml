@@ -14,7 +14,8 @@ workload:
     # Each group has clients at every node, which stay with their node during faults.
     - count: 3
       rate: 60
-      mix: {write: 6, cas: 2, delete: 1, strongest-read: 3}
+      # No reads, which would hang: Ratis deposes a leader early if it gets no write for an election timeout.
+      mix: {write: 6, cas: 2, delete: 1}
     - count: 3
       rate: 60
       mix: {strongest-read: 1, leader-local-read: 1, node-local-read: 1}

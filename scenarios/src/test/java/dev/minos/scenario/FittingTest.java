@@ -41,7 +41,7 @@ final class FittingTest {
         assertEquals(
                 Set.of("delete", "default-read", "node option election-timeout", "node option leader-lease"),
                 Set.copyOf(fitted.leftOut()));
-        assertEquals(3, fitted.leftOut().size());
+        assertEquals(4, fitted.leftOut().size());
         assertEquals(
                 Map.of("consistent", Expectation.LINEARIZABLE, "stale", Expectation.ANY),
                 fitted.scenario().expectations());
