@@ -20,8 +20,10 @@ import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -39,7 +41,9 @@ import java.util.function.BooleanSupplier;
 public final class Forwarder {
     public static final HttpString FORWARDED_BY = new HttpString("Minos-Forwarded-By");
     private static final AttachmentKey<byte[]> BODY = AttachmentKey.create(byte[].class);
-    private static final int AT_ONCE = 512;
+    private static final int READS_AT_ONCE = 512;
+    /** A write that times out on its way is indeterminate, so a burst waits here, where a refusal is still definite. */
+    private static final int WRITES_AT_ONCE = 64;
 
     /** They concern one connection (RFC 9110 §7.6.1), are checked by this node, or are made anew by its client. */
     private static final Set<String> NOT_FORWARDED = Set.of(
@@ -63,7 +67,10 @@ public final class Forwarder {
     private final PeerHttp peers;
     private final Duration timeout;
     private final Executor executor;
-    private final Budget slots = new Budget(AT_ONCE, Heap.PATIENCE);
+    private final Budget readSlots = new Budget(READS_AT_ONCE, Heap.PATIENCE);
+    /** By address, so that writes to a silent leader do not delay those to the next one. */
+    private final Map<String, Budget> writeSlots = new ConcurrentHashMap<>();
+
     private volatile Answered answered = new Answered("", 0);
 
     /** The latest response of a leader. */
@@ -92,12 +99,14 @@ public final class Forwarder {
 
     /** A request that waits for its turn holds only its connection and its body, which both have their own bounds. */
     void forward(HttpServerExchange exchange, String leaderAddress, BooleanSupplier isStillLeader) {
+        Budget slots = Route.methodOf(exchange).equals("GET")
+                ? readSlots
+                : writeSlots.computeIfAbsent(leaderAddress, address -> new Budget(WRITES_AT_ONCE, Heap.PATIENCE));
         CompletableFuture<Share> turn = slots.take(1, Heap.PATIENCE);
         turn.whenCompleteAsync(
                 (slot, late) -> {
                     if (late != null) {
-                        Replies.sendError(
-                                exchange, 503, "overloaded", AT_ONCE + " requests are already being forwarded", true);
+                        Replies.sendError(exchange, 503, "overloaded", "too many requests wait to be forwarded", true);
                     } else if (isStillLeader.getAsBoolean()) {
                         send(exchange, leaderAddress, slot);
                     } else {
