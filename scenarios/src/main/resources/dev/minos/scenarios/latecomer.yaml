@@ -19,5 +19,5 @@ plan:
   # A node that lost its term restarts with a low one, so its newer entries look older than those of n1.
   - 17s +6s kill leader
 quiet: 1s
-reach: restart
+reach: [failover, restart]
 expect: {strongest: linearizable}

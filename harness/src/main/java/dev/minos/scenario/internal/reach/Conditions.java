@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,10 @@ import org.jspecify.annotations.Nullable;
 public final class Conditions {
     private static final Set<Kind> AFTER_HEALING = Set.of(Kind.RESTART, Kind.SNAPSHOT, Kind.RECOVERY);
     private static final Pattern RANDOM_TARGET = Pattern.compile("\\s(one|minority|halves)\\b");
+    private static final String DECLARE =
+            "declare 'failover: false' in the system file if no other node takes over by design";
     private static final long GLANCE_NANOS = Duration.ofMillis(20).toNanos();
+    private static final long STATUS_NANOS = Duration.ofMillis(100).toNanos();
 
     private final Scenario scenario;
     private final SystemUnderTest system;
@@ -86,6 +90,33 @@ public final class Conditions {
         }
     }
 
+    /**
+     * Before a step that needs a failover, waits until the node at which its faults would aim is the newest leader and
+     * serves. Otherwise they could hit a deposed leader, or an earlier election could count as theirs.
+     */
+    public void awaitServingLeader(Step step, Supplier<@Nullable String> target) {
+        if (step.reach().stream().noneMatch(condition -> condition.kind() == Kind.FAILOVER)) {
+            return;
+        }
+        long start = System.nanoTime();
+        while (isWorthWaiting(Kind.FAILOVER) && !isLate(start)) {
+            String leader = target.get();
+            if (leader != null && leader.equals(situations.newestLeader()) && !situations.isPending(Kind.FAILOVER)) {
+                return;
+            }
+            LockSupport.parkNanos(STATUS_NANOS);
+        }
+    }
+
+    /** One miss makes the run unknown, so later conditions get no time. */
+    private boolean isWorthWaiting(Kind kind) {
+        return obstacle(kind) == null && missed.isEmpty() && !isOver.getAsBoolean();
+    }
+
+    private boolean isLate(long startNanos) {
+        return Duration.ofNanos(System.nanoTime() - startNanos).compareTo(scenario.reachWithin()) > 0;
+    }
+
     /** Call this just before the step's faults are injected. */
     public OfStep of(Step step) {
         return new OfStep(step);
@@ -96,17 +127,17 @@ public final class Conditions {
         scenario.reach().forEach(condition -> await(condition, 0, "in the whole run", false));
     }
 
-    /** Whether the condition was met. One miss makes the run unknown, so later conditions get no time. */
+    /** Whether the condition was met. */
     private boolean await(Condition condition, long before, String where, boolean isHeld) {
         Kind kind = condition.kind();
         long start = System.nanoTime();
-        while (obstacle(kind) == null && missed.isEmpty() && !isOver.getAsBoolean()) {
+        while (isWorthWaiting(kind)) {
             boolean canRise = isHeld || situations.isPending(kind);
             long count = situations.count(kind) - before;
             if (count >= condition.times()) {
                 return true;
             }
-            if (!canRise || Duration.ofNanos(System.nanoTime() - start).compareTo(scenario.reachWithin()) > 0) {
+            if (!canRise || isLate(start)) {
                 String waited = canRise
                         ? ", despite a wait of " + scenario.reachWithin().toMillis() / 1e3 + " s"
                         : "";
@@ -118,7 +149,7 @@ public final class Conditions {
         return false;
     }
 
-    private static String advice(Kind kind, boolean hasWaited) {
+    private String advice(Kind kind, boolean hasWaited) {
         if (!hasWaited) {
             return kind == Kind.FAILOVER
                     ? "lengthen the fault that hits the leader, or hold it with 'reach: failover' in a schedule step"
@@ -126,13 +157,22 @@ public final class Conditions {
         }
         return "raise --reach-within, or "
                 + switch (kind) {
-                    case FAILOVER ->
-                        "declare 'failover: false' in the system file if no other node takes over by design";
+                    case FAILOVER -> failoverAdvice();
                     case RESTART, RECOVERY -> "look in the nodes' logs for why they do not serve";
                     case SNAPSHOT -> "make the store compact its log sooner";
                     case CAS_RACE -> "give more clients the operation 'racing-cas'";
                     case WRITE -> "add writers";
                 };
+    }
+
+    private String failoverAdvice() {
+        if (situations.isPending(Kind.FAILOVER)) {
+            return "find out why " + situations.newestLeader() + " reports that it leads but acknowledges no write";
+        }
+        if (situations.hasWrittenWithin(scenario.reachWithin().dividedBy(2))) {
+            return "use a fault that stops the leader's writes, which continued; " + DECLARE;
+        }
+        return (system.voters().size() == 2 ? "add a third node if an election needs a majority, or " : "") + DECLARE;
     }
 
     /** Why this system cannot show the situation; null if it can. */

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the leader that acknowledges writes. An election alone is no failover. Nor is a write: a deposed primary may keep
- * claiming its role and acknowledging, so only a newer claim replaces an older one. Not thread-safe.
+ * claiming its role and acknowledging, so only a newer claim replaces one that still stands. Not thread-safe.
  */
 final class Leadership {
     private final Map<String, NodeStatus> statuses = new HashMap<>();
@@ -32,14 +32,30 @@ final class Leadership {
 
     /** Whether this write, which a follower may have forwarded, completes a failover. */
     boolean acknowledged(String node, long invokedNanos) {
-        NodeStatus status = statuses.get(node);
-        Claim claim = status == null ? null : claims.get(status.leads() ? node : status.leader());
+        Claim claim = behind(node);
         Claim before = serving;
-        if (claim == null || before == null || invokedNanos < claim.nanos() || claim.nanos() <= before.nanos()) {
+        if (claim == null || before == null || invokedNanos < claim.nanos()) {
+            return false;
+        }
+        if (claim.nanos() <= before.nanos() && claims.containsKey(before.node())) {
             return false;
         }
         serving = claim;
         return !claim.node().equals(before.node());
+    }
+
+    /** The leader that gets this node's writes. If it names none, that is the newest, unless it led last itself. */
+    private @Nullable Claim behind(String node) {
+        NodeStatus status = statuses.get(node);
+        if (status != null && (status.leads() || status.leader() != null)) {
+            return claims.get(status.leads() ? node : status.leader());
+        }
+        return status != null && serving != null && serving.node().equals(node) ? null : newest();
+    }
+
+    /** A fault has stopped the node, so a client of it that is still served has found another. */
+    void stopped(String node) {
+        statuses.remove(node);
     }
 
     /** A fault has taken this leader away. It is the one to replace, even if it has not acknowledged a write yet. */

@@ -9,6 +9,7 @@ import dev.minos.scenario.Condition.Kind;
 import dev.minos.scenario.internal.verdict.FaultTimeline.Span;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.Reply;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Counts each {@link Kind} of situation from a run's statuses, faults and responses. Safe for use by many threads. */
 public final class Situations {
@@ -49,6 +51,7 @@ public final class Situations {
 
     private final Set<String> ready = new HashSet<>();
     private long missedFaults;
+    private long writtenNanos;
 
     public Situations(List<String> nodes, LongSupplier clock, Predicate<Invocation> isWrite) {
         this.nodes = nodes;
@@ -72,6 +75,9 @@ public final class Situations {
         if (entry.phase() == FaultLog.Phase.INSTALLED) {
             List<String> taken =
                     nodes.stream().filter(node -> takes(entry, verb, node)).toList();
+            if (STOPPING.contains(verb)) {
+                taken.forEach(leadership::stopped);
+            }
             Leadership.Claim newest = leadership.newest();
             if (newest != null && taken.contains(newest.node())) {
                 vacancies.add(new Span(entry.id(), Kind.FAILOVER.text(), entry.begunNanos(), OPEN, List.of(), taken));
@@ -111,7 +117,10 @@ public final class Situations {
         long now = clock.getAsLong();
         long invoked = now - tookNanos;
         boolean isOk = reply.outcome() == Outcome.OK;
-        if (reply.decided() && operation.f().equals(Operation.CAS) && operation.argument() instanceof List<?> values) {
+        if (reply.decided()
+                && operation.f().equals(Operation.CAS)
+                && operation.argument() instanceof List<?> values
+                && !values.isEmpty()) {
             add(Kind.CAS_RACE, races.add(Arrays.asList(operation.key(), values.get(0)), invoked, now, isOk));
         }
         String node = reply.node() != null && nodes.contains(reply.node()) ? reply.node() : home;
@@ -126,6 +135,7 @@ public final class Situations {
 
     private void written(String node, long invoked) {
         add(Kind.WRITE, 1);
+        writtenNanos = Math.max(writtenNanos, invoked);
         add(Kind.RECOVERY, removed(healed, nanos -> nanos <= invoked));
         // A replica to which no request is routed can show no more than that it is ready in a working cluster.
         add(
@@ -164,6 +174,17 @@ public final class Situations {
             case RECOVERY -> !healed.isEmpty();
             case SNAPSHOT, CAS_RACE, WRITE -> true;
         };
+    }
+
+    /** The node that was the last to claim leadership; null if none has. */
+    synchronized @Nullable String newestLeader() {
+        Leadership.Claim newest = leadership.newest();
+        return newest == null ? null : newest.node();
+    }
+
+    synchronized boolean hasWrittenWithin(Duration time) {
+        return count(Kind.WRITE) > 0
+                && Duration.ofNanos(clock.getAsLong() - writtenNanos).compareTo(time) < 0;
     }
 
     /** Whether an active fault has taken the leader away, and no other node has replaced it. */

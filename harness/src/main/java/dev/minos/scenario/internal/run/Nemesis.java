@@ -137,6 +137,10 @@ public final class Nemesis {
         // What could not be undone then may be undone now.
         last.forEach(Injection::close);
         step.faults().forEach(this::prepare);
+        conditions.awaitServingLeader(step, leader);
+        if (state.ending()) {
+            return;
+        }
         Conditions.OfStep reach = conditions.of(step);
         Deque<Injection> newestFirst = new ArrayDeque<>();
         try {

@@ -21,6 +21,8 @@ import dev.minos.system.Reply;
 import dev.minos.system.SystemClient;
 import dev.minos.yaml.FileMistakeException;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -136,6 +138,71 @@ final class ConditionsTest {
 
         String missed = conditions.missed().get(0);
         assertTrue(missed.contains("0 failovers during 'kill leader'") && missed.contains("'failover: false'"), missed);
+    }
+
+    @Test
+    void aNewLeaderThatServesNothingIsNamed() {
+        Conditions conditions = on(Capability.LEADER);
+        Conditions.OfStep step = killing("n1", conditions);
+        follows("n2", "n2");
+
+        assertFalse(step.hold());
+
+        String missed = conditions.missed().get(0);
+        assertTrue(missed.contains("n2 reports that it leads") && !missed.contains("'failover: false'"), missed);
+    }
+
+    @Test
+    void aLeaderThatKeepsServingIsNoFailover() {
+        Conditions conditions = on(Capability.LEADER);
+        Conditions.OfStep step = killing("n2", conditions);
+        acknowledges("n1", 0);
+
+        assertFalse(step.hold());
+
+        assertTrue(conditions.missed().get(0).contains("writes, which continued"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n1", "n3"})
+    void theWriterMayBeAClientOfTheDeadNodeOrOfAFollowerThatNamesNoLeader(String home) {
+        killing("n1", on(Capability.LEADER));
+        situations.status(new NodeStatus("n3", "follower", null, 0, 0, 0, true));
+        acknowledges(home, 0);
+        assertEquals(0, situations.count(Kind.FAILOVER));
+
+        follows("n2", "n2");
+        acknowledges(home, 0);
+        assertEquals(1, situations.count(Kind.FAILOVER));
+    }
+
+    @Test
+    void aLeaderWithoutTermsCanTakeItsRoleBack() {
+        follows("n1", "n1");
+        follows("n2", "n2");
+        acknowledges("n2", 0);
+        follows("n2", "n1");
+        acknowledges("n1", 0);
+
+        assertEquals(2, situations.count(Kind.FAILOVER));
+    }
+
+    @Test
+    void aFaultWaitsUntilItWouldHitTheLeaderThatServes() {
+        scenario = ScenarioFile.parse("f.yaml", FILE.replace("1ms", "60s"));
+        follows("n1", "n1");
+        follows("n2", "n2");
+        // The new leader before its first write, then the deposed one, which still claims the role.
+        Deque<String> targets = new ArrayDeque<>(List.of("n2", "n1", "n2"));
+
+        on(Capability.LEADER).awaitServingLeader(scenario.schedule().get(0), () -> {
+            if (targets.size() == 2) {
+                acknowledges("n2", 0);
+            }
+            return targets.remove();
+        });
+
+        assertEquals(List.of(), List.copyOf(targets));
     }
 
     @Test
