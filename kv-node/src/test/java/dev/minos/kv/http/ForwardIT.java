@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.kv.fixture.TestCertificates;
 import dev.minos.kv.fixture.TestCluster;
 import dev.minos.kv.security.Tokens;
+import dev.minos.testing.TakesLong;
 import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -120,6 +121,39 @@ final class ForwardIT {
                 "a forwarded write",
                 () -> cluster.send(follower, "PUT", "/key/later", "1").statusCode() == 200);
         assertEquals("{\"later\":\"1\"}", cluster.read(follower, "/key/later").body());
+    }
+
+    @Test
+    @TakesLong
+    void putsThatQueuedForASilentLeaderReachTheNextOne() throws Exception {
+        List<Socket> clients = new ArrayList<>();
+        try (TestCluster cluster = TestCluster.prepare(
+                        directory, 3, "--election-timeout", "2s..4s", "--write-timeout", "10s")
+                .withProcesses("n1")
+                .start()) {
+            cluster.makeLeader("n1");
+            cluster.await(
+                    "a forwarded put",
+                    () -> cluster.send("n2", "PUT", "/v1/kv/k", "1").statusCode() == 200);
+            cluster.node("n1").process().pause();
+            for (int i = 0; i < 100; i++) {
+                clients.add(ConsulApiIT.ask(cluster.uri("n2", "/"), "PUT", "kv/queued/" + i + "?cas=0"));
+            }
+            int applied = 0;
+            for (Socket client : clients) {
+                String response = ConsulApiIT.response(client);
+                if (!response.contains("Minos-Definite: false")) {
+                    assertTrue(response.endsWith("\r\n\r\ntrue"), response);
+                    applied++;
+                }
+            }
+            assertTrue(applied >= 100 - 64, applied + " puts were applied");
+            cluster.kill("n1");
+        } finally {
+            for (Socket client : clients) {
+                client.close();
+            }
+        }
     }
 
     @Test

@@ -111,6 +111,8 @@ public final class Forwarder {
                         send(exchange, leaderAddress, slot);
                     } else {
                         slot.close();
+                        // Waiting behind requests to a silent leader takes longer than a hold lasts.
+                        Hold.renew(exchange);
                         Replies.sendError(exchange, 503, "no_leader", "the leader has changed; try again", true);
                     }
                 },

@@ -40,6 +40,14 @@ public record Hold(Runnable attempt, long startNanos) {
         }
     }
 
+    /** Gives a held request its whole time again. */
+    static void renew(HttpServerExchange exchange) {
+        Hold hold = exchange.getAttachment(KEY);
+        if (hold != null) {
+            begin(exchange, hold.attempt);
+        }
+    }
+
     /** The next error goes to the client. */
     public static void end(HttpServerExchange exchange) {
         exchange.removeAttachment(KEY);
