@@ -337,7 +337,14 @@ final class ConsulApiIT {
             assertEquals("1", two.get(left, "/v1/kv/k?raw&max_stale=1h").body());
 
             URI node = two.uri(left, "/");
+            assertError(500, "No cluster leader.*", two.get(left, "/v1/kv/lock?consistent&index=1000000"));
             try (Socket read = ask(node, "kv/k")) {
+                // As `consul lock` does before it stops its command.
+                for (int retry = 0; retry < 3; retry++) {
+                    assertError(500, "No cluster leader.*", two.get(left, "/v1/kv/lock?consistent"));
+                }
+                assertEquals(0, read.getInputStream().available(), "a lock holder's reads overtake a held read");
+
                 long began = System.nanoTime();
                 assertError(500, "No cluster leader.*", two.send(left, "PUT", "/v1/kv/k", "refused"));
                 assertTrue(System.nanoTime() - began >= Duration.ofSeconds(7).toNanos());

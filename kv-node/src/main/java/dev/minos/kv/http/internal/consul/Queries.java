@@ -23,6 +23,7 @@ import io.undertow.util.HttpString;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +58,12 @@ final class Queries implements AutoCloseable {
     private final List<Wakeups> wakeups;
     private final List<LastContact> lastContacts;
     private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
+    /**
+     * Hashes of the keys whose blocking queries ended because this node is cut off. Reads of them are not held: a lock holder
+     * repeats its read several times before it gives up, and must do so before its session ends.
+     */
+    private final Set<Integer> interruptedKeys = ConcurrentHashMap.newKeySet();
+
     private final Chore upkeep;
     private volatile boolean isClosed;
 
@@ -75,6 +82,9 @@ final class Queries implements AutoCloseable {
             protected void look() {
                 lastContacts.forEach(LastContact::millis);
                 boolean isCutOff = contact.isLost();
+                if (!isCutOff) {
+                    interruptedKeys.clear();
+                }
                 waiters.forEach(waiter -> waiter.inspect(isCutOff));
             }
         };
@@ -96,6 +106,9 @@ final class Queries implements AutoCloseable {
         String text = Parameters.text(target, "wait");
         long wait = text.isEmpty() ? 0 : Parameters.duration(text, "wait time").toNanos();
         if (index == 0) {
+            if (interruptedKeys.contains(Arrays.hashCode(query.key()))) {
+                Hold.end(exchange);
+            }
             send(exchange, query, level);
             return;
         }
@@ -281,6 +294,9 @@ final class Queries implements AutoCloseable {
         /** A node that is cut off or stalled hears of no changes, and its client may believe that it still holds a lock. */
         void inspect(boolean isCutOff) {
             if ((isCutOff && level != Level.STALE) || query.group().isStalled()) {
+                if (isCutOff && interruptedKeys.size() < MOST_WAITING) {
+                    interruptedKeys.add(Arrays.hashCode(query.key()));
+                }
                 end();
             } else {
                 exchange.getIoThread().execute(() -> {
