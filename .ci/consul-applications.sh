@@ -99,8 +99,8 @@ check_vault() {
   prints 'value being too large' vault 0 write kv/large a=@"$work/half" b=@"$work/half"
   kill "${pids[vault0]}"
   eventually get 8591/v1/sys/health
-  prints first vault 1 read -field=value kv/before
-  prints second vault 1 read -field=value kv/during
+  [[ $(vault 1 read -field=value kv/before) == first ]]
+  [[ $(vault 1 read -field=value kv/during) == second ]]
   echo "client: $(vault 1 version | grep -o '^Vault v[0-9.]*') ok"
 }
 
