@@ -1,6 +1,8 @@
 name: late-answers
 description: The followers' responses reach the leader with a growing delay, then its messages are cut; old responses must not confirm a new read.
 nodes: 3
+# Longer than the delay. Otherwise the leader steps down before an old response could confirm a read.
+node-options: {leader-lease: 15s}
 workload:
   keys: 3
   # A client that was redirected to the old leader soon looks for the new one.
