@@ -172,6 +172,43 @@ final class ProgressIT {
         }
     }
 
+    /** A hung disk keeps the entries that a new leader has replaced, while the node applies the new ones from memory. */
+    @Test
+    @TakesLong
+    void aRestartDoesNotReplayEntriesThatWereNeverCommitted() throws Exception {
+        try (TestCluster cluster =
+                start("--election-timeout", "2s..4s", "--leader-lease", "60s", "--write-timeout", "500ms")) {
+            String deposed = cluster.leader();
+            List<String> others = cluster.allBut(deposed);
+            long committed = cluster.applied(deposed);
+            for (String other : others) {
+                cluster.kill(other);
+            }
+            for (int i = 0; i < 3; i++) {
+                cluster.send(deposed, "PUT", "/key/uncommitted", "flushed");
+            }
+            hangDisk(cluster, deposed);
+            cluster.send(deposed, "PUT", "/key/uncommitted", "hangs");
+            cluster.node(deposed).process().pause();
+            for (String other : others) {
+                cluster.launch(other);
+            }
+            cluster.put("k", "new");
+            cluster.node(deposed).process().resume();
+            cluster.await("an entry of the new leader", () -> cluster.applied(deposed) > committed);
+
+            cluster.kill(deposed);
+            cluster.launch(deposed);
+            cluster.put("last", "1");
+            cluster.await("the restarted node to catch up", () -> {
+                assertNotEquals(
+                        200,
+                        cluster.get(deposed, "/key/uncommitted?level=stale").statusCode());
+                return cluster.get(deposed, "/key/last?level=stale").statusCode() == 200;
+            });
+        }
+    }
+
     private TestCluster start(String... flags) throws Exception {
         TestCluster cluster = TestCluster.prepare(directory, 3, flags);
         cluster.ids().forEach(id -> cluster.node(id).runWithFailpoints());

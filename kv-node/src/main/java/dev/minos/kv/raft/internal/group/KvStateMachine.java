@@ -143,14 +143,18 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
     /**
      * After a start: applies again what this replica had applied before. The store loses its newest entries in a crash, and
      * Ratis would wait for a leader to say that they are committed.
+     *
+     * <p>The index alone proves nothing: a replica applies a new leader's entries from memory while a slow disk still holds
+     * the uncommitted ones that they replace. An equal term means that the logs match up to there (Raft §5.3).
      */
     public CompletableFuture<Void> replay() throws IOException {
         RaftLog entries = raftLog();
-        long committed = Math.min(Objects.requireNonNull(mark).index(), entries.getFlushIndex());
-        if (committed > applied.current()) {
-            // The term matters only for a leader.
-            entries.updateCommitIndex(committed, 0, false);
+        Position last = Objects.requireNonNull(mark).atStart();
+        if (last.index() <= applied.current() || !entries.contains(TermIndex.valueOf(last.term(), last.index()))) {
+            return CompletableFuture.completedFuture(null);
         }
+        long committed = Math.min(last.index(), entries.getFlushIndex());
+        entries.updateCommitIndex(committed, last.term(), false);
         return applied.await(committed);
     }
 
@@ -160,13 +164,13 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
         }
         overtaken.covered(position);
         checkpoints.startFrom(position.index());
-        advance(position.index());
+        advance(position);
     }
 
     /** Noted before anybody is told that it is applied, and so before it is acknowledged. */
-    private void advance(long index) {
-        Objects.requireNonNull(mark, "initialised before use").advance(index);
-        applied.advance(index);
+    private void advance(Position position) {
+        Objects.requireNonNull(mark, "initialised before use").advance(position);
+        applied.advance(position.index());
     }
 
     @Override
@@ -230,7 +234,7 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
         LogEntryProto entry = entry(transaction);
         Position position = new Position(entry.getTerm(), entry.getIndex());
         // Before a read can see the entry, so that a restart replays everything that was ever read.
-        Objects.requireNonNull(mark).advance(position.index());
+        Objects.requireNonNull(mark).advance(position);
         long began = System.nanoTime();
         Result result = apply(position, entry);
         long ended = System.nanoTime();
@@ -240,7 +244,7 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
         boolean isOurs = entry.getStateMachineLogEntry().getClientId().equals(proposer.toByteString());
         Message reply = isOurs ? new AppliedMessage(result) : Message.EMPTY;
         updateLastAppliedTermIndex(position.term(), position.index());
-        advance(position.index());
+        advance(position);
         dropOvertaken(position);
         if (checkpoints.isDue(position.index(), entry.getSerializedSize())) {
             shortenLog(position);
@@ -296,8 +300,9 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
         super.notifyTermIndexUpdated(term, index);
-        advance(index);
-        dropOvertaken(new Position(term, index));
+        Position position = new Position(term, index);
+        advance(position);
+        dropOvertaken(position);
     }
 
     /** Asked for by hand. Ratis would not answer the request after an exception, so that is kept for the requester. */

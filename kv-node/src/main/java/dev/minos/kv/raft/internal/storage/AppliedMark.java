@@ -1,5 +1,6 @@
 package dev.minos.kv.raft.internal.storage;
 
+import dev.minos.kv.store.Position;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
@@ -10,23 +11,29 @@ import java.nio.file.StandardOpenOption;
 
 /**
  * How far this replica has applied its log, in a file of its own that is mapped into memory: every applied entry is
- * noted for the price of one store, and the note outlives {@code kill -9}. It is never ahead of the log on the disk
+ * noted for the price of two stores, and the note outlives {@code kill -9}. It is never ahead of the log on the disk
  * (Ratis commits nothing that it has not flushed), so a log that ends before it has lost its end.
  *
  * <p>The file is not synced: after a power failure the note may be old, which only makes it say less. The thread that
  * applies sets it.
+ *
+ * <p>The first eight bytes hold the index. The next eight hold the term, mixed with the first, because builds before 0.4.0
+ * update only the index.
  */
 public final class AppliedMark {
     private static final String NAME = "applied";
+    private static final int BYTES = 2 * Long.BYTES;
     private static final long INDEX_BITS = 48;
     private static final long INDEX_MASK = (1L << INDEX_BITS) - 1;
 
     private final MappedByteBuffer file;
-    private volatile long index;
+    private final Position atStart;
+    private long index;
 
     private AppliedMark(MappedByteBuffer file, long index) {
         this.file = file;
         this.index = index;
+        this.atStart = new Position(file.getLong(Long.BYTES) ^ encode(index), index);
     }
 
     /** @param group the group's directory, which exists */
@@ -34,11 +41,12 @@ public final class AppliedMark {
         long index = read(group);
         try (FileChannel channel = FileChannel.open(
                 group.resolve(NAME), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            if (channel.size() < Long.BYTES) {
+            if (channel.size() < BYTES) {
                 // Written, not only mapped: a disk that is full says so here, and not by a signal later.
-                channel.write(ByteBuffer.allocate(Long.BYTES), 0);
+                int kept = index < 0 ? 0 : Long.BYTES;
+                channel.write(ByteBuffer.allocate(BYTES - kept), kept);
             }
-            return new AppliedMark(channel.map(FileChannel.MapMode.READ_WRITE, 0, Long.BYTES), index);
+            return new AppliedMark(channel.map(FileChannel.MapMode.READ_WRITE, 0, BYTES), index);
         }
     }
 
@@ -53,15 +61,17 @@ public final class AppliedMark {
         return stored == encode(index) ? index : -1;
     }
 
-    public long index() {
-        return index;
+    /** What the previous process had applied. If it did not note the term, this has an arbitrary one. */
+    public Position atStart() {
+        return atStart;
     }
 
-    public void advance(long applied) {
-        if (applied > index) {
-            index = applied;
+    public void advance(Position applied) {
+        if (applied.index() > index) {
+            index = applied.index();
             // Eight aligned bytes: the processor stores them at once, so that a kill leaves the old or the new.
-            file.putLong(0, encode(applied));
+            file.putLong(0, encode(index));
+            file.putLong(Long.BYTES, applied.term() ^ encode(index));
         }
     }
 

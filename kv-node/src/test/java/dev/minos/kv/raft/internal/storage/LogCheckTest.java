@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.store.Position;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -54,7 +56,7 @@ final class LogCheckTest {
         }
         log = bytes.toByteArray();
         lastRecord = record(LAST);
-        AppliedMark.open(group).advance(LAST);
+        AppliedMark.open(group).advance(new Position(1, LAST));
     }
 
     private static byte[] record(int index) throws IOException {
@@ -258,6 +260,26 @@ final class LogCheckTest {
         Files.write(open, log);
         Files.write(group.resolve("current/raft-meta.conf"), new byte[] {1, 2, 3});
         assertThrows(IOException.class, () -> LogCheck.run(group));
+    }
+
+    @Test
+    void aMarkOfAnOlderBuildKeepsItsIndexAndVouchesForNoTerm() throws IOException {
+        Path file = group.resolve("applied");
+        assertEquals(new Position(1, LAST), AppliedMark.open(group).atStart());
+        byte[] earlier = Files.readAllBytes(file);
+        AppliedMark.open(group).advance(new Position(1, LAST + 1));
+        byte[] neverUpgraded = Arrays.copyOf(Files.readAllBytes(file), Long.BYTES);
+        byte[] downgraded = earlier.clone();
+        System.arraycopy(neverUpgraded, 0, downgraded, 0, Long.BYTES);
+
+        for (byte[] old : new byte[][] {neverUpgraded, downgraded}) {
+            Files.write(file, old);
+            AppliedMark mark = AppliedMark.open(group);
+            assertEquals(LAST + 1, AppliedMark.read(group));
+            assertNotEquals(1, mark.atStart().term());
+            mark.advance(new Position(2, LAST + 2));
+            assertEquals(new Position(2, LAST + 2), AppliedMark.open(group).atStart());
+        }
     }
 
     @Test
