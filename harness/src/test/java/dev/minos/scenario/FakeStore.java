@@ -22,6 +22,8 @@ final class FakeStore {
         NONE,
         /** Nothing that is wrong: watches are told, now and then, that what comes next is forgotten. */
         REMEMBERS_LITTLE,
+        /** Nothing that is wrong: pages end before their limit, and say that there is more. */
+        CUTS_PAGES_SHORT,
         /** A repetition is decided anew, as if it were another write. */
         FORGETS_WHAT_IT_DID,
         /** A write is acknowledged and not done, now and then. */
@@ -183,8 +185,9 @@ final class FakeStore {
         if (bug == Bug.SKIPS_A_KEY && unlucky && items.size() > 1) {
             items.remove(0);
         }
-        boolean more = items.size() > page.limit();
-        return Reply.page(new Reply.Page(more ? items.subList(0, page.limit()) : items, more), index, "n1");
+        int limit = bug == Bug.CUTS_PAGES_SHORT ? Math.max(20, keys.size() - 5) : page.limit();
+        boolean more = items.size() > limit;
+        return Reply.page(new Reply.Page(more ? items.subList(0, limit) : items, more), index, "n1");
     }
 
     private List<String> union() {

@@ -14,6 +14,7 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.internal.spi.BoundedLag;
+import dev.minos.system.internal.spi.WriteModes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,8 +30,9 @@ import org.jspecify.annotations.Nullable;
  * A store that misbehaves on command, and knows from its own journal whether a client could see that. Each node has a copy
  * of the data for each read mode. It counts writes, not time, so a slow machine changes little. Safe for many threads.
  */
-final class MisbehavingStore extends InProcessSystem implements BoundedLag {
+final class MisbehavingStore extends InProcessSystem implements BoundedLag, WriteModes {
     static final String STRONGEST = "consistent";
+    static final String LINEARIZABLE_REPLICA = "synchronous";
     /** The store has misbehaved once it has acknowledged so many writes. */
     static final int WRITES = 60;
 
@@ -46,6 +48,9 @@ final class MisbehavingStore extends InProcessSystem implements BoundedLag {
         UNDOES_WRITES_AT_ONE_REPLICA,
         UNDOES_WRITES_THAT_WEAKER_MODES_KEEP,
         MISSES_EACH_KEY_ONCE,
+        MISSES_EACH_DURABLE_WRITE_ONCE,
+        MISSES_EACH_KEY_ONCE_AT_A_LINEARIZABLE_REPLICA,
+        WITHHOLDS_KEYS_AT_ONE_NODE,
         LETS_TWO_CAS_WIN,
         APPLIES_A_WRITE_TWICE,
         APPLIES_A_REFUSED_WRITE,
@@ -70,6 +75,7 @@ final class MisbehavingStore extends InProcessSystem implements BoundedLag {
     private final Map<String, String> remembered = new HashMap<>();
     private Misbehaviour misbehaviour = Misbehaviour.NONE;
     private int writes;
+    private int reads;
     private boolean isQuiet;
     private boolean hasMissed;
 
@@ -84,11 +90,17 @@ final class MisbehavingStore extends InProcessSystem implements BoundedLag {
     synchronized void command(Misbehaviour next) {
         misbehaviour = next;
         writes = 0;
+        reads = 0;
         isQuiet = false;
         journal.clear();
     }
 
     private synchronized Reply serve(String node, Request request) {
+        if (request instanceof WriteModes.Write write) {
+            store(write.key(), write.value());
+            remembered.put(write.key(), "unread");
+            return ok(null);
+        }
         // The final checks begin with writes of these keys.
         isQuiet |= request.key().contains("final-");
         String mode = request.mode();
@@ -99,14 +111,29 @@ final class MisbehavingStore extends InProcessSystem implements BoundedLag {
         return reply;
     }
 
+    /** How many reads it has received since the last command. */
+    synchronized int reads() {
+        return reads;
+    }
+
     private Reply read(Copy copy, String key) {
+        reads++;
         if (misbehaviour == Misbehaviour.STOPS_SERVING && isQuiet && copy.node.equals(lastNode)) {
             return Reply.fail("wedged", null);
         }
-        if (misbehaviour == Misbehaviour.MISSES_EACH_KEY_ONCE
+        if (misbehaviour == Misbehaviour.WITHHOLDS_KEYS_AT_ONE_NODE
+                && remembered.containsKey(key)
                 && key.contains("once-")
-                && copy.mode.equals(STRONGEST)
-                && remembered.remove(key) != null) {
+                && copy.node.equals(lastNode)) {
+            hasMissed = true;
+            return Reply.fail("bad checksum", null);
+        }
+        boolean misses = switch (misbehaviour) {
+            case MISSES_EACH_KEY_ONCE, MISSES_EACH_DURABLE_WRITE_ONCE -> copy.mode.equals(STRONGEST);
+            case MISSES_EACH_KEY_ONCE_AT_A_LINEARIZABLE_REPLICA -> copy.mode.equals(LINEARIZABLE_REPLICA);
+            default -> false;
+        };
+        if (misses && key.contains("once-") && remembered.remove(key) != null) {
             hasMissed = true;
             return ok(null);
         }
@@ -142,7 +169,8 @@ final class MisbehavingStore extends InProcessSystem implements BoundedLag {
             case UNDOES_WRITES_AT_ONE_REPLICA ->
                 undo(new Copy(lastNode, comparedModes().get(comparedModes().size() - 1))::equals);
             case UNDOES_WRITES_THAT_WEAKER_MODES_KEEP -> undo(copy -> copy.mode.equals(STRONGEST));
-            case MISSES_EACH_KEY_ONCE -> remembered.put(key, "unread");
+            case MISSES_EACH_KEY_ONCE, MISSES_EACH_KEY_ONCE_AT_A_LINEARIZABLE_REPLICA, WITHHOLDS_KEYS_AT_ONE_NODE ->
+                remembered.put(key, "unread");
             case LETS_TWO_CAS_WIN ->
                 remembered.compute(key, (same, old) -> request instanceof Request.Cas ? before : old);
             case APPLIES_A_WRITE_TWICE -> repeatLater(key, written(request));
@@ -153,7 +181,7 @@ final class MisbehavingStore extends InProcessSystem implements BoundedLag {
             case DROPS_MESSAGES -> {
                 return writes % 17 == 0 ? Reply.info("timeout", null) : ok(null);
             }
-            case NONE, STOPS_SERVING -> {}
+            case NONE, STOPS_SERVING, MISSES_EACH_DURABLE_WRITE_ONCE -> {}
         }
         return ok(null);
     }
@@ -297,6 +325,13 @@ final class MisbehavingStore extends InProcessSystem implements BoundedLag {
     @Override
     public List<ReadMode> readModes() {
         return modes;
+    }
+
+    @Override
+    public synchronized List<Mode> writeModes() {
+        return misbehaviour == Misbehaviour.MISSES_EACH_DURABLE_WRITE_ONCE
+                ? List.of(new Mode("sync", true))
+                : List.of();
     }
 
     @Override

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Trees;
 import dev.minos.scenario.MisbehavingStore.Misbehaviour;
+import dev.minos.scenario.internal.client.OtherReads;
 import dev.minos.scenario.internal.reuse.WarmCluster;
 import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -50,6 +52,14 @@ final class TestbedProperties {
                     .map(ReadMode::name)
                     .filter(mode -> random.nextBoolean())
                     .toList();
+            if (random.nextBoolean() || misbehaviour == Misbehaviour.MISSES_EACH_KEY_ONCE_AT_A_LINEARIZABLE_REPLICA) {
+                declared.add(
+                        1,
+                        new ReadMode(
+                                MisbehavingStore.LINEARIZABLE_REPLICA,
+                                Guarantee.LINEARIZABLE,
+                                ReadMode.Role.NODE_LOCAL));
+            }
             int nodes = List.of(1, 2, 3, 5, 17).get(random.nextInt(5));
             return new Trial(misbehaviour, workload, nodes, declared, used, random.nextBoolean(), random.nextLong());
         }
@@ -116,12 +126,20 @@ final class TestbedProperties {
         if (trial.misbehaviour.isHonest()) {
             assertFalse(couldBeSeen, told);
             assertEquals(Conclusion.EXPECTED, result.conclusion(), told);
+        } else if (couldBeSeen && trial.misbehaviour == Misbehaviour.WITHHOLDS_KEYS_AT_ONE_NODE) {
+            assertEquals(Conclusion.UNKNOWN, result.conclusion(), told);
         } else if (couldBeSeen) {
             // A missed deadline is only unknown on an overloaded machine.
             boolean isExcused = result.conclusion() == Conclusion.UNKNOWN && told.contains("machine was overloaded");
             assertTrue(result.conclusion() == Conclusion.VIOLATED || isExcused, told);
         }
         return couldBeSeen;
+    }
+
+    private static long reads(Path history) throws IOException {
+        return Files.readAllLines(history).stream()
+                .filter(line -> line.contains("\"invoke\"") && line.contains("\"read\""))
+                .count();
     }
 
     private static RunResult run(Trial trial, MisbehavingStore store) throws Exception {
@@ -134,9 +152,17 @@ final class TestbedProperties {
                 assertEquals(Conclusion.EXPECTED, honest.conclusion(), trial + ": " + honest.sentence());
             }
             store.command(trial.misbehaviour);
-            return trial.isShared
-                    ? shared.run(trial.scenario(), directory.resolve("later"))
-                    : new ScenarioRun(trial.scenario(), setup, new RunDirectory(directory)).run();
+            Path later = directory.resolve("later");
+            RunResult result = trial.isShared
+                    ? shared.run(trial.scenario(), later)
+                    : new ScenarioRun(trial.scenario(), setup, new RunDirectory(Files.createDirectory(later))).run();
+            if (trial.misbehaviour.isHonest()) {
+                assertEquals(
+                        store.reads(),
+                        reads(later.resolve("history.jsonl")) + reads(later.resolve(OtherReads.FILE)),
+                        trial + ": recorded reads");
+            }
+            return result;
         } finally {
             Trees.remove(directory);
         }

@@ -87,6 +87,15 @@ final class WorkloadKindsTest {
         assertInstanceOf(Verdict.Linearizable.class, verdict, () -> sentence(verdict));
     }
 
+    @Test
+    void theFinalReadOfASetHasEveryPage() throws Exception {
+        List<ClientGroup> groups = List.of(group(3, 0, "add", "consistent-read"));
+        Workload workload = new Workload(WorkloadKind.of(new SetWorkload()), 1, Duration.ofSeconds(1), groups);
+        Verdict verdict =
+                judge(workload, run(workload, Bug.CUTS_PAGES_SHORT, 1, 100).history(), "consistent");
+        assertInstanceOf(Verdict.Linearizable.class, verdict, () -> sentence(verdict));
+    }
+
     /** A watcher that is told so lists the keys and goes on from there, as another one. */
     @Test
     void aWatchMayEndBecauseTheStoreRemembersLittle() throws Exception {
@@ -166,7 +175,7 @@ final class WorkloadKindsTest {
                 assertTrue(clients.stop(DEADLINE), "clients stop");
                 assertEquals(List.of(), clients.failures());
                 // A wrong store may never come to an end that all agree on.
-                wrong = bug == Bug.NONE ? clients.finish() : List.of();
+                wrong = bug == Bug.NONE || bug == Bug.CUTS_PAGES_SHORT ? clients.finish() : List.of();
                 assertEquals(List.of(), clients.failures());
             }
             return new Ran(recorder.snapshot(), file, wrong);

@@ -34,6 +34,7 @@ public final class ClientContext implements WorkloadRun {
     private final Duration settleWithin;
     private final int writeOnceInterval;
     private final ClientLog closingLog;
+    private final OtherReads otherReads;
     /** Whether a {@linkplain #require required} check has run out of time. */
     private volatile boolean isOverdue;
 
@@ -45,7 +46,8 @@ public final class ClientContext implements WorkloadRun {
             RunState state,
             Set<Need> needs,
             Duration settleWithin,
-            int writeOnceInterval) {
+            int writeOnceInterval,
+            OtherReads otherReads) {
         this.workload = workload.on(system.readModes());
         this.system = system;
         this.recorder = recorder;
@@ -53,6 +55,7 @@ public final class ClientContext implements WorkloadRun {
         this.needs = Set.copyOf(needs);
         this.settleWithin = settleWithin;
         this.writeOnceInterval = writeOnceInterval;
+        this.otherReads = otherReads;
         // One number more than there are clients: set-up and final reads have a process of their own.
         this.closingLog = new ClientLog(recorder, state, workload.clients(), workload.clients() + 1);
     }
@@ -65,7 +68,7 @@ public final class ClientContext implements WorkloadRun {
             RunState state,
             Set<Need> needs,
             Duration settleWithin) {
-        this(workload, system, recorder, state, needs, settleWithin, WriteOnceKeys.NEVER);
+        this(workload, system, recorder, state, needs, settleWithin, WriteOnceKeys.NEVER, new OtherReads(null));
     }
 
     public Recorder recorder() {
@@ -84,6 +87,29 @@ public final class ClientContext implements WorkloadRun {
     /** The log of what is done while no client runs. Belongs to the thread of the run. */
     public ClientLog closingLog() {
         return closingLog;
+    }
+
+    public OtherReads otherReads() {
+        return otherReads;
+    }
+
+    /** The modes of replicas that no client uses, but whose final reads must be linearizable because they claim it. */
+    public List<String> unusedStrictModes() {
+        return replicaModes().stream()
+                .filter(mode -> workload.kind().isOfRegisters() && !state.isEndless())
+                .filter(mode -> !workload.readModes().contains(mode) && claimsLinearizability(mode))
+                .toList();
+    }
+
+    public boolean claimsLinearizability(String mode) {
+        return ReadMode.named(workload.systemModes(), mode)
+                .filter(declared -> declared.guarantee().impliesLinearizability())
+                .isPresent();
+    }
+
+    /** Whether final reads in this mode belong in the history, and not among the {@link OtherReads}. */
+    boolean isInHistory(String mode) {
+        return workload.readModes().contains(mode) || unusedStrictModes().contains(mode);
     }
 
     @Override
@@ -194,9 +220,6 @@ public final class ClientContext implements WorkloadRun {
 
     @Override
     public List<String> compareReplicas() throws InterruptedException {
-        if (workload.nodeLocalMode() == null || !system.capabilities().contains(Capability.RANGE)) {
-            return List.of();
-        }
-        return require(new NodeStates(this)::difference);
+        return system.capabilities().contains(Capability.RANGE) ? require(new NodeStates(this)::difference) : List.of();
     }
 }

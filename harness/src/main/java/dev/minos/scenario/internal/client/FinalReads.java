@@ -102,10 +102,9 @@ final class FinalReads {
                     break;
                 }
                 Request request = new Request.Read(key, mode);
-                // A mode that no client used has no place in the history.
-                Reply reply = shift.workload().readModes().contains(mode)
+                Reply reply = shift.isInHistory(mode)
                         ? log.record(Invocation.of(request), node, () -> client.execute(request), result)
-                        : client.execute(request);
+                        : shift.otherReads().execute(request, node, client);
                 replies.put(key, reply);
                 if (reply.outcome() != Outcome.OK) {
                     break;

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What each node has itself, page by page; once nobody writes any more all must come to hold the same. One thread. */
@@ -24,10 +25,19 @@ public final class NodeStates {
 
     /** Where two nodes differ, in a sentence; null when none do. */
     public @Nullable String difference() {
+        return Stream.concat(Stream.ofNullable(shift.workload().nodeLocalMode()), shift.replicaModes().stream())
+                .distinct()
+                .map(this::difference)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private @Nullable String difference(String mode) {
         Map<String, String> first = null;
         String firstNode = "";
         for (String node : shift.system().members()) {
-            Map<String, String> own = own(node);
+            Map<String, String> own = own(node, mode);
             if (own == null) {
                 return "the state of " + node + " cannot be read";
             }
@@ -59,9 +69,8 @@ public final class NodeStates {
         return value == null ? "absent" : "\"" + value + "\"";
     }
 
-    private @Nullable Map<String, String> own(String node) {
+    private @Nullable Map<String, String> own(String node, String mode) {
         Map<String, String> all = new TreeMap<>();
-        String mode = Objects.requireNonNull(shift.workload().nodeLocalMode());
         try (SystemClient client = shift.system().client(node, PATIENCE)) {
             String after = null;
             while (true) {

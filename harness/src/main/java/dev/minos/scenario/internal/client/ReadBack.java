@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -23,8 +22,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads registers after the clients have stopped, and keeps each node's latest response. Every read in a mode of the
- * workload goes into the history, so a later response cannot undo what an earlier one proved. The tasks of
+ * Reads registers after the clients have stopped, and keeps each node's latest response. Every read is
+ * recorded, so a later response cannot undo what an earlier one proved. The tasks of
  * {@link #inParallel} may call {@link #drain}; everything else belongs to one thread.
  */
 public final class ReadBack {
@@ -45,23 +44,30 @@ public final class ReadBack {
                 new Request.Read(key, mode), read -> Collections.synchronizedMap(new HashMap<>()));
     }
 
-    /** Reads the keys that it takes from the queue. Gives up at two failures in a row; one may be a dead connection. */
-    public void drain(Queue<String> keys, String node, String mode, ClientLog log, BooleanSupplier goesOn) {
+    /**
+     * Reads the keys that it takes from the queue, and puts back those that fail. Gives up at two failures in a row; one may
+     * be a dead connection.
+     *
+     * @return the last reply if it is a failure
+     */
+    public @Nullable Reply drain(Queue<String> keys, String node, String mode, ClientLog log, BooleanSupplier goesOn) {
         if (keys.isEmpty()) {
-            return;
+            return null;
         }
-        Set<String> checked = context.workload().readModes();
+        boolean isInHistory = context.isInHistory(mode);
+        Reply failure = null;
         try (SystemClient client = context.system().client(node, TIMEOUT)) {
             for (int failures = 0; failures < 2 && goesOn.getAsBoolean() && !context.isInterrupted(); ) {
                 String key = keys.poll();
                 if (key == null) {
-                    return;
+                    break;
                 }
                 Request read = new Request.Read(key, mode);
-                Reply reply = checked.contains(mode)
+                Reply reply = isInHistory
                         ? log.record(read, node, () -> client.execute(read))
-                        : client.execute(read);
-                if (reply.outcome() == Outcome.OK) {
+                        : context.otherReads().execute(read, node, client);
+                failure = reply.outcome() == Outcome.OK ? null : reply;
+                if (failure == null) {
                     failures = 0;
                     latest(key, mode).put(node, reply.value());
                 } else {
@@ -70,6 +76,7 @@ public final class ReadBack {
                 }
             }
         }
+        return failure;
     }
 
     /** Runs the task for every item at once, each as a process of its own in the history. */

@@ -2,7 +2,7 @@ package dev.minos.scenario.internal.reuse;
 
 import dev.minos.history.Outcome;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.WorkloadRun;
+import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.system.EventStream;
 import dev.minos.system.LogRules;
 import dev.minos.system.Reply;
@@ -146,7 +146,7 @@ public final class ClusterLease extends ForwardingSystem {
      * Rereads keys of earlier scenarios, and notes some of this one for later ones. To be called when the clients have
      * stopped and the final checks have passed; a cluster whose lease ends without it is not used again.
      */
-    public Rereads finish(WorkloadRun run) throws InterruptedException {
+    public Rereads finish(ClientContext run) throws InterruptedException {
         Rereads found = settled == null ? Rereads.NONE : settled.check(whole, run, scenario, keys, changed);
         hasFinished = found.equals(Rereads.NONE);
         return found;

@@ -7,7 +7,8 @@ import java.util.List;
  *
  * @param violations linearizable reads that returned a wrong value
  * @param lagging replicas that did not get the right value in time, which an overloaded machine excuses
+ * @param unread keys that no node returned
  */
-public record Rereads(List<String> violations, List<String> lagging) {
-    public static final Rereads NONE = new Rereads(List.of(), List.of());
+public record Rereads(List<String> violations, List<String> lagging, List<String> unread) {
+    public static final Rereads NONE = new Rereads(List.of(), List.of(), List.of());
 }

@@ -3,7 +3,6 @@ package dev.minos.scenario.internal.reuse;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
-import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.ClientLog;
 import dev.minos.scenario.internal.verdict.LossProof;
@@ -21,6 +20,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +63,7 @@ final class SettledKeys {
     }
 
     /** Rereads a sample of the settled keys and, if they are right, settles some of this episode's. */
-    Rereads check(SystemUnderTest system, WorkloadRun run, Scenario episode, KeySpace keys, ChangedKeys changed)
+    Rereads check(SystemUnderTest system, ClientContext run, Scenario episode, KeySpace keys, ChangedKeys changed)
             throws InterruptedException {
         String mode = linearizableMode(run.workload(), episode);
         if (mode == null) {
@@ -73,13 +73,9 @@ final class SettledKeys {
         Reader reader = new Reader(system, run, null);
         Random random = new Random(episode.seedOr(0) + keys.number());
         List<Settled> sample = sample(random);
-        String violation = reader.firstWrong(sample, null);
-        if (violation != null) {
-            return new Rereads(List.of(violation), List.of());
-        }
-        String lagging = lagging(reader, sample);
-        if (lagging != null) {
-            return new Rereads(List.of(), List.of(lagging));
+        Rereads found = reread(reader, sample);
+        if (!found.equals(Rereads.NONE)) {
+            return found;
         }
         List<Settled> unread = new ArrayList<>();
         for (ChangedKeys.Key key : changed.sample(PER_EPISODE, random)) {
@@ -88,8 +84,7 @@ final class SettledKeys {
         // These reads become the truth for later episodes, so this episode's check must see them.
         boolean isChecked = run.workload().kind().word().equals(ReusePolicy.REGISTERS)
                 && run.workload().readModes().contains(mode);
-        Reader settling = new Reader(
-                system, run, isChecked && run instanceof ClientContext context ? context.closingLog() : null);
+        Reader settling = new Reader(system, run, isChecked ? run.closingLog() : null);
         for (String node : system.members()) {
             settling.read(node, List.copyOf(unread), null, (key, reply) -> {
                 settled.add(new Settled(key.episode, key.key, key.read, value(reply), key.pending));
@@ -125,20 +120,39 @@ final class SettledKeys {
                 .toList();
     }
 
+    /** Asks again for keys that no node has returned, but never after a wrong value. */
+    private static Rereads reread(Reader reader, List<Settled> sample) throws InterruptedException {
+        List<Settled> unread = new ArrayList<>(sample);
+        List<String> violations = new ArrayList<>();
+        String withheld = reader.run.settle(() -> {
+            Stream.ofNullable(reader.firstWrong(List.copyOf(unread), null, unread::remove))
+                    .forEach(violations::add);
+            if (unread.isEmpty() || !violations.isEmpty()) {
+                return null;
+            }
+            Settled first = unread.get(0);
+            // A key that always fails must not hide those behind it.
+            Collections.rotate(unread, -1);
+            return "no node returns " + first.key + ", which the earlier episode " + first.episode + " wrote";
+        });
+        return new Rereads(
+                violations,
+                violations.isEmpty() ? lagging(reader, sample) : List.of(),
+                Stream.ofNullable(withheld).toList());
+    }
+
     /** Replicas are read under the same condition, and have the same time, as in the final reads. */
-    private static @Nullable String lagging(Reader reader, List<Settled> sample) throws InterruptedException {
-        WorkloadRun run = reader.run;
-        String local = run.workload().nodeLocalMode();
-        if (local == null
-                || !(run.system().showsReplicas() || run.workload().readModes().contains(local))) {
-            return null;
-        }
+    private static List<String> lagging(Reader reader, List<Settled> sample) throws InterruptedException {
         List<Settled> plain =
                 sample.stream().filter(key -> key.read instanceof Request.Read).toList();
-        String wrong = run.settle(() -> reader.firstWrong(plain, local));
-        return wrong == null
-                ? null
-                : wrong + ", even after " + run.settleWithin().toSeconds() + " s";
+        for (String local : reader.run.replicaModes()) {
+            String wrong = reader.run.settle(() -> reader.firstWrong(plain, local, key -> {}));
+            if (wrong != null) {
+                return List.of(
+                        wrong + ", even after " + reader.run.settleWithin().toSeconds() + " s");
+            }
+        }
+        return List.of();
     }
 
     private static Request read(ChangedKeys.Key key, String mode) {
@@ -164,14 +178,15 @@ final class SettledKeys {
     /** Reads keys as they are stored. A read that fails proves nothing: some stores serve them only at the leader. */
     private record Reader(
             SystemUnderTest system,
-            WorkloadRun run,
+            ClientContext run,
             @Nullable ClientLog log) {
         /** @param local a node-local mode; null for the linearizable one */
         @Nullable
-        String firstWrong(List<Settled> keys, @Nullable String local) {
+        String firstWrong(List<Settled> keys, @Nullable String local, Consumer<Settled> onReturned) {
             List<String> wrong = new ArrayList<>();
             for (String node : system.members()) {
                 read(node, keys, local, (key, reply) -> {
+                    onReturned.accept(key);
                     if (!key.allows(value(reply))) {
                         String mode = local == null ? key.read.mode() : local;
                         wrong.add(key.sentence("a " + mode + " read at " + node, value(reply)));
@@ -191,7 +206,7 @@ final class SettledKeys {
                 for (Settled key : keys) {
                     Request read = local == null ? key.read : new Request.Read(key.read.key(), local);
                     Reply reply = log == null || key.key.startsWith(ClientContext.PROBE_PREFIX)
-                            ? client.execute(read)
+                            ? run.otherReads().execute(read, node, client)
                             : log.record(
                                     new Request.Read(key.key, String.valueOf(read.mode())),
                                     node,

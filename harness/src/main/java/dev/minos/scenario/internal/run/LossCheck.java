@@ -3,6 +3,8 @@ package dev.minos.scenario.internal.run;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.history.Recorder;
+import dev.minos.scenario.Expectation;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.Scenario;
@@ -10,9 +12,12 @@ import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.ClientLog;
 import dev.minos.scenario.internal.client.ReadBack;
+import dev.minos.scenario.internal.result.Judge;
+import dev.minos.scenario.internal.verdict.LeaderOnlyReads;
 import dev.minos.scenario.internal.verdict.LossProof;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.ReadMode.Role;
+import dev.minos.system.Reply;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,10 +25,14 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -39,10 +48,10 @@ final class LossCheck {
     static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    /** For reading every write-once key of a long run once. */
+    private static final Duration REFUSED_PATIENCE = Duration.ofSeconds(5);
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+    /** For reading every write-once key of a long run once, and again for each mode at the other nodes. */
     private static final Duration SEARCH_PATIENCE = Duration.ofSeconds(30);
-    /** For reading them at the other nodes, in each mode. */
-    private static final Duration SWEEP_PATIENCE = Duration.ofSeconds(5);
 
     private final ClientContext shift;
     private final ClientLog log;
@@ -56,6 +65,12 @@ final class LossCheck {
     /** The keys that were read and have lost nothing. */
     private final Set<String> kept = new LinkedHashSet<>();
 
+    /** By mode and node, why it did not return some keys. */
+    private final Map<String, String> withheld = new ConcurrentSkipListMap<>();
+    /** The modes for which the time did not suffice at some node. */
+    private final Set<String> cutShort = new ConcurrentSkipListSet<>();
+
+    private Duration patience = Duration.ZERO;
     private long undecided;
     private long skipped;
 
@@ -82,7 +97,8 @@ final class LossCheck {
         List<Role> order = List.of(Role.STRONGEST, Role.LEADER_LOCAL, Role.OTHER, Role.NODE_LOCAL);
         workload.modes().stream()
                 .filter(workload.readModes()::contains)
-                .sorted(Comparator.comparing(mode -> order.indexOf(workload.role(mode))))
+                .sorted(Comparator.comparing((String mode) -> !shift.claimsLinearizability(mode))
+                        .thenComparing(mode -> order.indexOf(workload.role(mode))))
                 .forEach(modes::add);
         modes.addAll(shift.replicaModes());
     }
@@ -109,9 +125,10 @@ final class LossCheck {
 
     /**
      * @param finalFromNanos when the final reads began; no client may have run since
-     * @param patience how long a write may take to reappear
+     * @param patience how long a write may take to reappear, and a node to serve again
      */
     LostWrites run(long finalFromNanos, Duration patience) throws InterruptedException {
+        this.patience = patience;
         noteFinalReads(finalFromNanos);
         search();
         List<String> suspects = kept.stream().filter(this::seemsLost).sorted().toList();
@@ -134,32 +151,82 @@ final class LossCheck {
         return shift.isInterrupted() ? LostWrites.NONE : new LostWrites(lost);
     }
 
-    /** After {@link #run}, gives the check of the history the rest: the keys of refused writes, and every node and mode. */
-    void readTheRest() throws InterruptedException {
-        readAnywhere(shuffled(WriteOnceKeys.refused(history)), log, within(SWEEP_PATIENCE));
-        sweep(
-                modes.stream()
-                        .filter(mode -> !shift.replicaModes().contains(mode))
-                        .toList(),
-                WriteOnceKeys::includes);
-    }
-
-    /** After {@link #run}, a sentence if a replica does not catch up with a write that has survived. */
-    List<String> compareReplicas() throws InterruptedException {
-        sweep(shift.replicaModes(), key -> true);
-        return shift.require(this::replicaBehind);
-    }
-
-    private void sweep(List<String> inModes, Predicate<String> keys) throws InterruptedException {
-        for (String mode : inModes) {
-            BooleanSupplier hasTime = within(SWEEP_PATIENCE);
-            reads.inParallel(shift.system().members(), (node, own) -> {
-                Queue<String> unread = new ArrayDeque<>(kept);
-                unread.removeIf(
-                        key -> !keys.test(key) || reads.latest(key, mode).containsKey(node));
-                reads.drain(unread, node, mode, own, hasTime);
-            });
+    /**
+     * After {@link #run}, reads the rest: the keys of refused writes, and every node in every mode.
+     *
+     * @param lagging gets a sentence if a replica does not catch up with a write that has survived
+     * @return what could not be read
+     */
+    Observations readTheRest(List<String> lagging) throws InterruptedException {
+        // A dead node refuses writes by the thousand.
+        readAnywhere(shuffled(WriteOnceKeys.refused(history)), log, within(REFUSED_PATIENCE));
+        for (String mode : modes) {
+            sweep(mode);
         }
+        lagging.addAll(shift.require(this::replicaBehind));
+        String warning = "Warning: not every write was read back at every node, for lack of time ("
+                + String.join(", ", cutShort) + ").";
+        return shift.isInterrupted()
+                ? Observations.NONE
+                : new Observations(
+                        List.of(),
+                        List.of(),
+                        withheld.values().stream().limit(1).toList(),
+                        false,
+                        cutShort.isEmpty() ? "" : warning);
+    }
+
+    private void sweep(String mode) throws InterruptedException {
+        boolean isReplica = shift.replicaModes().contains(mode);
+        Set<String> byDesign = isReplica ? Set.of() : shift.rejectionsByDesign(mode);
+        BooleanSupplier hasTime = within(SEARCH_PATIENCE);
+        reads.inParallel(shift.system().members(), (node, own) -> {
+            Queue<String> unread = new ArrayDeque<>(kept);
+            unread.removeIf(key -> !(isReplica || WriteOnceKeys.includes(key))
+                    || reads.latest(key, mode).containsKey(node));
+            String reader = mode + " reads at " + node;
+            persist(hasTime, () -> {
+                Reply failure = reads.drain(unread, node, mode, own, hasTime);
+                if (failure == null) {
+                    withheld.remove(reader);
+                } else if (byDesign.contains(LeaderOnlyReads.kindOf(failure.error()))) {
+                    withheld.remove(reader);
+                    unread.clear();
+                } else {
+                    withheld.put(
+                            reader, reader + " fail for " + unread.size() + " of the written keys: " + failure.error());
+                }
+                return unread.isEmpty();
+            });
+            if (!unread.isEmpty() && !withheld.containsKey(reader)) {
+                cutShort.add(mode);
+            }
+        });
+    }
+
+    /** Repeats an attempt until it succeeds, so that an election during these reads does not leave the run unknown. */
+    private void persist(BooleanSupplier hasTime, BooleanSupplier attempt) {
+        boolean isDone = attempt.getAsBoolean();
+        BooleanSupplier isPatient = within(patience);
+        while (!isDone && isPatient.getAsBoolean() && !shift.hasFailed()) {
+            LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+            isDone = Thread.currentThread().isInterrupted() || !hasTime.getAsBoolean() || attempt.getAsBoolean();
+        }
+    }
+
+    /** The first violation in these modes, for reads that the run's own check does not see. */
+    static Observations violation(Workload workload, Recorder recorder, List<String> modes, String where) {
+        Judge judge = new Judge(workload, Judge.OPTIONS, null);
+        List<String> found = modes.stream()
+                .flatMap(mode ->
+                        judge.check(recorder.snapshot(), mode, Expectation.LINEARIZABLE).result().anomalies().stream()
+                                .map(anomaly -> "linearizability violation in " + mode + " reads " + where + ": "
+                                        + anomaly.description()
+                                                .replaceFirst("^The ", "the ")
+                                                .replaceFirst("\\.$", "")))
+                .limit(1)
+                .toList();
+        return new Observations(found, List.of(), List.of(), false, "");
     }
 
     private @Nullable String replicaBehind() {
@@ -202,7 +269,12 @@ final class LossCheck {
         Queue<String> unread = shuffled(WriteOnceKeys.acknowledged(history));
         kept.addAll(unread);
         BooleanSupplier hasTime = within(searchPatience);
-        reads.inParallel(Collections.nCopies(readers, unread), (keys, own) -> readAnywhere(keys, own, hasTime));
+        reads.inParallel(
+                Collections.nCopies(readers, unread),
+                (keys, own) -> persist(hasTime, () -> {
+                    readAnywhere(keys, own, hasTime);
+                    return keys.isEmpty() || modes.isEmpty();
+                }));
         unread.forEach(kept::remove);
         undecided = unread.size();
         skipped = hasTime.getAsBoolean() ? 0 : undecided;

@@ -15,6 +15,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.Clients;
+import dev.minos.scenario.internal.client.OtherReads;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.event.EventMonitor;
 import dev.minos.scenario.internal.output.RunFacts;
@@ -27,6 +28,7 @@ import dev.minos.scenario.internal.reuse.Rereads;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.LivenessViolation;
+import dev.minos.scenario.internal.verdict.LossProof;
 import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.scenario.internal.verdict.Observed;
 import dev.minos.scenario.internal.verdict.RunningTally;
@@ -38,6 +40,7 @@ import dev.minos.system.internal.spi.FailureSource;
 import dev.minos.system.internal.spi.ForwardingSystem;
 import dev.minos.system.internal.spi.MessageSource;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -256,16 +259,20 @@ public final class RunExecution {
     /** Clients and faults, then everything healed, then the last questions. */
     private End drive(FaultLog faults, Recorder recorder, EventMonitor events)
             throws IOException, InterruptedException {
-        ClientContext shift = new ClientContext(
-                scenario.workload(),
-                system,
-                recorder,
-                state,
-                scenario.needs(),
-                BoundedLag.of(system, scenario.timing().settleWithin()),
-                writeOnceInterval());
-        try (WriteModeClients writers = new WriteModeClients(run, shift)) {
-            return drive(faults, shift, writers, events);
+        Path file = run.directory().path().resolve(OtherReads.FILE);
+        try (Recorder others = Recorder.create(file, run.clock(), Recorder.Memory.FORGET, event -> {})) {
+            ClientContext shift = new ClientContext(
+                    scenario.workload(),
+                    system,
+                    recorder,
+                    state,
+                    scenario.needs(),
+                    BoundedLag.of(system, scenario.timing().settleWithin()),
+                    writeOnceInterval(),
+                    new OtherReads(others));
+            try (WriteModeClients writers = new WriteModeClients(run, shift)) {
+                return drive(faults, shift, writers, events);
+            }
         }
     }
 
@@ -332,12 +339,17 @@ public final class RunExecution {
             lost = check.run(finalFromNanos, patience);
             // A node that has failed the final checks would only add its timeouts.
             if (late.isEmpty() && last.wereComplete()) {
-                check.readTheRest();
-                lagging.addAll(check.compareReplicas());
-                doubts = check.doubts(scenario);
+                doubts = check.doubts(scenario).and(check.readTheRest(lagging));
+            }
+            if (lost.isEmpty() && !LossProof.isIntended(scenario, shift.workload())) {
+                doubts = doubts.and(LossCheck.violation(
+                        shift.workload(), shift.recorder(), shift.unusedStrictModes(), "after the run"));
             }
         }
-        List<WriteModeResult> modes = isAsked ? writers.check(patience, lagging) : writers.unchecked();
+        List<WriteModeResult> modes = isAsked ? writers.check(patience) : writers.unchecked();
+        if (isAsked && late.isEmpty() && last.wereComplete()) {
+            doubts = doubts.and(writers.readTheRest(lagging));
+        }
         boolean isWhole = isAsked && allStopped && late.isEmpty() && lagging.isEmpty() && last.wereComplete();
         Rereads rereads = isWhole && lease != null ? lease.finish(shift) : Rereads.NONE;
         lagging.addAll(rereads.lagging());
@@ -345,7 +357,8 @@ public final class RunExecution {
         for (String replica : last.wereComplete() ? lagging : List.<String>of()) {
             late.add(new LivenessViolation(replica, rereadFromNanos, run.clock().getAsLong()));
         }
-        Observations readBack = new Observations(rereads.violations(), List.of(), List.of(), false, "").and(doubts);
+        Observations readBack =
+                new Observations(rereads.violations(), List.of(), rereads.unread(), false, "").and(doubts);
         return new End(troubles, readBack, late, new LostWrites(lost.keys(), modes), endNanos, allStopped);
     }
 

@@ -3,6 +3,8 @@ package dev.minos.scenario.internal.run;
 import dev.minos.history.History;
 import dev.minos.history.Recorder;
 import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.Observations;
+import dev.minos.scenario.Scenario;
 import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.ClientLog;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * Writes in each of the system's write modes beside the workload, and counts what each mode lost. Belongs to the thread
@@ -44,6 +47,10 @@ final class WriteModeClients implements AutoCloseable {
     private static final Duration STOP_PATIENCE = Duration.ofSeconds(10);
 
     private final ClientContext context;
+    private final Scenario scenario;
+    /** Those of the durable modes in which {@link #check} found no loss. */
+    private final Map<WriteModes.Mode, LossCheck> intact = new LinkedHashMap<>();
+
     private final Map<WriteModes.Mode, Recorder> recorders = new LinkedHashMap<>();
     private final List<Thread> threads = new ArrayList<>();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
@@ -53,6 +60,7 @@ final class WriteModeClients implements AutoCloseable {
     /** Without clients unless the run can prove a loss: it must end, and read single keys. */
     WriteModeClients(RunFacts run, ClientContext context) throws IOException {
         this.context = context;
+        this.scenario = run.scenario();
         if (run.scenario().timing().endless()
                 || !context.workload().kind().isOfRegisters()
                 || context.workload().readModes().isEmpty()) {
@@ -115,12 +123,8 @@ final class WriteModeClients implements AutoCloseable {
         return results;
     }
 
-    /**
-     * Reads the acknowledged writes back. A client that still waits for a response changes nothing about them.
-     *
-     * @param lagging gets a sentence if a replica never shows a durable write
-     */
-    List<WriteModeResult> check(Duration patience, List<String> lagging) throws InterruptedException {
+    /** Reads the acknowledged writes back. A client that still waits for a response changes nothing about them. */
+    List<WriteModeResult> check(Duration patience) throws InterruptedException {
         List<WriteModeResult> results = new ArrayList<>();
         for (Map.Entry<WriteModes.Mode, Recorder> entry : recorders.entrySet()) {
             WriteModes.Mode mode = entry.getKey();
@@ -132,13 +136,36 @@ final class WriteModeClients implements AutoCloseable {
             LossCheck check = new LossCheck(
                     context, history, log(recorder, writers), context.state().elapsed(), writers);
             LostWrites lost = check.run(Long.MAX_VALUE, patience);
-            if (mode.durable()) {
-                lagging.addAll(check.compareReplicas());
+            if (mode.durable() && lost.isEmpty()) {
+                intact.put(mode, check);
             }
             long checked = context.state().interrupted() ? 0 : acknowledged - check.undecided();
             results.add(new WriteModeResult(mode.name(), mode.durable(), acknowledged, checked, lost.keys()));
         }
         return results;
+    }
+
+    /**
+     * After {@link #check}, reads the durable writes at every node, and checks the reads that must be linearizable.
+     *
+     * @param lagging gets a sentence if a replica never shows a durable write
+     */
+    Observations readTheRest(List<String> lagging) throws InterruptedException {
+        List<String> strict = Stream.concat(
+                        context.workload().readModes().stream()
+                                .filter(mode -> scenario.expected(mode).isStrict()),
+                        context.unusedStrictModes().stream())
+                .toList();
+        Observations found = Observations.NONE;
+        for (Map.Entry<WriteModes.Mode, Recorder> entry : recorders.entrySet()) {
+            LossCheck check = intact.get(entry.getKey());
+            if (check != null) {
+                String where = "of the write mode '" + entry.getKey().name() + "'";
+                found = found.and(check.readTheRest(lagging))
+                        .and(LossCheck.violation(context.workload(), entry.getValue(), strict, where));
+            }
+        }
+        return found;
     }
 
     /** Why these results leave a mode untested. */

@@ -40,6 +40,8 @@ final class CounterClient implements WorkloadClients.Client {
         this.store = new Retries(run, session);
         this.cheapMode = ReadMode.withRole(run.workload().systemModes(), ReadMode.Role.LEADER_LOCAL)
                 .map(ReadMode::name)
+                // Reads in a mode that is only declared would be in no history.
+                .filter(run.workload().readModes()::contains)
                 .orElseGet(run.workload()::strongestMode);
     }
 

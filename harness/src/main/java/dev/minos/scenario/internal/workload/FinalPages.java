@@ -21,11 +21,13 @@ import org.jspecify.annotations.Nullable;
  * like any other, so that an acknowledged write that was lost shows in the verdict. And all nodes must come to hold the
  * same, whatever the prefix. Belongs to one thread.
  *
+ * @param scan sends the request for a page
  * @param invocation how the page of a prefix in a mode is recorded
  */
 record FinalPages(
         WorkloadRun run,
         List<String> prefixes,
+        BiFunction<ClientSession, Request.Page, Reply> scan,
         BiFunction<String, String, ClientSession.Invocation> invocation,
         Function<Reply, @Nullable Object> result)
         implements SimpleClients.Finish {
@@ -55,8 +57,8 @@ record FinalPages(
         for (String node : nodes) {
             ClientSession there = session.at(node);
             for (String prefix : prefixes) {
-                Request page = new Request.Page(prefix + ".", null, SetWorkload.LARGEST, mode);
-                Reply reply = there.record(invocation.apply(prefix, mode), () -> there.send(page), result);
+                Request.Page page = new Request.Page(prefix + ".", null, SetWorkload.LARGEST, mode);
+                Reply reply = there.record(invocation.apply(prefix, mode), () -> scan.apply(there, page), result);
                 if (reply.outcome() != Outcome.OK) {
                     if (byDesign.contains(LeaderOnlyReads.kindOf(reply.error())) && ++rejecting < nodes.size()) {
                         break;

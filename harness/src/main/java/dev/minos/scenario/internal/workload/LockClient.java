@@ -101,7 +101,7 @@ final class LockClient implements WorkloadClients.Client {
 
     /** As a store does that the lock protects: it takes nothing with a smaller token than that of its last writer. */
     private void write(String register, long token) {
-        Reply read = store.read(new Request.Read(register, run.workload().strongestMode()));
+        Reply read = store.read(new Request.Read(register, run.workload().strongestMode()), Reply::value);
         if (read.outcome() != Outcome.OK) {
             return;
         }

@@ -76,7 +76,7 @@ public final class PageWorkload implements WorkloadProvider {
                 .distinct()
                 .sorted()
                 .toList();
-        return new FinalPages(run, prefixes, PageWorkload::entry, PageWorkload::shown);
+        return new FinalPages(run, prefixes, ClientSession::send, PageWorkload::entry, PageWorkload::shown);
     }
 
     private static ClientSession.Invocation entry(String prefix, String mode) {

@@ -71,6 +71,6 @@ public final class SetWorkload implements WorkloadProvider {
         List<String> sets = SimpleClients.keys(run, PREFIX);
         return new SimpleClients(
                 session -> new SetClient(run, session, sets, SetClient.Layout.KEY_PER_ELEMENT),
-                new FinalPages(run, sets, SetClient::entry, SetClient::elements));
+                new FinalPages(run, sets, SetClient::everyPage, SetClient::entry, SetClient::elements));
     }
 }

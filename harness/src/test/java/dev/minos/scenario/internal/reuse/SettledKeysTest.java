@@ -8,13 +8,16 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.RunState;
+import dev.minos.system.Guarantee;
 import dev.minos.system.InProcessSystem;
+import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.internal.spi.WriteModes;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +50,14 @@ final class SettledKeysTest {
         }
 
         @Override
+        public List<ReadMode> readModes() {
+            List<ReadMode> modes = new ArrayList<>(ReadMode.STANDARD);
+            // A healthy mode before "stale" must not take its place.
+            modes.add(1, new ReadMode("nearest", Guarantee.NONE, ReadMode.Role.NODE_LOCAL));
+            return modes;
+        }
+
+        @Override
         public SystemClient client(String node, Duration timeout) {
             return this;
         }
@@ -56,12 +67,25 @@ final class SettledKeysTest {
             if (request.changes()) {
                 return "late".equals(request.argument()) ? Reply.info("timeout", null) : Reply.ok(null, -1, null);
             }
+            if ("corrupt".equals(data.get(request.key()))) {
+                return Reply.fail("bad checksum", null);
+            }
             boolean isBehind = "stale".equals(request.mode()) && lag-- > 0;
             return Reply.ok(isBehind ? null : data.get(request.key()), -1, null);
         }
 
         @Override
         public void close() {}
+    }
+
+    @Test
+    void aKeyThatNoNodeReturnsIsNoPass() throws Exception {
+        data.put("k0", "a");
+        episode(WRITE);
+        data.put("k0", "corrupt");
+        assertEquals(
+                List.of("no node returns k0, which the earlier episode e1 wrote"),
+                episode().unread());
     }
 
     @Test

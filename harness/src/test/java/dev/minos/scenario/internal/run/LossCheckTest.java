@@ -7,6 +7,7 @@ import dev.minos.history.Recorder;
 import dev.minos.scenario.ClientGroup;
 import dev.minos.scenario.FakeSystem;
 import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.Observations;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
@@ -20,6 +21,7 @@ import dev.minos.system.Request;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -127,6 +129,21 @@ final class LossCheckTest {
         assertEquals(
                 List.of("the acknowledged writes to 1 key could not be read back"),
                 afterOneWrite(node, (check, lost) -> check.doubts(LENIENT)).untested());
+    }
+
+    @Test
+    void anElectionDuringTheReadsLeavesNoDoubt() throws Exception {
+        AtomicLong reads = new AtomicLong();
+        Function<Request, Reply> node =
+                request -> reads.incrementAndGet() % 7 == 0 ? Reply.ok("1", -1, "n1") : Reply.fail("no leader", null);
+        try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), clock::incrementAndGet)) {
+            ClientContext shift = shift(new FakeSystem(node, node), recorder);
+            shift.log(0).record(new Request.Write("once-1", "1"), "n1", () -> Reply.ok(null, -1, "n1"));
+            LossCheck check = new LossCheck(shift);
+            assertEquals(LostWrites.NONE, check.run(Long.MAX_VALUE, Duration.ofMinutes(1)));
+            assertEquals(Observations.NONE, check.doubts(LENIENT).and(check.readTheRest(new ArrayList<>())));
+            assertEquals(21, reads.get());
+        }
     }
 
     @Test

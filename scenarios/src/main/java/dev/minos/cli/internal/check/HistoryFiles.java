@@ -26,7 +26,7 @@ public final class HistoryFiles {
     private static final Pattern DATA = Pattern.compile(".*\\.(jsonl|ndjson|json|edn|csv|tsv)(\\.gz)?");
     private static final Pattern LOG = Pattern.compile(".*\\.(log|txt)(\\.gz)?");
     private static final Set<String> NO_HISTORIES =
-            Set.of("faults.jsonl", "status.jsonl", "results.edn", "test.edn", "jepsen.log");
+            Set.of("faults.jsonl", "status.jsonl", "other-reads.jsonl", "results.edn", "test.edn", "jepsen.log");
     /** Unreadable, but reading one says what it is, which helps more than "no history". */
     private static final Set<String> NAMED = Set.of("operations.json", "test.jepsen");
     /** Jepsen's links to its newest run. Archives of CI jobs turn them into copies. */
