@@ -22,13 +22,11 @@ import dev.minos.kv.http.internal.watch.WatchHandler;
 import dev.minos.kv.internal.memory.Heap;
 import dev.minos.kv.internal.server.Listener;
 import dev.minos.kv.raft.GroupClosedException;
-import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.security.Tls;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.server.handlers.HttpContinueReadHandler;
 import io.undertow.util.Headers;
-import io.undertow.util.SameThreadExecutor;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -43,8 +41,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves a node over HTTP. Sockets are served by two I/O threads, which never wait; requests are handled on worker
- * threads, because Raft and the disk may block for a moment. Only a small write of one key stays on its I/O thread, which
- * queues it for the log.
+ * threads, because Raft and the disk may block for a moment.
  */
 public final class HttpServer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HttpServer.class);
@@ -181,30 +178,7 @@ public final class HttpServer implements AutoCloseable {
                 route.body(),
                 ClientTimeouts.LONGEST,
                 body -> exchange.dispatch(
-                        now != null
-                                        && isPlainWrite(exchange, target, route, body)
-                                        && takesWriteAtOnce(exchange, now.raft())
-                                ? SameThreadExecutor.INSTANCE
-                                : exchange.getConnection().getWorker(),
-                        () -> run(exchange, target, route, body, now)));
-    }
-
-    /** It needs no memory budget, and without a lease its checks read nothing from the disk. */
-    private static boolean isPlainWrite(HttpServerExchange exchange, Target target, Route route, byte[] body) {
-        return route.access() == Route.Access.WRITE
-                && body.length <= BodyReader.UNCOUNTED
-                && (route.path().equals(Route.CONSUL_KEY)
-                        ? exchange.getQueryString().isEmpty()
-                        : route.path().equals("/key/{key}") && target.bytes("lease") == null);
-    }
-
-    /** Whether a write is only queued or redirected. */
-    private boolean takesWriteAtOnce(HttpServerExchange exchange, RaftNode raft) {
-        KvGroup group = raft.groups().get(0);
-        return raft.groups().size() == 1
-                && (group.leads()
-                        ? !group.isBacklogged()
-                        : settings.onFollower() == OnFollower.REDIRECT && !Route.isConsul(exchange));
+                        exchange.getConnection().getWorker(), () -> run(exchange, target, route, body, now)));
     }
 
     private void run(HttpServerExchange exchange, Target target, Route route, byte[] body, @Nullable Serving now) {

@@ -49,11 +49,10 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
-import org.xnio.XnioIoThread;
 
 /**
  * One Raft group, as this node takes part in it: its leader, its log and its store are its own. Any thread.
- * {@link #write} blocks while Ratis' log queue is full, except on an I/O thread, which leaves that to another.
+ * {@link #write} blocks while Ratis' log queue is full, so it is not for threads that serve sockets.
  */
 public final class KvGroup {
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
@@ -172,15 +171,13 @@ public final class KvGroup {
         return heavy.submit(command, () -> checked.write(command, check, conflicts, executor));
     }
 
-    /** Whether writes must come from threads that can block, so that those waiting for the log stay bounded. */
+    /** Whether more entries are under way than small writes cause while the log keeps up. */
     public boolean isBacklogged() {
         return entries.isBacklogged() || consulEntries.isBacklogged();
     }
 
     private CompletableFuture<Result> propose(Command command) {
-        return XnioIoThread.currentThread() == null
-                ? propose(command, () -> true)
-                : HeavyWrites.on(proposals, () -> propose(command, () -> true));
+        return propose(command, () -> true);
     }
 
     private CompletableFuture<Result> propose(Command command, BooleanSupplier isCurrent) {

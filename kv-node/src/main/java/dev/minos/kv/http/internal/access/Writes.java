@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The way of every write into the log, and the responses that all writes share. Called on worker threads, which may block
- * for a moment, and for small writes without a lease on I/O threads, which may not.
+ * for a moment.
  */
 public final class Writes {
     public static final String LEASE_ENDED = "the lease has expired, was revoked, or never existed";

@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Reads and writes of keys. Called on worker threads, or as {@link Writes} on I/O threads; answers come from any thread. */
+/** Reads and writes of keys. Called on worker threads, which may block for a moment; answers come from any thread. */
 final class KeyHandler {
     private final RaftNode raft;
     private final Writes writes;

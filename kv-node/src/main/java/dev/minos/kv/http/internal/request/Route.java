@@ -37,7 +37,7 @@ public record Route(String method, String path, Access access, List<String> para
         }
     }
 
-    /** What is done with a request once its body is there; on a worker thread, except for small writes of one key. */
+    /** What is done with a request once its body is there; on a worker thread. */
     public interface Action {
         void run(HttpServerExchange exchange, Target target, byte[] body);
     }

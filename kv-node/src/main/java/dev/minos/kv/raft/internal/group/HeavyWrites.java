@@ -125,7 +125,7 @@ public final class HeavyWrites {
     }
 
     /** Starts a task on an executor; fails definitely if that is shut down. */
-    public static CompletableFuture<Result> on(Executor executor, Supplier<CompletableFuture<Result>> task) {
+    private static CompletableFuture<Result> on(Executor executor, Supplier<CompletableFuture<Result>> task) {
         try {
             return CompletableFuture.supplyAsync(task, executor).thenCompose(result -> result);
         } catch (RejectedExecutionException e) {
