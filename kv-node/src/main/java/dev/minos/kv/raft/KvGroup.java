@@ -124,8 +124,10 @@ public final class KvGroup {
                 executor);
         this.proposals = HeavyWrites.thread("minos-proposals-" + number);
         this.heavy = new HeavyWrites(number, machine, settings.writeTimeout());
-        this.entries = new WriteBatcher(this::propose, LONGEST_WAIT, settings.writeTimeout(), proposals);
-        this.consulEntries = new WriteBatcher(this::propose, LONGEST_WAIT, settings.writeTimeout(), proposals);
+        this.entries =
+                new WriteBatcher(this::propose, LONGEST_WAIT, settings.writeTimeout(), proposals, System::nanoTime);
+        this.consulEntries =
+                new WriteBatcher(this::propose, LONGEST_WAIT, settings.writeTimeout(), proposals, System::nanoTime);
         this.commits = new Debounce(LULL, () -> index.announceCommit(division));
         this.lease = new LeaderLease(
                 settings.leaderLease(),

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,16 +20,26 @@ import org.jspecify.annotations.Nullable;
  * meets no entry under way is proposed at once. Others wait together until that one is answered, until a write comes that
  * does not fit, or until they have waited long enough; so never more than one entry waits. An instance serves
  * one API, as a {@link SharedEntry} does. Any thread.
+ *
+ * <p>Busy clients write again as soon as they have their response. Proposing the next entry at once would split them into two
+ * groups that take turns, so it waits for them, but no longer than the last entry took.
  */
 public final class WriteBatcher {
     private static final int BACKLOG_ENTRIES = 16;
+
+    /** Fewer writers would lose more by waiting for each other than they save. */
+    private static final int LEAST_GATHERED = 4;
 
     private final Function<Command, CompletableFuture<Result>> proposer;
     private final Duration longestWait;
     private final Duration timeout;
     private final Executor executor;
+    private final LongSupplier nanoTime;
     private SharedEntry waiting = new SharedEntry();
     private int underWay;
+
+    /** How many writes the next entry waits for although none is under way. */
+    private int expected;
 
     /**
      * @param longestWait for an entry under way, which may take long where nodes are far apart
@@ -39,11 +50,13 @@ public final class WriteBatcher {
             Function<Command, CompletableFuture<Result>> proposer,
             Duration longestWait,
             Duration timeout,
-            Executor executor) {
+            Executor executor,
+            LongSupplier nanoTime) {
         this.proposer = proposer;
         this.longestWait = longestWait;
         this.timeout = timeout;
         this.executor = executor;
+        this.nanoTime = nanoTime;
     }
 
     /** Fails as the entry does that the write is part of, or because its time is over. */
@@ -58,10 +71,10 @@ public final class WriteBatcher {
                 due.add(leave());
             }
             waiting.add(member);
-            if (underWay == 0 || waiting.isFull()) {
+            if ((underWay == 0 && waiting.members().size() >= expected) || waiting.isFull()) {
                 due.add(leave());
-            } else if (waiting.members().size() == 1) {
-                limitWaitOf(waiting);
+            } else if (waiting.members().size() == 1 && expected == 0) {
+                limitWaitOf(waiting, longestWait.toNanos());
             }
         }
         due.forEach(this::propose);
@@ -75,29 +88,34 @@ public final class WriteBatcher {
         return underWay >= BACKLOG_ENTRIES;
     }
 
-    private void limitWaitOf(SharedEntry entry) {
-        CompletableFuture.delayedExecutor(longestWait.toNanos(), TimeUnit.NANOSECONDS, executor)
-                .execute(() -> {
-                    synchronized (this) {
-                        if (entry != waiting) {
-                            return;
-                        }
-                        leave();
-                    }
-                    propose(entry);
-                });
+    private void limitWaitOf(SharedEntry entry, long nanos) {
+        CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, executor).execute(() -> {
+            synchronized (this) {
+                if (entry != waiting) {
+                    return;
+                }
+                if (entry.members().isEmpty()) {
+                    expected = 0;
+                    return;
+                }
+                leave();
+            }
+            propose(entry);
+        });
     }
 
     private SharedEntry leave() {
         SharedEntry due = waiting;
         waiting = new SharedEntry();
+        expected = 0;
         underWay++;
         return due;
     }
 
     private void propose(SharedEntry entry) {
+        long began = nanoTime.getAsLong();
         proposer.apply(entry.command()).whenComplete((result, failure) -> {
-            SharedEntry next = next();
+            SharedEntry next = next(entry.members().size(), nanoTime.getAsLong() - began);
             if (next != null) {
                 executor.execute(() -> propose(next));
             }
@@ -120,9 +138,15 @@ public final class WriteBatcher {
         propose(alone);
     }
 
-    /** After an answer: those who waited for it. */
-    private synchronized @Nullable SharedEntry next() {
+    /** After an answer: the writes that waited for it, unless they now wait for more. */
+    private synchronized @Nullable SharedEntry next(int answered, long tookNanos) {
         underWay--;
+        int writers = answered + waiting.members().size();
+        if (underWay == 0 && writers >= LEAST_GATHERED && tookNanos > 0) {
+            expected = writers;
+            limitWaitOf(waiting, Math.min(tookNanos, longestWait.toNanos() / 2));
+            return null;
+        }
         return underWay == 0 && !waiting.members().isEmpty() ? leave() : null;
     }
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ConsulBatchingTest {
     private final Queue<Runnable> log = new ArrayDeque<>();
     private final WriteBatcher batcher =
-            new WriteBatcher(this::propose, Duration.ofHours(1), Duration.ofHours(1), Runnable::run);
+            new WriteBatcher(this::propose, Duration.ofHours(1), Duration.ofHours(1), Runnable::run, () -> 0);
     private StoreMemory memory;
     private Store store;
     private long entries;

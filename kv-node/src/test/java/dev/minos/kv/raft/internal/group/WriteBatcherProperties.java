@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.atomic.AtomicLong;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -35,6 +36,8 @@ final class WriteBatcherProperties {
 
     /** Entries that have been proposed and wait for their answer. */
     private final Deque<Entry> proposed = new ConcurrentLinkedDeque<>();
+
+    private final AtomicLong nanos = new AtomicLong();
 
     private record Entry(List<Command.Write> writes, CompletableFuture<Result> answer) {
         /** Each write is told the number of its own value. */
@@ -66,7 +69,8 @@ final class WriteBatcherProperties {
                 },
                 longestWait,
                 timeout,
-                Runnable::run);
+                Runnable::run,
+                nanos::get);
     }
 
     private static Command.Write write(int key, int value, @Nullable String client) {
@@ -74,6 +78,38 @@ final class WriteBatcherProperties {
                 List.of(Change.put(("k" + key).getBytes(UTF_8), ("" + value).getBytes(UTF_8))),
                 List.of(),
                 client == null ? null : new Session(client, value + 1));
+    }
+
+    @Test
+    void theNextEntryWaitsForTheClientsThatWereJustAnswered() {
+        WriteBatcher entries = threeWaitAfterAnEntryThatTook(LONG);
+        assertTrue(proposed.isEmpty());
+
+        entries.add(write(0, 4, null));
+        assertEquals(4, proposed.remove().writes().size());
+    }
+
+    @Test
+    void clientsThatDoNotWriteAgainHoldUpNoWrite() {
+        WriteBatcher entries = threeWaitAfterAnEntryThatTook(Duration.ofMillis(1));
+        Await.until(() -> "the waiting writes", LONG.dividedBy(4), () -> !proposed.isEmpty());
+        entries.add(write(4, 4, null));
+        nanos.addAndGet(1_000_000);
+        assertEquals(3, proposed.getFirst().writes().size());
+
+        proposed.remove().succeed();
+        Await.until(() -> "the last write", LONG.dividedBy(4), () -> !proposed.isEmpty());
+        assertEquals(1, proposed.remove().writes().size());
+    }
+
+    private WriteBatcher threeWaitAfterAnEntryThatTook(Duration time) {
+        WriteBatcher entries = entries(LONG);
+        for (int key = 0; key < 4; key++) {
+            entries.add(write(key, key, null));
+        }
+        nanos.addAndGet(time.toNanos());
+        proposed.remove().succeed();
+        return entries;
     }
 
     /** Whatever comes, and whenever entries are answered (a step of 0): every write is answered once, as its own. */
