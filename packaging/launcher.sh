@@ -159,6 +159,7 @@ launch() {
     main=dev.minos.kv.NodeMain
     archive=$nodes
     options+=(-Xms64m -Xmx256m -XX:+ExitOnOutOfMemoryError) # what docs/reference/node.md advises
+    if grep -qsvF '[never]' /sys/kernel/mm/transparent_hugepage/enabled; then options+=(-XX:+UseTransparentHugePages); fi
     if (($(nproc 2>/dev/null || echo 4) < 4)); then # as NodeJvm.servingFlags, which says why
       options+=(-XX:TieredStopAtLevel=1 -XX:Tier0InvokeNotifyFreqLog=5 -XX:Tier3InvocationThreshold=60
         -XX:Tier3MinInvocationThreshold=30 -XX:Tier3CompileThreshold=1000 -XX:Tier3BackEdgeThreshold=2000)

@@ -65,7 +65,6 @@ public final class NodeJvm {
     static List<String> servingFlags(Path archive, int cores) {
         List<String> flags = new ArrayList<>(flags(archive));
         flags.removeAll(SHORT_LIVED);
-        flags.remove(HUGE_PAGES);
         if (cores >= CORES_FOR_OPTIMISING) {
             flags.removeAll(QUICK_COMPILER);
         }
