@@ -22,6 +22,8 @@ time: 16s
 schedule:
   - fault: disk-full leader
     for: 6s
+    # Enough to fill a log segment, however slow the machine is.
+    until: {writes: 500, within: 30s}
   - wait: 3s
     fault: disk-error one write 20%
     for: 4s
