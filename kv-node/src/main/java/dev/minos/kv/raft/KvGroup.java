@@ -11,6 +11,7 @@ import dev.minos.kv.raft.internal.group.LeaderCheck;
 import dev.minos.kv.raft.internal.group.PeerAddresses;
 import dev.minos.kv.raft.internal.group.ProgressMonitor;
 import dev.minos.kv.raft.internal.group.Proposal;
+import dev.minos.kv.raft.internal.group.QuorumCheck;
 import dev.minos.kv.raft.internal.group.WriteBatcher;
 import dev.minos.kv.raft.internal.read.LeaderLease;
 import dev.minos.kv.raft.internal.read.ReadIndex;
@@ -111,7 +112,13 @@ public final class KvGroup {
         this.index = index;
         this.addresses = joins.addresses();
         this.identity = joins.identity();
-        this.membership = new Membership(server, division, callIds::incrementAndGet, handingOver.writeLock(), joins);
+        this.membership = new Membership(
+                server,
+                division,
+                callIds::incrementAndGet,
+                handingOver.writeLock(),
+                joins,
+                new QuorumCheck(division, index));
         this.snapshots = new Snapshots(server, division, machine, settings.snapshotEvery(), callIds::incrementAndGet);
         this.slowRound = new Debounce(SLOW_ROUND, index::askAll);
         this.confirmations = new SharedRounds(

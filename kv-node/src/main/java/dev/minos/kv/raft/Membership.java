@@ -4,6 +4,7 @@ import dev.minos.kv.internal.cluster.ChangeRejectedException;
 import dev.minos.kv.internal.cluster.JoinStatus;
 import dev.minos.kv.internal.cluster.Removal;
 import dev.minos.kv.raft.internal.group.Join;
+import dev.minos.kv.raft.internal.group.QuorumCheck;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -55,6 +56,7 @@ public final class Membership {
     private final LongSupplier callIds;
     private final Lock withoutWrites;
     private final Join.Context joins;
+    private final QuorumCheck quorumCheck;
     private volatile @Nullable Join lastJoin;
 
     /**
@@ -66,7 +68,9 @@ public final class Membership {
             RaftServer.Division division,
             LongSupplier callIds,
             Lock withoutWrites,
-            Join.Context joins) {
+            Join.Context joins,
+            QuorumCheck quorumCheck) {
+        this.quorumCheck = quorumCheck;
         this.joins = joins;
         this.server = server;
         this.division = division;
@@ -163,6 +167,10 @@ public final class Membership {
         Conf next = current.without(id);
         if (next.voters().isEmpty()) {
             return refused(id + " is the only voter");
+        }
+        if (next.voters().size() < current.voters().size() && !quorumCheck.responds(next.voters())) {
+            return busy(
+                    "without " + id + ", too few voters respond to form a quorum; remove those that are down first");
         }
         return timed(change(current, next)).thenApply(done -> current.has(id) ? Removal.REMOVED : Removal.NOT_A_MEMBER);
     }

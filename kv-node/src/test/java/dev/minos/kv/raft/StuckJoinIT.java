@@ -118,17 +118,20 @@ final class StuckJoinIT {
     @Test
     @TakesLong
     void aNodeJoinsAgainWhenAnotherLeaderHasCompletedItsRemoval() throws Exception {
-        try (TestCluster cluster = TestCluster.processes(directory, 3, "--election-timeout", "1s..2s")) {
+        try (TestCluster cluster = TestCluster.prepare(directory, 3, "--election-timeout", "1s..2s")) {
+            cluster.ids().forEach(id -> cluster.node(id).runWithFailpoints());
+            cluster.start();
             String replaced = cluster.leader();
             String successor = cluster.allBut(replaced).get(0);
             String absent = cluster.allBut(replaced).get(1);
             cluster.put("k", "1");
 
             // The new configuration needs both other members, so the removal stays in its joint phase.
-            cluster.kill(absent);
+            cluster.rules(absent, "PUT", "/disk", "{\"point\":\"log-sync\",\"action\":\"block\"}");
             post(cluster, replaced, "/remove", "{\"id\":\"" + replaced + "\"}");
             cluster.await(
                     "the joint configuration", () -> cluster.log(successor).contains("old=peers"));
+            cluster.kill(absent);
             cluster.kill(replaced);
             cluster.launch(absent);
             cluster.put("k", "2");
@@ -138,6 +141,23 @@ final class StuckJoinIT {
             cluster.awaitJoined(replaced);
             assertEquals("{\"k\":\"2\"}", cluster.read(replaced, "/key/k").body());
             assertFalse(cluster.log(successor).contains("IllegalStateException"), cluster.log(successor));
+        }
+    }
+
+    @Test
+    @TakesLong
+    void aRemovalThatWouldLeaveNoQuorumIsRefused() throws Exception {
+        try (TestCluster cluster = TestCluster.embedded(directory, 3, "--election-timeout", "2s..4s")) {
+            String leader = cluster.leader();
+            String dead = cluster.allBut(leader).get(0);
+            cluster.stop(dead);
+
+            for (String living : cluster.allBut(dead)) {
+                assertDefinite(
+                        409, "too few voters", cluster.send(leader, "POST", "/remove", "{\"id\":\"" + living + "\"}"));
+            }
+            cluster.put("k", "1");
+            assertTrue(cluster.change("/remove", "{\"id\":\"" + dead + "\"}").contains("\"changed\":true"));
         }
     }
 

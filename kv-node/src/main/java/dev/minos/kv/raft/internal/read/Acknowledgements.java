@@ -26,7 +26,7 @@ public final class Acknowledgements {
     }
 
     /** The followers whose time is later than this one, newest first. */
-    List<Map.Entry<RaftPeerId, Long>> since(long nanos) {
+    public List<Map.Entry<RaftPeerId, Long>> since(long nanos) {
         return sentNanos.entrySet().stream()
                 .filter(sent -> sent.getValue() - nanos > 0)
                 .sorted(Comparator.comparingLong(sent -> nanos - sent.getValue()))
