@@ -88,7 +88,7 @@ final class PlanGenerator {
         Relation next = steps == 1 ? null : relation();
         FaultTemplate first = fault(next == Relation.TRIGGERED ? PlanGenerator::causesEvents : any -> true);
         Step step = add(background == null ? "0s" : "with 200ms", "", first, firstNode(first), next);
-        for (int i = 1; next != null; i++) {
+        for (int i = 1; next != null && !survivable().isEmpty(); i++) {
             Relation relation = next;
             next = i + 1 == steps ? null : relation();
             step = follow(step, relation, next);
@@ -118,8 +118,20 @@ final class PlanGenerator {
     }
 
     private FaultTemplate fault(Predicate<FaultTemplate> suits) {
-        List<FaultTemplate> suitable = possible.stream().filter(suits).toList();
-        return leastTried("fault", suitable.isEmpty() ? possible : suitable);
+        List<FaultTemplate> suitable = survivable().stream().filter(suits).toList();
+        return leastTried("fault", suitable.isEmpty() ? survivable() : suitable);
+    }
+
+    /** A wipe while another member is wiped or removed can destroy the quorum for good, which no store has to survive. */
+    private List<FaultTemplate> survivable() {
+        List<FaultTemplate> membership = FaultFamily.MEMBERSHIP.templates();
+        return possible.stream()
+                .filter(fault -> !membership.contains(fault)
+                        || drawn.stream()
+                                .filter(membership::contains)
+                                .noneMatch(other -> fault.verb().equals("wipe")
+                                        || other.verb().equals("wipe")))
+                .toList();
     }
 
     private FaultTemplate leastTried(String subject, List<FaultTemplate> faults) {
