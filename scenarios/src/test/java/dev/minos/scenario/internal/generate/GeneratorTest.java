@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
@@ -62,9 +61,14 @@ final class GeneratorTest {
             Generator.Episode episode = generator.episode(number, cluster, Generator.USUAL_FAILOVER, MARGIN, 1);
             workloads.add(episode.workload());
             episode.scenario().triggers().forEach(trigger -> events.add(trigger.event()));
-            for (Plan.Step step : episode.scenario().plan().steps()) {
-                verbs.add(step.fault().line().split(" ", 2)[0]);
-            }
+            List<String> drawn = episode.scenario().plan().steps().stream()
+                    .map(step -> step.fault().line().split(" ", 2)[0])
+                    .toList();
+            verbs.addAll(drawn);
+            long losses = drawn.stream()
+                    .filter(Set.of("wipe", "remove", "replace")::contains)
+                    .count();
+            assertTrue(!drawn.contains("wipe") || losses == 1, drawn::toString);
         }
 
         assertEquals(
