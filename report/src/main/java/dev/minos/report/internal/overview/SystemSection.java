@@ -65,8 +65,11 @@ record SystemSection(List<RunOverview> runs) {
         RunInfo.ReadMode declared = info.readMode(mode);
         if (declared != null) {
             String guarantee = VerdictMarkup.guarantee(info, mode);
+            boolean isBounded = runs.stream()
+                    .flatMap(run -> Stream.ofNullable(run.judgement().mode(mode)))
+                    .anyMatch(result -> result.bound() != null);
             String claim = declared.guarantee().equals("none")
-                    ? "Claims no guarantee."
+                    ? (isBounded ? "Claims bounded staleness." : "Claims no guarantee.")
                     : "Claimed guarantee: " + guarantee + ".";
             return (ROLES.getOrDefault(declared.role(), "") + " " + claim).strip();
         }
