@@ -18,6 +18,7 @@ import dev.minos.cli.internal.check.HistoryJudge.Depth;
 import dev.minos.cli.internal.check.TransactionChoice;
 import dev.minos.cli.internal.model.InitialOption;
 import dev.minos.cli.internal.model.ModelChoice;
+import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.cli.internal.support.PlainArguments;
 import dev.minos.cli.internal.support.Terminal;
 import dev.minos.history.Format;
@@ -305,7 +306,7 @@ public final class CheckCommand implements Callable<Integer> {
                     measure ? Depth.MEASURES : Depth.VERDICT,
                     failOnVacuous,
                     progress);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | UsageException e) {
             throw usage(String.valueOf(e.getMessage()));
         }
     }
@@ -375,11 +376,7 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     private Duration timeout() {
-        Duration duration = YamlMap.parseDuration(timeout);
-        if (duration == null || duration.isZero() || duration.isNegative()) {
-            throw new IllegalArgumentException("--timeout is '" + timeout + "', expected a time such as 30s or 5m.");
-        }
-        return duration;
+        return OptionValues.duration("--timeout", timeout);
     }
 
     private RuntimeException usage(String sentence) {

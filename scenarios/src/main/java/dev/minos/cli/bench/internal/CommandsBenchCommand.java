@@ -4,6 +4,7 @@ import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.bench.internal.targets.CommandTimes;
 import dev.minos.cli.bench.internal.targets.Launcher;
+import dev.minos.cli.internal.support.OptionValues;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,9 +49,7 @@ public final class CommandsBenchCommand implements Callable<Integer> {
         if (rounds < 1) {
             throw new UsageException("--rounds expects at least 1.");
         }
-        if (!Files.isDirectory(below)) {
-            throw new UsageException("There is no directory " + below + ".");
-        }
+        OptionValues.requireDirectory(below);
         if (porcupine != null && !(Files.isRegularFile(porcupine) && Files.isExecutable(porcupine))) {
             throw new UsageException("--porcupine: " + porcupine + " is not a program.");
         }

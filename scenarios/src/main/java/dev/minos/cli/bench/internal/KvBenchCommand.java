@@ -3,7 +3,7 @@ package dev.minos.cli.bench.internal;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
-import dev.minos.fault.Durations;
+import dev.minos.cli.internal.support.OptionValues;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -13,11 +13,9 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -123,8 +121,9 @@ public final class KvBenchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         KvBench.Plan plan = plan();
-        List<Duration> measuredAges =
-                ages.stream().map(age -> duration("--ages", age)).toList();
+        List<Duration> measuredAges = ages.stream()
+                .map(age -> OptionValues.duration("--ages", age, "3s"))
+                .toList();
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter progress = json ? spec.commandLine().getErr() : out;
         KvBench bench = new KvBench(plan, VALUE_BYTES, line -> {
@@ -182,33 +181,20 @@ public final class KvBenchCommand implements Callable<Integer> {
         if (rounds < 1 || ages.isEmpty()) {
             throw new UsageException("--rounds expects at least 1, and --ages at least one time.");
         }
-        if (!Files.isDirectory(below)) {
-            throw new UsageException("There is no directory " + below + ".");
-        }
+        OptionValues.requireDirectory(below);
         return new KvBench.Plan(
                 nodes,
                 clients,
-                duration("--warm-up", warmUp),
-                duration("--time", time),
+                OptionValues.duration("--warm-up", warmUp, "3s"),
+                OptionValues.duration("--time", time, "3s"),
                 trials,
                 chosen(),
-                kinds(),
+                EnumSet.copyOf(OptionValues.someOf(
+                        "--requests",
+                        requests,
+                        List.of(Operation.values()),
+                        kind -> kind.text().replace(' ', '-'))),
                 below);
-    }
-
-    private Set<Operation> kinds() {
-        if (requests.isEmpty()) {
-            return EnumSet.allOf(Operation.class);
-        }
-        Map<String, Operation> known = Stream.of(Operation.values())
-                .collect(Collectors.toMap(kind -> kind.text().replace(' ', '-'), k -> k));
-        if (!known.keySet().containsAll(requests)) {
-            throw new UsageException("--requests is '" + String.join(",", requests)
-                    + "', expected some of write,linearizable-read,leader-read,local-read.");
-        }
-        return requests.stream()
-                .map(known::get)
-                .collect(Collectors.toCollection(() -> EnumSet.noneOf(Operation.class)));
     }
 
     private Set<KvBench.Part> chosen() {
@@ -224,17 +210,5 @@ public final class KvBenchCommand implements Callable<Integer> {
             throw new UsageException("--parts is '" + String.join(",", parts)
                     + "', expected some of load,failover,start,young,worst-case.");
         }
-    }
-
-    private static Duration duration(String option, String text) {
-        try {
-            Duration duration = Durations.parse(text);
-            if (!duration.isZero()) {
-                return duration;
-            }
-        } catch (IllegalArgumentException e) {
-            // Told below.
-        }
-        throw new UsageException(option + " is '" + text + "', expected a time such as 3s.");
     }
 }

@@ -4,15 +4,13 @@ import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.bench.internal.targets.Launcher;
 import dev.minos.cli.bench.internal.targets.RunComparison;
+import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.scenario.RecordedLoad;
 import dev.minos.system.Build;
 import dev.minos.system.internal.minos.NodeCommandLine;
-import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -91,16 +89,15 @@ public final class TestbedBenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        RecordedLoad.Times times = new RecordedLoad.Times(duration("--warm-up", warmUp), duration("--time", time));
+        RecordedLoad.Times times = new RecordedLoad.Times(
+                OptionValues.duration("--warm-up", warmUp, "3s"), OptionValues.duration("--time", time, "3s"));
         if (clients.isEmpty() || clients.stream().anyMatch(number -> number < 1 || number > MOST_CLIENTS)) {
             throw new UsageException("--clients expects numbers from 1 to " + MOST_CLIENTS + ".");
         }
         if (rounds < 1) {
             throw new UsageException("--rounds expects at least 1.");
         }
-        if (!Files.isDirectory(below)) {
-            throw new UsageException("There is no directory " + below + ".");
-        }
+        OptionValues.requireDirectory(below);
         List<String> chosen = chosenParts();
         if (against != null && !chosen.contains("quick")) {
             throw new UsageException("--against applies to the part quick, which --parts omits.");
@@ -120,16 +117,10 @@ public final class TestbedBenchCommand implements Callable<Integer> {
     }
 
     private List<String> chosenParts() {
-        if (!PARTS.containsAll(parts)) {
-            throw new UsageException(
-                    "--parts is '" + String.join(",", parts) + "', expected some of " + String.join(",", PARTS) + ".");
-        }
-        if (!parts.isEmpty()) {
-            return parts;
-        }
-        boolean onlyRecording = against == null
+        boolean onlyRecording = parts.isEmpty()
+                && against == null
                 && RECORDING_OPTIONS.stream().anyMatch(spec.commandLine().getParseResult()::hasMatchedOption);
-        return onlyRecording ? List.of("recording") : PARTS;
+        return onlyRecording ? List.of("recording") : OptionValues.someOf("--parts", parts, PARTS, part -> part);
     }
 
     private void compareRuns(List<String> chosen, @Nullable Launcher other) throws IOException, InterruptedException {
@@ -165,13 +156,5 @@ public final class TestbedBenchCommand implements Callable<Integer> {
             }
         }
         return seconds;
-    }
-
-    private static Duration duration(String option, String text) {
-        Duration duration = YamlMap.parseDuration(text);
-        if (duration == null || duration.isZero()) {
-            throw new UsageException(option + " is '" + text + "', expected a time such as 3s.");
-        }
-        return duration;
     }
 }

@@ -4,6 +4,7 @@ import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.run.ComposeOptions;
 import dev.minos.cli.internal.run.SystemChoice;
+import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.fault.Need;
 import dev.minos.system.Means;
 import dev.minos.system.local.LocalCluster;
@@ -93,9 +94,7 @@ public final class UpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (nodes < 1 || nodes > MOST_NODES) {
-            throw new UsageException("--nodes is " + nodes + ", expected 1 to " + MOST_NODES + ".");
-        }
+        OptionValues.within("--nodes", nodes, 1, MOST_NODES);
         for (String option : compose.isGiven() ? OWN_OPTIONS : List.of("--system")) {
             if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
                 throw new UsageException(option

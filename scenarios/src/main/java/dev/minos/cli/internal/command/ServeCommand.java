@@ -2,6 +2,7 @@ package dev.minos.cli.internal.command;
 
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.report.RunsServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,9 +39,7 @@ final class ServeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (port < 0 || port > 65_535) {
-            throw new UsageException(port + " is not a valid port.");
-        }
+        OptionValues.port(port);
         if (!Files.isDirectory(runs)) {
             throw new UsageException("There is no directory " + runs + "; 'minos run' creates it.");
         }

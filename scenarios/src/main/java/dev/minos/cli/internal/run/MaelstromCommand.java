@@ -2,6 +2,8 @@ package dev.minos.cli.internal.run;
 
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.support.OptionValues;
+import dev.minos.cli.internal.support.OutOption;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Suite;
 import dev.minos.scenario.internal.maelstrom.MaelstromOptions;
@@ -76,8 +78,8 @@ public final class MaelstromCommand implements Callable<Integer> {
     @Option(names = "--seed", paramLabel = "N", description = "Random seed. Printed at the start of the run.")
     private @Nullable Long seed;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Directory for the runs. Default: runs.")
-    private Path out = Path.of("runs");
+    @Mixin
+    private OutOption out = new OutOption();
 
     @Option(
             names = "--json",
@@ -90,9 +92,7 @@ public final class MaelstromCommand implements Callable<Integer> {
         List<String> arguments = arguments();
         PrintWriter err = spec.commandLine().getErr();
         MaelstromOptions options = flags.options(err::println);
-        if (testCount < 1) {
-            throw new UsageException("--test-count is " + testCount + ", expected at least 1.");
-        }
+        OptionValues.requirePositive("--test-count", testCount);
         SystemChoice system = new MaelstromChoice(program(bin, arguments, flags), new Trace(topics(), err::println));
         long first = seed == null ? ThreadLocalRandom.current().nextLong(1, 1_000_000_000) : seed;
         Running.Style style = new Running.Style(json, -1, Links.AS_NEEDED, false);
@@ -101,7 +101,7 @@ public final class MaelstromCommand implements Callable<Integer> {
             Scenario whole = options.scenario(first + i);
             Scenario scenario = stopAtViolation ? whole.withStopAtViolation() : whole;
             Suite suite = new Suite(scenario.name(), scenario.description(), List.of(scenario));
-            code = Running.exitCode(new Running(spec, system, first + i, out, style).perform(suite));
+            code = Running.exitCode(new Running(spec, system, first + i, out.path(), style).perform(suite));
         }
         return code;
     }

@@ -2,6 +2,7 @@ package dev.minos.cli.internal.run;
 
 import dev.minos.checker.txn.IsolationLevel;
 import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.scenario.internal.maelstrom.FaultKind;
 import dev.minos.scenario.internal.maelstrom.MaelstromOptions;
 import dev.minos.scenario.internal.maelstrom.Settings;
@@ -10,14 +11,11 @@ import dev.minos.scenario.internal.maelstrom.Topology;
 import dev.minos.scenario.internal.result.Limits;
 import dev.minos.system.internal.maelstrom.Latency;
 import dev.minos.system.internal.maelstrom.MaelstromSystem;
-import dev.minos.yaml.internal.Suggestion;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -174,7 +172,7 @@ public final class MaelstromFlags {
                         levels(),
                         maxSteps,
                         writesPerKey,
-                        word("topology", topology, Topology.values(), Topology::text),
+                        OptionValues.named("topology", topology, List.of(Topology.values()), Topology::text),
                         limits(task),
                         Settings.Ending.MAELSTROM),
                 nodes,
@@ -221,15 +219,15 @@ public final class MaelstromFlags {
         within("--latency", latency, 0, MAX_COUNT);
         return new Latency(
                 Duration.ofMillis(latency),
-                word(
+                OptionValues.named(
                         "latency distribution",
                         latencyDistribution,
-                        Latency.Distribution.values(),
+                        List.of(Latency.Distribution.values()),
                         Latency.Distribution::text));
     }
 
     private Task task() {
-        return word("workload", workload, Task.values(), Task::text);
+        return OptionValues.named("workload", workload, List.of(Task.values()), Task::text);
     }
 
     private int clients(Task task) {
@@ -262,21 +260,13 @@ public final class MaelstromFlags {
 
     private List<FaultKind> faults(Consumer<String> told) {
         List<FaultKind> kinds = nemesis.stream()
-                .map(text -> word("fault", text.strip(), FaultKind.values(), FaultKind::text))
+                .map(text -> OptionValues.named("fault", text.strip(), List.of(FaultKind.values()), FaultKind::text))
                 .distinct()
                 .toList();
         kinds.stream()
                 .filter(kind -> kind.faults(nodes()).isEmpty())
                 .forEach(kind -> told.accept(workload + " without " + kind.text() + ", which needs two nodes"));
         return kinds;
-    }
-
-    private static <T> T word(String what, String word, T[] values, Function<T, String> text) {
-        List<String> known = Arrays.stream(values).map(text).toList();
-        if (!known.contains(word)) {
-            throw new UsageException("There is no " + what + " '" + word + "'." + Suggestion.of(word, known));
-        }
-        return values[known.indexOf(word)];
     }
 
     private static void within(String option, double value, double least, double most) {

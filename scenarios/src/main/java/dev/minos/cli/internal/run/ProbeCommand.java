@@ -2,6 +2,7 @@ package dev.minos.cli.internal.run;
 
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Trees;
 import dev.minos.scenario.Catalogue;
@@ -126,10 +127,7 @@ public final class ProbeCommand implements Callable<Integer> {
                     ? Math.min(3, remote.hosts().hosts().size())
                     : 3;
         }
-        if (nodes < 1 || nodes > RunCommand.MOST_NODES) {
-            throw new UsageException("--nodes is " + nodes + ", expected 1 to " + RunCommand.MOST_NODES + ".");
-        }
-        return nodes;
+        return OptionValues.within("--nodes", nodes, 1, RunCommand.MOST_NODES);
     }
 
     private void probe(SystemUnderTest system, RunDirectory directory) throws IOException, InterruptedException {

@@ -1,6 +1,8 @@
 package dev.minos.cli.internal.run;
 
 import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.support.OptionValues;
+import dev.minos.cli.internal.support.OutOption;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Replay;
 import dev.minos.scenario.RunDirectory;
@@ -37,21 +39,15 @@ public final class ReplayCommand implements Callable<Integer> {
             description = "Number of replays. Default: ${DEFAULT-VALUE}.")
     private int times;
 
-    @Option(
-            names = "--out",
-            paramLabel = "DIR",
-            defaultValue = "runs",
-            description = "Directory for the runs. Default: ${DEFAULT-VALUE}.")
-    private Path out = Path.of("runs");
+    @Mixin
+    private OutOption out = new OutOption();
 
     @Mixin
     private ComposeOptions compose = new ComposeOptions();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (times < 1 || times > MOST_TIMES) {
-            throw new UsageException("--times is " + times + ", expected 1 to " + MOST_TIMES + ".");
-        }
+        OptionValues.within("--times", times, 1, MOST_TIMES);
         Replay replay = NamedRun.of(run);
         if (replay.unbroken() && !replay.outcome().equals(Conclusion.VIOLATED.text())) {
             throw new UsageException("None of the faults of " + run
@@ -64,7 +60,8 @@ public final class ReplayCommand implements Callable<Integer> {
             return relaunch.call();
         }
         Running.Style style = Running.Style.plain(Links.of(replay));
-        List<RunResult> results = new Running(spec, system, replay.seed(), out, style).perform(replay.times(times));
+        List<RunResult> results =
+                new Running(spec, system, replay.seed(), out.path(), style).perform(replay.times(times));
         replay.compared(results).forEach(spec.commandLine().getOut()::println);
         return Running.exitCode(results);
     }

@@ -2,6 +2,8 @@ package dev.minos.cli.internal.run;
 
 import dev.minos.cli.UnreadableInputException;
 import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.support.OptionValues;
+import dev.minos.cli.internal.support.OutOption;
 import dev.minos.fault.namespace.NamespaceTestbed;
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Fitting;
@@ -14,7 +16,6 @@ import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.system.Build;
 import dev.minos.system.Capability;
 import dev.minos.yaml.FileMistakeException;
-import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -136,12 +137,8 @@ public final class RunCommand implements Callable<Integer> {
             description = "Start the nodes and inject faults on these hosts, over SSH (docs/guides/remote.md).")
     private @Nullable Path hosts;
 
-    @Option(
-            names = "--out",
-            paramLabel = "DIR",
-            defaultValue = "runs",
-            description = "Directory for the runs. Default: ${DEFAULT-VALUE}.")
-    private Path out = Path.of("runs");
+    @Mixin
+    private OutOption out = new OutOption();
 
     @Option(names = "--live", description = "Serve a live page of the run on localhost, and print its address.")
     private boolean live;
@@ -173,9 +170,7 @@ public final class RunCommand implements Callable<Integer> {
             throw new UsageException(
                     "--upgrade-to applies only to scenarios that upgrade nodes, such as 'rolling-upgrade'.");
         }
-        if (!NETWORKS.contains(network)) {
-            throw new UsageException("There is no network '" + network + "'." + Suggestion.of(network, NETWORKS));
-        }
+        OptionValues.named("network", network, NETWORKS, name -> name);
         if (chosenSystem.needsNamespaces() && network.equals("proxy")) {
             throw new UsageException(system + " needs network namespaces: omit --network proxy.");
         }
@@ -195,7 +190,7 @@ public final class RunCommand implements Callable<Integer> {
                     ? relaunch.call("--seed", Long.toString(drawn))
                     : relaunch.call();
         }
-        Running running = new Running(spec, chosenSystem, chosen, out, style);
+        Running running = new Running(spec, chosenSystem, chosen, out.path(), style);
         return Running.exitCode(noPreflight ? running.perform(suite) : running.performAfterPreflight(suite));
     }
 
@@ -223,10 +218,7 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     private Running.Style style(boolean inNamespaces, boolean reusesClusters) {
-        int port = livePort == null ? 0 : livePort;
-        if (port < 0 || port > 65_535) {
-            throw new UsageException(port + " is not a valid port.");
-        }
+        int port = livePort == null ? 0 : OptionValues.port(livePort);
         if (livePort != null && !live) {
             throw new UsageException("--live-port requires --live.");
         }
@@ -297,7 +289,8 @@ public final class RunCommand implements Callable<Integer> {
                                     ? Math.max(1, Math.min(nodes, MOST_NODES))
                                     : fitting.nodes(),
                             fitting.capabilities().contains(Capability.LEADER));
-            return Nightly.suite(repertoire, drawn, time == null ? Swarm.USUAL_TIME : time());
+            return Nightly.suite(
+                    repertoire, drawn, time == null ? Swarm.USUAL_TIME : OptionValues.duration("--time", time));
         }
         if (wanted.size() == 1) {
             Suite known = Catalogue.suite(wanted.get(0)).orElse(null);
@@ -344,18 +337,6 @@ public final class RunCommand implements Callable<Integer> {
         return new UsageException("There is no scenario or suite '" + name + "'." + Suggestion.of(name, known));
     }
 
-    private Duration time() {
-        return duration("--time", String.valueOf(time));
-    }
-
-    private static Duration duration(String option, String text) {
-        Duration duration = YamlMap.parseDuration(text);
-        if (duration == null || duration.isZero()) {
-            throw new UsageException(option + " is '" + text + "', expected a time such as 30s or 5m.");
-        }
-        return duration;
-    }
-
     private Suite adjusted(Suite suite) {
         return new Suite(
                 suite.name(),
@@ -366,20 +347,15 @@ public final class RunCommand implements Callable<Integer> {
     private Scenario adjusted(Scenario scenario) {
         Scenario adjusted = seed == null ? scenario : scenario.withSeed(null);
         if (nodes != null) {
-            if (nodes < 1 || nodes > MOST_NODES) {
-                throw new UsageException("--nodes is " + nodes + ", expected 1 to " + MOST_NODES + ".");
-            }
-            adjusted = adjusted.withNodes(nodes);
+            adjusted = adjusted.withNodes(OptionValues.within("--nodes", nodes, 1, MOST_NODES));
         }
         if (clients != null) {
-            if (clients < 1) {
-                throw new UsageException("--clients is " + clients + ", expected at least 1.");
-            }
+            OptionValues.requirePositive("--clients", clients);
             adjusted = adjusted.withClients(clients);
         }
         if (time != null && !names.contains(Swarm.SUITE)) {
             try {
-                adjusted = adjusted.withTime(time());
+                adjusted = adjusted.withTime(OptionValues.duration("--time", time));
             } catch (IllegalArgumentException e) {
                 throw new UsageException("--time is too short: " + e.getMessage() + ".");
             }
@@ -388,7 +364,7 @@ public final class RunCommand implements Callable<Integer> {
             adjusted = adjusted.withNodeOption(Build.UPGRADE, upgradeTo);
         }
         if (reachWithin != null) {
-            Duration limit = duration("--reach-within", reachWithin);
+            Duration limit = OptionValues.duration("--reach-within", reachWithin);
             adjusted = ScenarioBuilder.of(adjusted, draft -> draft.reachWithin = limit);
         }
         return stopAtViolation ? adjusted.withStopAtViolation() : adjusted;

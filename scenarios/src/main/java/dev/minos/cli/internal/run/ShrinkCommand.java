@@ -3,6 +3,8 @@ package dev.minos.cli.internal.run;
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.support.Interruption;
+import dev.minos.cli.internal.support.OptionValues;
+import dev.minos.cli.internal.support.OutOption;
 import dev.minos.cli.internal.support.Terminal;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Progress;
@@ -14,7 +16,6 @@ import dev.minos.scenario.internal.shrink.FailureKind;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.scenario.internal.shrink.Reproducer;
 import dev.minos.scenario.internal.shrink.Reproduction;
-import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -65,21 +66,19 @@ public final class ShrinkCommand implements Callable<Integer> {
             description = "Time limit, after which the best result so far is printed. Default: none.")
     private @Nullable String time;
 
-    @Option(
-            names = "--out",
-            paramLabel = "DIR",
-            defaultValue = "runs",
-            description = "Directory for the runs. Default: ${DEFAULT-VALUE}.")
-    private Path out = Path.of("runs");
+    @Mixin
+    private OutOption out = new OutOption();
 
     @Mixin
     private ComposeOptions compose = new ComposeOptions();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        atLeastOne("--times", times);
-        atLeastOne("--trials", trials);
-        Reproducer.Budget budget = new Reproducer.Budget(time(), times, trials);
+        OptionValues.within("--times", times, 1, MOST);
+        OptionValues.within("--trials", trials, 1, MOST);
+        Duration longest = Reproducer.Budget.NO_TIME_LIMIT;
+        Reproducer.Budget budget = new Reproducer.Budget(
+                time == null ? longest : OptionValues.duration("--time", time, longest), times, trials);
         Replay recorded = NamedRun.of(run);
         // The trials will be runs/latest, which this one may be now.
         RunDirectory original = new RunDirectory(run.toRealPath());
@@ -100,7 +99,7 @@ public final class ShrinkCommand implements Callable<Integer> {
         if (!recorded.outcome().equals(Conclusion.VIOLATED.text())) {
             terminal.println("         this did not fail the run: its scenario expects or allows it");
         }
-        RunDirectory directory = RunDirectory.create(out, "shrink", Instant.now(), recorded.seed());
+        RunDirectory directory = RunDirectory.create(out.path(), "shrink", Instant.now(), recorded.seed());
         Reproducer.Workplace place =
                 new Reproducer.Workplace(setup(recorded, system, terminal), directory.path(), terminal::println);
         Reproducer reproducer = Reproducer.of(original.path(), kind, List.of(), place);
@@ -137,19 +136,5 @@ public final class ShrinkCommand implements Callable<Integer> {
         terminal.flush();
         spec.commandLine().getOut().print(ScenarioYaml.text(result.scenario()));
         return ExitCode.AS_EXPECTED;
-    }
-
-    private Duration time() {
-        Duration limit = time == null ? Reproducer.Budget.NO_TIME_LIMIT : YamlMap.parseDuration(time);
-        if (limit == null || limit.isZero() || limit.compareTo(Reproducer.Budget.NO_TIME_LIMIT) > 0) {
-            throw new UsageException("--time is '" + time + "', expected a time such as 30s or 5m.");
-        }
-        return limit;
-    }
-
-    private static void atLeastOne(String option, int number) {
-        if (number < 1 || number > MOST) {
-            throw new UsageException(option + " is " + number + ", expected 1 to " + MOST + ".");
-        }
     }
 }

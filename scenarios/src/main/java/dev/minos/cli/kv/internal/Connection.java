@@ -2,8 +2,8 @@ package dev.minos.cli.kv.internal;
 
 import dev.minos.cli.UnreadableInputException;
 import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.cli.internal.support.PlainArguments;
-import dev.minos.fault.Durations;
 import dev.minos.kv.client.KvClient;
 import dev.minos.system.PemTls;
 import dev.minos.system.local.StateFile;
@@ -141,15 +141,7 @@ public final class Connection {
     }
 
     static Duration duration(String option, String text) {
-        try {
-            Duration duration = Durations.parse(text);
-            if (!duration.isZero()) {
-                return duration;
-            }
-        } catch (IllegalArgumentException e) {
-            // Told below.
-        }
-        throw new UsageException(option + " is '" + text + "', expected a time such as 500ms, 30s or 5m.");
+        return OptionValues.duration(option, text, "500ms, 30s or 5m");
     }
 
     static String sentence(Exception e) {

@@ -1,7 +1,7 @@
 package dev.minos.cli.kv.internal;
 
 import dev.minos.cli.ExitCode;
-import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.kv.client.Bytes;
 import dev.minos.kv.client.Entry;
 import dev.minos.kv.client.KvClient;
@@ -34,9 +34,7 @@ public final class ListCommand extends KvSubcommand {
 
     @Override
     int with(KvClient client) {
-        if (limit < 1) {
-            throw new UsageException("--limit is " + limit + ", expected at least 1.");
-        }
+        OptionValues.requirePositive("--limit", limit);
         long printed = 0;
         for (Entry entry : client.list(Bytes.of(prefix), GetCommand.level(level))) {
             if (json()) {

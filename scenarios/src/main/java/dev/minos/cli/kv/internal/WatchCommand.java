@@ -2,7 +2,7 @@ package dev.minos.cli.kv.internal;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.cli.ExitCode;
-import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.kv.client.Bytes;
 import dev.minos.kv.client.Event;
 import dev.minos.kv.client.KvClient;
@@ -36,9 +36,7 @@ public final class WatchCommand extends KvSubcommand {
 
     @Override
     int with(KvClient client) throws InterruptedException {
-        if (count < 1) {
-            throw new UsageException("--count is " + count + ", expected at least 1.");
-        }
+        OptionValues.requirePositive("--count", count);
         try (Watch watch = client.watch(Bytes.of(prefix), after)) {
             for (long seen = 0; seen < count && !outputFailed(); ) {
                 Optional<Event> event = watch.next(Duration.ofSeconds(10));
