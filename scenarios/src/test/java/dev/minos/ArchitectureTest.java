@@ -59,6 +59,8 @@ final class ArchitectureTest {
             "fault.internal.support.Services",
             "fault.ssh.internal.Shell",
             "fault.ssh.internal.Shaper",
+            // The table of faults.
+            "fault.internal.kind",
             // Readers of formats.
             "kv.client.internal.sse.EventParser",
             "kv.internal.pem",
@@ -77,7 +79,6 @@ final class ArchitectureTest {
             "scenario.internal.file.NodeOptionCheck",
             "scenario.internal.file.ScenarioBuilder",
             "scenario.internal.file.ScenarioReader",
-            "scenario.internal.run.Nemesis",
             // Searching and shrinking run their episodes on it.
             "scenario.internal.reuse.WarmCluster",
             // The benchmark of the testbed runs its clients without a scenario.

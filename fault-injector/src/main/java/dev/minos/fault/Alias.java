@@ -1,6 +1,6 @@
 package dev.minos.fault;
 
-import java.util.Arrays;
+import dev.minos.fault.internal.kind.Targets;
 import java.util.List;
 
 /**
@@ -36,9 +36,13 @@ public final class Alias {
         return word.equals(FIRST_LEADER) || word.matches(FOLLOWER + "[1-9]\\d{0,3}");
     }
 
-    /** The aliases in the line of a fault. */
+    /** The aliases among the targets of a fault; none if the line is no fault. */
     public static List<String> in(String line) {
-        return Arrays.stream(line.split("[\\s,<>|]+", -1)).filter(Alias::is).toList();
+        try {
+            return Targets.names(Fault.parse(line)).stream().filter(Alias::is).toList();
+        } catch (IllegalArgumentException noFault) {
+            return List.of();
+        }
     }
 
     /** Whether the line of a fault refers to the node of an event. */

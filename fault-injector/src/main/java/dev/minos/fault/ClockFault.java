@@ -2,13 +2,13 @@ package dev.minos.fault;
 
 import dev.minos.fault.internal.effect.ClockEffect;
 import java.util.List;
-import java.util.Set;
 
 /** Clock skew in the processes of some nodes: {@code clock n3 +5s}, {@code clock n3 drift -2%}. */
 public record ClockFault(Target target, Warp warp) implements Fault {
 
-    static ClockFault parse(List<String> words) {
-        return new ClockFault(Target.parse(words.get(0)), Warp.parse(words.subList(1, words.size())));
+    @Override
+    public List<Target> targets() {
+        return List.of(target);
     }
 
     @Override
@@ -19,11 +19,6 @@ public record ClockFault(Target target, Warp warp) implements Fault {
     @Override
     public Fault resolve(Scope scope) throws CannotInjectException {
         return new ClockFault(Target.of(target.resolve(scope).toArray(String[]::new)), warp);
-    }
-
-    @Override
-    public Set<Need> needs() {
-        return Set.of(Need.CLOCK);
     }
 
     @Override

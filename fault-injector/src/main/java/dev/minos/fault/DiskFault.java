@@ -66,34 +66,9 @@ public record DiskFault(
         }
     }
 
-    static DiskFault parse(Verb verb, List<String> words) {
-        Words read = Words.of(words);
-        return new DiskFault(verb, read.target(), read.glob(), read.seed());
-    }
-
-    /** A target, optionally with a glob and {@code seed 17}. */
-    record Words(Target target, String glob, @Nullable Long seed) {
-
-        static Words of(List<String> words) {
-            if (words.isEmpty() || words.size() > 4) {
-                throw new IllegalArgumentException("expected a target, an optional glob and an optional 'seed 17'");
-            }
-            boolean seeded = words.size() > 2 && words.get(words.size() - 2).equals("seed");
-            List<String> plain = seeded ? words.subList(0, words.size() - 2) : words;
-            if (plain.size() > 2) {
-                throw new IllegalArgumentException("unexpected '" + String.join(" ", words) + "'");
-            }
-            @Nullable Long seed = seeded ? DiskFault.seed(words.get(words.size() - 1)) : null;
-            return new Words(Target.parse(plain.get(0)), plain.size() == 2 ? plain.get(1) : ANY_FILE, seed);
-        }
-    }
-
-    private static Long seed(String text) {
-        try {
-            return Long.valueOf(text);
-        } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("the seed must be a number, not '" + text + "'", e);
-        }
+    @Override
+    public List<Target> targets() {
+        return List.of(target);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.kind.FaultParser;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -154,7 +155,7 @@ public sealed interface DiskTrouble {
     }
 
     static boolean isVerb(String verb) {
-        return List.of("disk-error", "disk-full", "slow-fsync").contains(verb);
+        return FaultParser.exampleOf(verb) instanceof DiskTroubleFault;
     }
 
     /** Reads what follows the verb and the nodes. */

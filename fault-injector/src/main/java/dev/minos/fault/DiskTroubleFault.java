@@ -2,14 +2,13 @@ package dev.minos.fault;
 
 import dev.minos.fault.internal.effect.DiskTroubleEffect;
 import java.util.List;
-import java.util.Set;
 
 /** Degraded disks: {@code disk-error n1 write 20%}, {@code disk-full n2}, {@code slow-fsync n3 200ms}. */
 public record DiskTroubleFault(Target target, DiskTrouble trouble) implements Fault {
 
-    static DiskTroubleFault parse(String verb, List<String> words) {
-        return new DiskTroubleFault(
-                Target.parse(words.get(0)), DiskTrouble.parse(verb, words.subList(1, words.size())));
+    @Override
+    public List<Target> targets() {
+        return List.of(target);
     }
 
     @Override
@@ -21,11 +20,6 @@ public record DiskTroubleFault(Target target, DiskTrouble trouble) implements Fa
     @Override
     public Fault resolve(Scope scope) throws CannotInjectException {
         return new DiskTroubleFault(Target.of(target.resolve(scope).toArray(String[]::new)), trouble);
-    }
-
-    @Override
-    public Set<Need> needs() {
-        return Set.of(Need.DISK);
     }
 
     @Override

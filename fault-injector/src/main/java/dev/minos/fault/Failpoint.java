@@ -2,8 +2,6 @@ package dev.minos.fault;
 
 import dev.minos.fault.internal.effect.FailpointEffect;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -83,56 +81,9 @@ public record Failpoint(
         }
     }
 
-    static Failpoint parse(Action action, List<String> words) {
-        if (words.size() < 2) {
-            throw new IllegalArgumentException("expected a failpoint and a target, such as 'block appends n3'");
-        }
-        List<String> rest = new ArrayList<>(words.subList(2, words.size()));
-        @Nullable String from = option("from", rest);
-        @Nullable String after = option("after", rest);
-        @Nullable String times = option("times", rest);
-        Duration delay = rest.isEmpty() ? Duration.ZERO : Durations.parse(rest.remove(0));
-        if (!rest.isEmpty()) {
-            throw new IllegalArgumentException("unexpected '" + String.join(" ", rest) + "'");
-        }
-        return new Failpoint(
-                action,
-                point(words.get(0)),
-                Target.parse(words.get(1)),
-                from == null ? null : Target.parse(from),
-                new Measure(delay, number(after, 0), number(times, Measure.NO_END)));
-    }
-
-    private static Point point(String text) {
-        return Arrays.stream(Point.values())
-                .filter(point -> point.text().equals(text))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("unknown failpoint '" + text + "'; expected one of "
-                        + String.join(
-                                ", ",
-                                Arrays.stream(Point.values()).map(Point::text).toList())));
-    }
-
-    private static @Nullable String option(String name, List<String> words) {
-        int place = words.indexOf(name);
-        if (place < 0) {
-            return null;
-        }
-        words.remove(place);
-        if (place == words.size()) {
-            throw new IllegalArgumentException("'" + name + "' requires a value");
-        }
-        return words.remove(place);
-    }
-
-    private static long number(@Nullable String text, long otherwise) {
-        if (text == null) {
-            return otherwise;
-        }
-        if (!text.matches("\\d{1,9}")) {
-            throw new IllegalArgumentException("'" + text + "' is not a number");
-        }
-        return Long.parseLong(text);
+    @Override
+    public List<Target> targets() {
+        return from == null ? List.of(target) : List.of(target, from);
     }
 
     @Override

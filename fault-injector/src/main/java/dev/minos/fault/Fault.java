@@ -1,5 +1,8 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.kind.FaultParser;
+import dev.minos.fault.internal.kind.Impact;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -48,57 +51,13 @@ public sealed interface Fault
                 Failpoint {
 
     /** Every word that a line may begin with. */
-    List<String> VERBS = List.of(
-            "partition",
-            "isolate",
-            "cut",
-            "slow",
-            "throttle",
-            "stall",
-            "reset",
-            "slow-close",
-            "ramp",
-            "flaky",
-            "lose",
-            "duplicate",
-            "reorder",
-            "corrupt",
-            "kill",
-            "pause",
-            "stop",
-            "restart",
-            "roll",
-            "wipe",
-            "strobe",
-            "cpu",
-            "nice",
-            "memory",
-            "clock",
-            "flip-bit",
-            "truncate",
-            "tear",
-            "copy-chunk",
-            "lose-file",
-            "save",
-            "restore",
-            "transfer",
-            "add",
-            "remove",
-            "replace",
-            "snapshot",
-            "purge",
-            "block",
-            "delay",
-            "fail",
-            "crash",
-            "unsync-drop",
-            "torn-write",
-            "disk-error",
-            "disk-full",
-            "slow-fsync");
+    List<String> VERBS = FaultKind.verbs(kind -> true);
 
     /** The line that {@link #parse} reads back to an equal fault. */
     String line();
+
+    /** The nodes, roles and ends of links that it is aimed at. */
+    List<Target> targets();
 
     /** The same fault with node names in place of roles: what is actually injected, and what a replay repeats. */
     Fault resolve(Scope scope) throws CannotInjectException;
@@ -108,7 +67,7 @@ public sealed interface Fault
 
     /** What must be set up before the nodes start for this fault to be injectable. */
     default Set<Need> needs() {
-        return Set.of();
+        return FaultKind.of(this).mechanism().needs();
     }
 
     /** Why this cluster can never support the fault, with a remedy; null when it can. */
@@ -122,10 +81,7 @@ public sealed interface Fault
 
     /** Whether the fault with this line cuts links rather than only degrading them. */
     static boolean cutsLinks(String line) {
-        return switch (line.split(" ", 2)[0]) {
-            case "cut", "isolate", "partition" -> true;
-            default -> false;
-        };
+        return Impact.of(line) == Impact.CUTS_LINKS;
     }
 
     /** Reads a line; an {@link IllegalArgumentException} says what was expected. */

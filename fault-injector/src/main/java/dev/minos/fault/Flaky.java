@@ -18,15 +18,9 @@ public record Flaky(List<LinkPattern> patterns, Duration open, Duration cut) imp
         }
     }
 
-    static Flaky parse(List<String> words) {
-        if (words.size() < 3) {
-            throw new IllegalArgumentException("expected links and two durations, such as 'flaky n3 300ms 200ms'");
-        }
-        int links = words.size() - 2;
-        return new Flaky(
-                LinkPattern.parseAll(words.subList(0, links)),
-                Durations.parse(words.get(links)),
-                Durations.parse(words.get(links + 1)));
+    @Override
+    public List<Target> targets() {
+        return LinkPattern.ends(patterns);
     }
 
     @Override

@@ -80,7 +80,7 @@ public final class Injector implements AutoCloseable {
     Injection inject(Fault intent, Random chance, @Nullable String it, FaultLog.@Nullable Armed armed) {
         int id = ids.incrementAndGet();
         Fault fault = intent;
-        String problem = Services.problem(intent.line(), cluster.services());
+        String problem = Services.problem(intent, cluster.services());
         try {
             if (problem != null) {
                 throw new CannotInjectException("it " + problem);

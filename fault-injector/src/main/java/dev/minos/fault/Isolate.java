@@ -10,13 +10,18 @@ import java.util.TreeSet;
 public record Isolate(Target target) implements Fault {
 
     @Override
+    public List<Target> targets() {
+        return List.of(target);
+    }
+
+    @Override
     public String line() {
         return "isolate " + target.text();
     }
 
     @Override
     public Fault resolve(Scope scope) throws CannotInjectException {
-        if (scope.nodes().size() < 2 && Services.in(line()).isEmpty()) {
+        if (scope.nodes().size() < 2 && Services.in(this).isEmpty()) {
             throw new CannotInjectException("there is no other node to isolate it from");
         }
         return new Isolate(Target.of(target.resolve(scope).toArray(String[]::new)));

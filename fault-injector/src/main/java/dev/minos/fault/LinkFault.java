@@ -4,7 +4,6 @@ import dev.minos.fault.internal.effect.LinkEffect;
 import dev.minos.fault.internal.effect.PacketEffect;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +19,11 @@ public record LinkFault(List<LinkPattern> patterns, Trouble trouble) implements 
     }
 
     @Override
+    public List<Target> targets() {
+        return LinkPattern.ends(patterns);
+    }
+
+    @Override
     public String line() {
         String parameters = trouble.parameters();
         return trouble.verb() + " " + LinkPattern.text(patterns) + (parameters.isEmpty() ? "" : " " + parameters);
@@ -32,11 +36,6 @@ public record LinkFault(List<LinkPattern> patterns, Trouble trouble) implements 
 
     SortedSet<Link> links(Scope scope) throws CannotInjectException {
         return LinkPattern.links(patterns, scope);
-    }
-
-    @Override
-    public Set<Need> needs() {
-        return trouble instanceof Trouble.Packets ? Set.of(Need.PACKETS) : Set.of();
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Links by the nodes at their ends: {@code n1>n2} one way, {@code n1<>n2} both ways, {@code leader>all}, and
@@ -37,8 +38,10 @@ public record LinkPattern(Target from, Target to, Direction direction) {
                 : new LinkPattern(Target.parse(text.substring(0, arrow)), to, Direction.ONE_WAY);
     }
 
-    static List<LinkPattern> parseAll(List<String> words) {
-        return words.stream().map(LinkPattern::parse).toList();
+    static List<Target> ends(List<LinkPattern> patterns) {
+        return patterns.stream()
+                .flatMap(pattern -> Stream.of(pattern.from, pattern.to))
+                .toList();
     }
 
     static List<LinkPattern> ofAll(SortedSet<Link> links) {

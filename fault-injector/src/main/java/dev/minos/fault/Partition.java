@@ -2,7 +2,6 @@ package dev.minos.fault;
 
 import dev.minos.fault.internal.effect.LinkEffect;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -26,10 +25,9 @@ public record Partition(List<Target> groups) implements Fault {
                 .toList());
     }
 
-    static Partition parse(String rest) {
-        return new Partition(Arrays.stream(rest.split("\\|", -1))
-                .map(group -> Target.parse(group.strip()))
-                .toList());
+    @Override
+    public List<Target> targets() {
+        return groups;
     }
 
     @Override

@@ -3,7 +3,6 @@ package dev.minos.fault;
 import dev.minos.fault.internal.effect.PowerEffect;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,9 +39,9 @@ public record PowerFault(
         DiskFault.checkGlob(glob);
     }
 
-    static PowerFault parse(Verb verb, List<String> words) {
-        DiskFault.Words read = DiskFault.Words.of(words);
-        return new PowerFault(verb, read.target(), read.glob(), read.seed());
+    @Override
+    public List<Target> targets() {
+        return List.of(target);
     }
 
     @Override
@@ -57,11 +56,6 @@ public record PowerFault(
         boolean draws = verb == Verb.TORN_WRITE && seed == null;
         return new PowerFault(
                 verb, named, glob, draws ? Long.valueOf(scope.random().nextInt(1_000_000)) : seed);
-    }
-
-    @Override
-    public Set<Need> needs() {
-        return Set.of(Need.DISK);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.effect.ProcessEffect;
+import java.util.List;
 import java.util.Locale;
 
 /** A fault of the processes of some nodes. */
@@ -24,6 +25,11 @@ public record ProcessFault(Verb verb, Target target) implements Fault {
         String text() {
             return name().toLowerCase(Locale.ROOT);
         }
+    }
+
+    @Override
+    public List<Target> targets() {
+        return List.of(target);
     }
 
     @Override

@@ -32,6 +32,11 @@ public record RaftFault(Verb verb, Target target) implements Fault {
     }
 
     @Override
+    public List<Target> targets() {
+        return List.of(target);
+    }
+
+    @Override
     public String line() {
         return verb.text() + " " + target.text();
     }

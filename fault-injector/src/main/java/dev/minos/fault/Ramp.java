@@ -27,15 +27,9 @@ public record Ramp(List<LinkPattern> patterns, Duration delay, Duration rise) im
         }
     }
 
-    static Ramp parse(List<String> words) {
-        int links = words.size() - 3;
-        if (links < 1 || !words.get(links + 1).equals("over")) {
-            throw new IllegalArgumentException("expected links, a delay and a rise time, such as 'ramp n3 4s over 6s'");
-        }
-        return new Ramp(
-                LinkPattern.parseAll(words.subList(0, links)),
-                Durations.parse(words.get(links)),
-                Durations.parse(words.get(links + 2)));
+    @Override
+    public List<Target> targets() {
+        return LinkPattern.ends(patterns);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.minos.fault;
 
-import java.util.List;
+import dev.minos.fault.internal.kind.FaultParser;
 
 /** A resource shortage of a process. Each prints as the verb and the parameters of the fault's line. */
 public sealed interface Scarcity {
@@ -72,7 +72,7 @@ public sealed interface Scarcity {
     }
 
     static boolean isVerb(String verb) {
-        return List.of("nice", "cpu", "memory").contains(verb);
+        return FaultParser.exampleOf(verb) instanceof ScarcityFault;
     }
 
     static Scarcity parse(String verb, String text) {

@@ -27,11 +27,14 @@ public record Split(Shape shape) implements Fault {
         return Arrays.stream(Shape.values()).anyMatch(shape -> shape.text().equals(text));
     }
 
-    static Split parse(String text) {
-        return new Split(Arrays.stream(Shape.values())
-                .filter(shape -> shape.text().equals(text))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("unknown partition shape '" + text + "'")));
+    @Override
+    public List<Target> targets() {
+        return List.of(
+                switch (shape) {
+                    case HALVES -> Target.Role.MINORITY;
+                    case BRIDGE, RING -> Target.Role.ALL;
+                    case LEADER_MINORITY -> Target.Role.LEADER;
+                });
     }
 
     @Override

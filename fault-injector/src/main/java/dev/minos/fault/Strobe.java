@@ -19,11 +19,9 @@ public record Strobe(Target target, Duration run, Duration stand) implements Fau
         }
     }
 
-    static Strobe parse(List<String> words) {
-        if (words.size() != 3) {
-            throw new IllegalArgumentException("expected a target and two durations, such as 'strobe n3 20ms 80ms'");
-        }
-        return new Strobe(Target.parse(words.get(0)), Durations.parse(words.get(1)), Durations.parse(words.get(2)));
+    @Override
+    public List<Target> targets() {
+        return List.of(target);
     }
 
     @Override

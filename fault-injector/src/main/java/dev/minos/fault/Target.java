@@ -64,7 +64,9 @@ public sealed interface Target {
                     throw new NoSuchNodeException(node, scope.nodes());
                 }
             }
-            return Stream.concat(scope.nodes().stream().filter(named::contains), Services.in(text()).stream())
+            return Stream.concat(
+                            scope.nodes().stream().filter(named::contains),
+                            nodes.stream().filter(node -> node.startsWith(Services.PREFIX)))
                     .toList();
         }
     }

@@ -1,12 +1,8 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.kind.FaultParser;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** A fault of a link. Each prints as the verb and the parameters of the fault's line. */
 public sealed interface Trouble {
@@ -110,28 +106,11 @@ public sealed interface Trouble {
 
     /** A fault affects each packet with a probability, in percent: {@code lose n1>n2 20%}. */
     record Packets(Mishap mishap, int basisPoints) implements Trouble {
-        private static final Pattern PERCENT = Pattern.compile("(\\d{1,3})(?:\\.(\\d{1,2}))?%");
 
         public Packets {
             if (basisPoints < 1 || basisPoints > 10_000) {
                 throw new IllegalArgumentException("the probability must be above 0% and at most 100%");
             }
-        }
-
-        static Packets parse(Mishap mishap, String percent) {
-            Matcher matcher = PERCENT.matcher(percent);
-            if (!matcher.matches()) {
-                throw new IllegalArgumentException(
-                        "expected a probability such as 20% or 0.25%, not '" + percent + "'");
-            }
-            String fraction = matcher.group(2) == null ? "" : matcher.group(2);
-            return new Packets(mishap, Integer.parseInt(matcher.group(1) + (fraction + "00").substring(0, 2)));
-        }
-
-        static Optional<Mishap> mishap(String verb) {
-            return Arrays.stream(Mishap.values())
-                    .filter(known -> known.name().toLowerCase(Locale.ROOT).equals(verb))
-                    .findFirst();
         }
 
         public double chance() {
@@ -151,10 +130,8 @@ public sealed interface Trouble {
         }
     }
 
-    /** Whether a line with this verb is about links. */
+    /** Whether a line with this verb is a {@link LinkFault}. */
     static boolean isVerb(String verb) {
-        return List.of("cut", "stall", "reset", "slow", "throttle", "slow-close")
-                        .contains(verb)
-                || Packets.mishap(verb).isPresent();
+        return FaultParser.exampleOf(verb) instanceof LinkFault;
     }
 }

@@ -29,10 +29,10 @@ class ServiceTargetTest {
     void aServiceMustExistAndHoldsNoMembership() {
         List<String> existing = List.of("service.dcs");
 
-        assertNull(Services.problem("partition n1 | n2,service.dcs", existing));
+        assertNull(Services.problem(Fault.parse("partition n1 | n2,service.dcs"), existing));
         assertEquals(
                 "refers to service.dsc, but the services are service.dcs",
-                Services.problem("kill service.dsc", existing));
-        assertEquals("applies only to nodes", Services.problem("wipe service.dcs", existing));
+                Services.problem(Fault.parse("kill service.dsc"), existing));
+        assertEquals("applies only to nodes", Services.problem(Fault.parse("wipe service.dcs"), existing));
     }
 }

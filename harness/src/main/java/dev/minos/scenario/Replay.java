@@ -2,12 +2,13 @@ package dev.minos.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.fault.Alias;
+import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
+import dev.minos.fault.internal.kind.Targets;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.result.RunVerdict;
-import dev.minos.scenario.internal.run.Nemesis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,7 +110,7 @@ public record Replay(
      * node is elected, and cutting off a node that does not lead this time would be another fault.
      */
     private static String again(String intent, String realised) {
-        if (!Nemesis.meansTheLeader(intent) && Alias.in(intent).isEmpty()) {
+        if (!Targets.dependOnALeader(Fault.parse(intent)) && Alias.in(intent).isEmpty()) {
             return realised;
         }
         Matcher drawn = SEED.matcher(realised);

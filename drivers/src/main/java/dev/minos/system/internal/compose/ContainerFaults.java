@@ -2,9 +2,9 @@ package dev.minos.system.internal.compose;
 
 import dev.minos.fault.Fault;
 import dev.minos.fault.LinkFault;
-import dev.minos.fault.Ramp;
 import dev.minos.fault.Tools;
 import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.ssh.SshConnection;
 import dev.minos.fault.ssh.internal.Shaper;
 import dev.minos.fault.ssh.internal.Shell;
@@ -14,17 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Which faults work in containers on this machine. Contacts no engine. Belongs to one thread. */
 public final class ContainerFaults {
     static final String UNAVAILABLE = "is not available in containers";
-    private static final Set<String> BY_ENGINE =
-            Set.of("kill", "pause", "stop", "restart", "roll", "transfer", "snapshot", "purge");
-    private static final Set<String> ON_STORAGE = Set.of("wipe", "add", "remove", "replace");
-    private static final Set<String> FILTERED = Set.of("partition", "isolate", "flaky");
 
     private @Nullable Shaper shaper;
 
@@ -35,18 +30,18 @@ public final class ContainerFaults {
 
     /** The rest of a sentence about a fault that cannot be injected; null if it can. */
     public @Nullable String obstacle(Fault fault) {
-        String verb = fault.line().split(" ", 2)[0];
-        if (BY_ENGINE.contains(verb)) {
-            return null;
-        }
-        if (ON_STORAGE.contains(verb)) {
-            return isRoot() ? null : "needs root, to empty the container's volumes";
-        }
-        if (!FILTERED.contains(verb) && !(fault instanceof LinkFault) && !(fault instanceof Ramp)) {
-            return UNAVAILABLE;
-        }
+        return switch (FaultKind.of(fault).mechanism().inContainers()) {
+            case ENGINE -> null;
+            case VOLUMES -> isRoot() ? null : "needs root, to empty the container's volumes";
+            case FIREWALL -> networkObstacle();
+            case SHAPER -> shaperObstacle(fault);
+            case NO -> UNAVAILABLE;
+        };
+    }
+
+    private @Nullable String shaperObstacle(Fault fault) {
         String obstacle = networkObstacle();
-        if (obstacle != null || FILTERED.contains(verb)) {
+        if (obstacle != null) {
             return obstacle;
         }
         try {

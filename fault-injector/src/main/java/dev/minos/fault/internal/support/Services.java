@@ -1,36 +1,36 @@
 package dev.minos.fault.internal.support;
 
+import dev.minos.fault.Fault;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.kind.Mechanism;
+import dev.minos.fault.internal.kind.Targets;
 import java.util.List;
-import java.util.Set;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Targets such as {@code service.proxy}: processes beside the nodes, which no role selects. */
 public final class Services {
     public static final String PREFIX = "service.";
 
-    private static final Pattern NAME = Pattern.compile("(?<![\\w.-])service\\.[\\w.-]+");
-    private static final Set<String> FOR_NODES =
-            Set.of("wipe", "add", "remove", "replace", "transfer", "snapshot", "purge");
-
     private Services() {}
 
-    /** The services that the line of a fault names. */
-    public static List<String> in(String line) {
-        return NAME.matcher(line).results().map(MatchResult::group).toList();
+    /** The services that a fault names. */
+    public static List<String> in(Fault fault) {
+        return Targets.names(fault).stream()
+                .filter(name -> name.startsWith(PREFIX))
+                .toList();
     }
 
     /** Why a fault cannot apply where these services exist, as the rest of a sentence about it; null if it can. */
-    public static @Nullable String problem(String line, List<String> existing) {
-        for (String service : in(line)) {
+    public static @Nullable String problem(Fault fault, List<String> existing) {
+        for (String service : in(fault)) {
             if (!existing.contains(service)) {
                 return "refers to " + service + ", but "
                         + (existing.isEmpty()
                                 ? "no service runs beside the nodes"
                                 : "the services are " + String.join(", ", existing));
             }
-            if (FOR_NODES.contains(line.split(" ", 2)[0])) {
+            Mechanism.Help help = FaultKind.of(fault).mechanism().help();
+            if (help == Mechanism.Help.MEMBERSHIP || help == Mechanism.Help.RAFT_CONTROL) {
                 return "applies only to nodes";
             }
         }

@@ -3,9 +3,9 @@ package dev.minos.scenario.internal.event;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
-import dev.minos.fault.Fault;
 import dev.minos.fault.FaultLog;
 import dev.minos.fault.Trigger.Event;
+import dev.minos.fault.internal.kind.Impact;
 import dev.minos.system.NodeStatus;
 import java.time.Duration;
 import java.util.Collections;
@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * threads.
  */
 final class Recoveries {
-    private static final Set<String> STOPPING = Set.of("kill", "stop", "wipe", "pause", "unsync-drop", "torn-write");
     /** Statuses are not simultaneous, so a node lags only if it lacks what another had this long ago. */
     private static final long LAG_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -83,9 +82,9 @@ final class Recoveries {
 
     /** Of a partition, the nodes that no longer hear the leader's majority; without a leader, those that hear fewest. */
     private static List<String> takenBy(FaultLog.Entry entry, @Nullable String leader) {
-        String verb = entry.fault().split(" ", 2)[0];
-        if (!Fault.cutsLinks(verb) && !verb.equals("stall")) {
-            return STOPPING.contains(verb) ? entry.nodes() : List.of();
+        Impact impact = Impact.of(entry.fault());
+        if (!impact.silencesLinks()) {
+            return impact.stopsNodes() ? entry.nodes() : List.of();
         }
         Map<String, Long> deafness = entry.links().stream()
                 .collect(groupingBy(link -> link.substring(link.indexOf('>') + 1), TreeMap::new, counting()));

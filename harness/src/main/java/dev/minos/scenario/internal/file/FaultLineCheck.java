@@ -7,6 +7,7 @@ import dev.minos.fault.NoSuchNodeException;
 import dev.minos.fault.Scope;
 import dev.minos.fault.Split;
 import dev.minos.fault.Target;
+import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.yaml.internal.Suggestion;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -28,7 +29,7 @@ public final class FaultLineCheck {
 
     /** One sentence about why the line is no fault, or null. */
     public static @Nullable String problem(String line) {
-        String verb = line.strip().split("\\s+", 2)[0];
+        String verb = FaultKind.verbOf(line);
         if (!Fault.VERBS.contains(verb)) {
             return "There is no fault '" + verb + "'." + Suggestion.of(verb, Fault.VERBS);
         }
@@ -57,7 +58,7 @@ public final class FaultLineCheck {
                 return null;
             } catch (NoSuchNodeException e) {
                 return "'" + line + "' refers to " + e.node() + ", but the nodes are n1 to n" + nodes + "."
-                        + role(e.node(), line);
+                        + role(e.node(), fault);
             } catch (CannotInjectException e) {
                 reason = String.valueOf(e.getMessage());
             }
@@ -79,7 +80,7 @@ public final class FaultLineCheck {
     }
 
     /** What was meant by a word that looks like no node's name. */
-    private static String role(String word, String line) {
+    private static String role(String word, Fault fault) {
         if (word.matches("n\\d*")) {
             return "";
         }
@@ -92,7 +93,7 @@ public final class FaultLineCheck {
                         Alias.BUSIEST,
                         Alias.FIRST_LEADER,
                         Alias.follower(1)));
-        Stream<String> shapes = line.strip().startsWith("partition")
+        Stream<String> shapes = FaultKind.of(fault) == FaultKind.PARTITION
                 ? Arrays.stream(Split.Shape.values()).map(Split.Shape::text)
                 : Stream.of();
         return Suggestion.of(word, Stream.concat(roles, shapes).toList());

@@ -1,5 +1,7 @@
 package dev.minos.scenario.internal.reach;
 
+import dev.minos.fault.Fault;
+import dev.minos.fault.internal.kind.Targets;
 import dev.minos.history.History;
 import dev.minos.scenario.Condition;
 import dev.minos.scenario.Condition.Kind;
@@ -21,13 +23,11 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Waits for the conditions of a scenario, and reports those that were missed. Belongs to the thread of the run. */
 public final class Conditions {
     private static final Set<Kind> AFTER_HEALING = Set.of(Kind.RESTART, Kind.SNAPSHOT, Kind.RECOVERY);
-    private static final Pattern RANDOM_TARGET = Pattern.compile("\\s(one|minority|halves)\\b");
     private static final String DECLARE =
             "declare 'failover: false' in the system file if no other node takes over by design";
     private static final long GLANCE_NANOS = Duration.ofMillis(20).toNanos();
@@ -62,8 +62,7 @@ public final class Conditions {
         public boolean hold() {
             // A random fault that has spared the leader causes no failover.
             boolean isSpared = !situations.isVacant()
-                    && step.faults().stream()
-                            .allMatch(line -> RANDOM_TARGET.matcher(line).find());
+                    && step.faults().stream().allMatch(line -> Targets.maySpareTheLeader(Fault.parse(line)));
             boolean hasFailedOver = false;
             for (Condition condition : step.reach()) {
                 boolean isFailover = condition.kind() == Kind.FAILOVER;

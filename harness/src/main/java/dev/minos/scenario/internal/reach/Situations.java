@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.reach;
 
-import dev.minos.fault.Fault;
 import dev.minos.fault.FaultLog;
+import dev.minos.fault.internal.kind.Impact;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.ClientSession.Invocation;
@@ -29,9 +29,6 @@ public final class Situations {
     /** The name of the group that marks a received snapshot in a pattern of {@code log.snapshot}. */
     public static final String RECEIVED = "(?<received>";
 
-    private static final Set<String> RESTARTING =
-            Set.of("kill", "stop", "restart", "roll", "wipe", "unsync-drop", "torn-write");
-    private static final Set<String> STOPPING = Set.of("kill", "stop", "pause", "wipe", "unsync-drop", "torn-write");
     private static final long OPEN = Long.MAX_VALUE;
     /** Only an endless run has more. */
     private static final int MOST_VACANCIES = 10_000;
@@ -71,11 +68,11 @@ public final class Situations {
     }
 
     public synchronized void fault(FaultLog.Entry entry) {
-        String verb = entry.fault().split(" ", 2)[0];
+        Impact impact = Impact.of(entry.fault());
         if (entry.phase() == FaultLog.Phase.INSTALLED) {
             List<String> taken =
-                    nodes.stream().filter(node -> takes(entry, verb, node)).toList();
-            if (STOPPING.contains(verb)) {
+                    nodes.stream().filter(node -> takes(entry, impact, node)).toList();
+            if (impact.stopsNodes()) {
                 taken.forEach(leadership::stopped);
             }
             Leadership.Claim newest = leadership.newest();
@@ -94,16 +91,16 @@ public final class Situations {
             return;
         }
         healed.add(entry.nanos());
-        if (RESTARTING.contains(verb)) {
+        if (impact.restartsNodes()) {
             entry.nodes().forEach(ready::remove);
             entry.nodes().stream().filter(nodes::contains).forEach(node -> restarted.put(node, entry.nanos()));
         }
     }
 
     /** Whether the fault stops the node, or leaves it fewer than half of the nodes. */
-    private boolean takes(FaultLog.Entry entry, String verb, String node) {
-        if (!Fault.cutsLinks(entry.fault())) {
-            return STOPPING.contains(verb) && entry.nodes().contains(node);
+    private boolean takes(FaultLog.Entry entry, Impact impact, String node) {
+        if (impact != Impact.CUTS_LINKS) {
+            return impact.stopsNodes() && entry.nodes().contains(node);
         }
         long lost = nodes.stream()
                 .filter(other -> entry.links().contains(node + ">" + other)

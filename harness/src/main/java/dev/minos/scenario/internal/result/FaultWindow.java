@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.result;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.minos.fault.Fault;
+import dev.minos.fault.internal.kind.Impact;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -99,7 +99,7 @@ public record FaultWindow(
                 lost.add(ends[0].equals(node) ? ends[1] : ends[0]);
             }
         }
-        boolean silences = Fault.cutsLinks(fault) || fault.startsWith("stall ");
+        boolean silences = Impact.of(fault).silencesLinks();
         return silences && !lost.isEmpty() && 2 * (clusterSize - lost.size()) <= clusterSize;
     }
 

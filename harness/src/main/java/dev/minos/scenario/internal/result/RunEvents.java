@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.result;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.minos.fault.internal.kind.FaultKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +34,7 @@ public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> te
     /** A fault that took effect, and the kinds of event that were in progress at any node when its injection began. */
     public record Strike(int id, String fault, Set<String> during) {
         public String verb() {
-            return fault.split(" ", 2)[0];
+            return FaultKind.verbOf(fault);
         }
     }
 

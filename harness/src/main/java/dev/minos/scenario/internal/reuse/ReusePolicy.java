@@ -3,6 +3,8 @@ package dev.minos.scenario.internal.reuse;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.kind.Remains;
 import dev.minos.scenario.Scenario;
 import dev.minos.system.LogRules;
 import dev.minos.system.SystemFactory;
@@ -18,12 +20,9 @@ import java.util.stream.Stream;
 /**
  * Decides which scenarios may share a cluster. In a suite only the Raft log, the stored keys and the warm processes may
  * carry over, so that a scenario's result does not depend on its place. Episodes may inherit whatever a long run would.
- * Workloads, and the faults of suites, are listed by name, so a new one gets a fresh cluster until it is added here.
+ * Workloads are listed by name, so a new one gets a fresh cluster until it is added here.
  */
 public final class ReusePolicy {
-    /** Faults that leave nothing behind once healed: no change of membership, files, clocks, limits or failpoints. */
-    private static final Set<String> TRANSIENT_FAULTS =
-            Set.of("partition", "isolate", "cut", "slow", "pause", "kill", "stop", "restart", "roll", "transfer");
     /** Options that make a cluster's members or program change during a run. */
     private static final Set<String> STATEFUL_OPTIONS = Set.of(SystemFactory.UPGRADE_OPTION, "spares", "failpoints");
     /** Options with which a cluster does not end as it began. */
@@ -53,7 +52,7 @@ public final class ReusePolicy {
                 // The words may be logged only at start-up, or as a late effect of an earlier scenario.
                 && scenario.evidence().isEmpty()
                 && Collections.disjoint(scenario.nodeOptions().keySet(), STATEFUL_OPTIONS)
-                && TRANSIENT_FAULTS.containsAll(verbs(scenario));
+                && faults(scenario).allMatch(fault -> FaultKind.of(fault).remains() == Remains.NOTHING);
     }
 
     /** Whether an episode may run on the cluster of these, if that is whole again. */
@@ -129,7 +128,7 @@ public final class ReusePolicy {
     }
 
     private static Set<String> verbs(Scenario scenario) {
-        return faults(scenario).map(fault -> fault.line().split(" ", 2)[0]).collect(Collectors.toSet());
+        return faults(scenario).map(fault -> FaultKind.of(fault).verb()).collect(Collectors.toSet());
     }
 
     static Stream<Fault> faults(Scenario scenario) {

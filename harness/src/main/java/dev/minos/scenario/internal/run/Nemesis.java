@@ -6,6 +6,7 @@ import dev.minos.fault.Injection;
 import dev.minos.fault.Injector;
 import dev.minos.fault.Plan;
 import dev.minos.fault.PlanRunner;
+import dev.minos.fault.internal.kind.Targets;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Step;
 import dev.minos.scenario.Timing;
@@ -21,7 +22,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +34,6 @@ public final class Nemesis {
     /** The old and the new leader can disagree only once the new one has served for a while. */
     private static final Duration AFTER_FAILOVER = Duration.ofSeconds(1);
 
-    private static final Pattern LEADER = Pattern.compile("\\b(leader|followers?)\\b");
-    private static final Pattern CURRENT_LEADER = Pattern.compile("(?<!-)\\b(leader|followers?)\\b(?!-\\d)");
     private static final long GLANCE_NANOS = Duration.ofMillis(50).toNanos();
 
     private final Injector injector;
@@ -184,15 +182,10 @@ public final class Nemesis {
         return new PlanRunner(injector, seed, isOver, fault -> prepare(fault.line()));
     }
 
-    /** Whether one must know who leads to know whom a fault's line means. */
-    public static boolean meansTheLeader(String line) {
-        return LEADER.matcher(line).find();
-    }
-
     /** Between two leaders a fault that is aimed at the leader would hit nobody. */
     private void prepare(String line) {
         beforehand.run();
-        if (CURRENT_LEADER.matcher(line).find()) {
+        if (Targets.dependOnTheCurrentLeader(Fault.parse(line))) {
             awaitLeader();
         }
     }

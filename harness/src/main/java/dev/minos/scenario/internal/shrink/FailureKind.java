@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.shrink;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.checker.Anomaly;
+import dev.minos.fault.internal.kind.Remains;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
@@ -41,8 +42,6 @@ public record FailureKind(
     private static final String BOUND = "/staleness-bound";
     private static final Set<String> INVENTED_VALUES = Set.of("unwritten-value", "future-read");
     private static final Pattern CYCLE = Pattern.compile("(G0|G1c|G2|G-|lost-update).*");
-    /** Faults that leave files other than the node wrote them. */
-    private static final Set<String> DAMAGE = Set.of("flip-bit", "truncate", "tear", "copy-chunk", "lose-file");
 
     /** Whether clients saw it: an anomaly, or lost writes. */
     public boolean isWrongData() {
@@ -160,13 +159,13 @@ public record FailureKind(
         Set<String> damaged = new HashSet<>();
         Set<String> wiped = new HashSet<>();
         for (JsonNode entry : RunFiles.lines(run.faults())) {
-            String verb = entry.path("fault").asText().split(" ", 2)[0];
+            Remains remains = Remains.of(entry.path("fault").asText());
             String phase = entry.path("phase").asText();
             List<String> hit = RunFiles.texts(entry.path("nodes"));
-            if (phase.equals("healed") && verb.equals("wipe")) {
+            if (phase.equals("healed") && remains == Remains.NO_FILES) {
                 hit.forEach(wiped::remove);
-            } else if (phase.equals("installed") && (DAMAGE.contains(verb) || verb.equals("wipe"))) {
-                (verb.equals("wipe") ? wiped : damaged).addAll(hit);
+            } else if (phase.equals("installed") && (remains == Remains.DAMAGED_FILES || remains == Remains.NO_FILES)) {
+                (remains == Remains.NO_FILES ? wiped : damaged).addAll(hit);
                 if (2
                                 * Stream.concat(damaged.stream(), wiped.stream())
                                         .distinct()
@@ -174,7 +173,7 @@ public record FailureKind(
                         >= size) {
                     return true;
                 }
-            } else if (phase.equals("installed") && verb.equals("restore")) {
+            } else if (phase.equals("installed") && remains == Remains.OLD_FILES) {
                 return true;
             }
         }

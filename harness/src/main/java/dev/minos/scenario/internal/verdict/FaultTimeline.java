@@ -1,12 +1,16 @@
 package dev.minos.scenario.internal.verdict;
 
 import dev.minos.fault.FaultLog;
+import dev.minos.fault.Link;
+import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.support.Services;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The faults of a run as the log tells them. Safe for use by many threads. */
@@ -33,23 +37,41 @@ public final class FaultTimeline {
     private final boolean forgetful;
 
     /** When a fault was in force, or on its way; {@code toNanos} is {@link Long#MAX_VALUE} until it is healed. */
-    public record Span(int id, String fault, long fromNanos, long toNanos, List<String> links, List<String> nodes) {
+    public record Span(
+            int id, String fault, Impact impact, long fromNanos, long toNanos, List<String> links, List<String> nodes) {
+        public Span(int id, String fault, long fromNanos, long toNanos, List<String> links, List<String> nodes) {
+            this(id, fault, Impact.of(fault), fromNanos, toNanos, links, nodes);
+        }
+
         /** Of a fault that has been installed: some, like a rolling restart, are over by then. */
         static Span of(FaultLog.Entry installed) {
             // Who is added was not there before, and takes nothing away by coming.
-            long from = MajorityHealth.isAddition(installed.fault()) ? installed.nanos() : installed.begunNanos();
+            long from = Impact.of(installed.fault()) == Impact.ADDS_MEMBER ? installed.nanos() : installed.begunNanos();
             return new Span(
                     installed.id(), installed.fault(), from, Long.MAX_VALUE, installed.links(), installed.nodes());
         }
 
-        /** Of a fault that was begun and given up. */
+        /** Of a fault that was begun and given up: nobody knows what it took away meanwhile. */
         static Span attempt(FaultLog.Entry entry) {
-            String fault = MajorityHealth.ATTEMPT + " " + entry.fault();
-            return new Span(entry.id(), fault, entry.begunNanos(), entry.nanos(), entry.links(), entry.nodes());
+            return new Span(
+                    entry.id(),
+                    entry.fault(),
+                    Impact.MAY_END,
+                    entry.begunNanos(),
+                    entry.nanos(),
+                    entry.links(),
+                    entry.nodes());
         }
 
         public Span until(long nanos) {
-            return new Span(id, fault, fromNanos, nanos, links, nodes);
+            return new Span(id, fault, impact, fromNanos, nanos, links, nodes);
+        }
+
+        boolean hitsAService() {
+            return Stream.concat(
+                            nodes.stream(),
+                            links.stream().map(Link::parse).flatMap(link -> Stream.of(link.from(), link.to())))
+                    .anyMatch(name -> name.startsWith(Services.PREFIX));
         }
     }
 
@@ -150,7 +172,7 @@ public final class FaultTimeline {
     public synchronized void loses(String node) {
         attempts.put(
                 -1 - attempts.size(),
-                new Span(0, MajorityHealth.ATTEMPT + " lose " + node, 0, Long.MAX_VALUE, List.of(), List.of(node)));
+                new Span(0, "loss of " + node, Impact.MAY_END, 0, Long.MAX_VALUE, List.of(), List.of(node)));
     }
 
     /** Of all faults and attempts so far, also of the forgotten ones. */

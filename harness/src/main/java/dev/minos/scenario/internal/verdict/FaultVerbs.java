@@ -1,5 +1,8 @@
 package dev.minos.scenario.internal.verdict;
 
+import dev.minos.fault.Fault;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.kind.Targets;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -20,8 +23,9 @@ public final class FaultVerbs {
 
     public void add(String line, Collection<String> nodes) {
         // Of the failpoints that fail only this one damages anything; others turn messages away.
-        boolean isRefusal = line.startsWith("fail ") && !line.startsWith("fail log-sync");
-        String verb = isRefusal ? "refuse" : line.split(" ", 2)[0];
+        boolean isRefusal =
+                FaultKind.find(line).orElse(null) == FaultKind.FAIL && !Targets.isLogSync(Fault.parse(line));
+        String verb = isRefusal ? "refuse" : FaultKind.verbOf(line);
         all.add(verb);
         nodes.forEach(
                 node -> byNode.computeIfAbsent(node, unused -> new TreeSet<>()).add(verb));

@@ -1,5 +1,9 @@
 package dev.minos.scenario.internal.verdict;
 
+import dev.minos.fault.Fault;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.kind.Targets;
 import dev.minos.history.History;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.Scenario;
@@ -134,9 +138,17 @@ public final class Liveness {
 
     /** Only for this rule: elsewhere a majority must serve within an election, and detecting a hung disk takes longer. */
     private static FaultTimeline.Span withHungLogAsPause(FaultTimeline.Span fault) {
-        return fault.fault().startsWith("block log-sync ")
+        boolean isBlock =
+                fault.impact() == Impact.OTHER && FaultKind.find(fault.fault()).orElse(null) == FaultKind.BLOCK;
+        return isBlock && Targets.isLogSync(Fault.parse(fault.fault()))
                 ? new FaultTimeline.Span(
-                        fault.id(), "pause", fault.fromNanos(), fault.toNanos(), List.of(), fault.nodes())
+                        fault.id(),
+                        fault.fault(),
+                        Impact.PAUSES,
+                        fault.fromNanos(),
+                        fault.toNanos(),
+                        List.of(),
+                        fault.nodes())
                 : fault;
     }
 

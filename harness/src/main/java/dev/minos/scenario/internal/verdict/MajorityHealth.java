@@ -1,8 +1,7 @@
 package dev.minos.scenario.internal.verdict;
 
-import dev.minos.fault.Fault;
 import dev.minos.fault.Link;
-import dev.minos.fault.internal.support.Services;
+import dev.minos.fault.internal.kind.Impact;
 import dev.minos.scenario.Window;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,15 +21,6 @@ import java.util.stream.Stream;
  * are those that a majority is one of; what befalls others does not count.
  */
 final class MajorityHealth {
-    /** Faults that take the nodes they name away. */
-    private static final Set<String> DOWN = Set.of("kill", "pause", "stop", "wipe", "unsync-drop", "torn-write");
-    /** Faults whose end is, or may be, the start of a process. */
-    private static final Set<String> ENDED =
-            Set.of("kill", "stop", "wipe", "unsync-drop", "torn-write", "disk-full", "disk-error", "memory", "attempt");
-    /** Before the line of a fault that was begun and undone: nobody knows what it took away meanwhile. */
-    static final String ATTEMPT = "attempt";
-    /** A member that there was not. */
-    private static final String ADD = "add";
     /** What a process may need until it serves, beside others that start, on a busy machine. */
     static final long STARTING_NANOS = Duration.ofSeconds(15).toNanos();
     /** Within which a majority that is up and connected has a leader again and serves. */
@@ -57,8 +47,8 @@ final class MajorityHealth {
             return Health.LOST;
         }
         // The nodes may depend on a service, such as a coordinator.
-        Predicate<FaultTimeline.Span> known = span -> (DOWN.contains(verb(span)) || Fault.cutsLinks(span.fault()))
-                && Services.in(span.fault()).isEmpty();
+        Predicate<FaultTimeline.Span> known =
+                span -> (span.impact().stopsNodes() || span.impact() == Impact.CUTS_LINKS) && !span.hitsAService();
         return inForce.stream().allMatch(known) ? Health.HEALTHY : Health.HAMPERED;
     }
 
@@ -110,48 +100,23 @@ final class MajorityHealth {
                 .toList();
     }
 
-    /** Whether it brings a member that there was not. */
-    static boolean isAddition(String fault) {
-        return verb(fault).equals(ADD);
-    }
-
-    /** Whether processes start when this fault is healed. */
-    static boolean isStart(String fault) {
-        return ENDED.contains(verb(fault));
-    }
-
     /**
      * The same fault until the nodes that it has taken away must be there again. Who is added was not there before, and has
      * joined when that is logged.
      */
     private static FaultTimeline.Span asAbsence(FaultTimeline.Span fault) {
-        if (isAddition(fault.fault())) {
-            return new FaultTimeline.Span(fault.id(), "stop", 0, fault.fromNanos(), List.of(), fault.nodes());
+        if (fault.impact() == Impact.ADDS_MEMBER) {
+            return new FaultTimeline.Span(
+                    fault.id(), fault.fault(), Impact.ENDS, 0, fault.fromNanos(), List.of(), fault.nodes());
         }
-        boolean starts = isStart(fault.fault()) && fault.toNanos() < Long.MAX_VALUE - STARTING_NANOS;
-        return new FaultTimeline.Span(
-                fault.id(),
-                fault.fault(),
-                fault.fromNanos(),
-                fault.toNanos() + (starts ? STARTING_NANOS : 0),
-                fault.links(),
-                fault.nodes());
-    }
-
-    /** The first word of a fault. */
-    static String verb(FaultTimeline.Span span) {
-        return verb(span.fault());
-    }
-
-    private static String verb(String fault) {
-        int end = fault.indexOf(' ');
-        return end < 0 ? fault : fault.substring(0, end);
+        boolean starts = fault.impact().mayStartNodesOnHealing() && fault.toNanos() < Long.MAX_VALUE - STARTING_NANOS;
+        return starts ? fault.until(fault.toNanos() + STARTING_NANOS) : fault;
     }
 
     private static Set<String> up(List<String> nodes, List<FaultTimeline.Span> inForce) {
         Set<String> up = new HashSet<>(nodes);
         inForce.stream()
-                .filter(span -> DOWN.contains(verb(span)))
+                .filter(span -> span.impact().stopsNodes())
                 .forEach(span -> span.nodes().forEach(up::remove));
         return up;
     }
@@ -160,7 +125,7 @@ final class MajorityHealth {
     private static Map<String, Set<String>> cuts(List<FaultTimeline.Span> inForce) {
         Map<String, Set<String>> cuts = new HashMap<>();
         inForce.stream()
-                .filter(span -> Fault.cutsLinks(span.fault()))
+                .filter(span -> span.impact() == Impact.CUTS_LINKS)
                 .flatMap(span -> span.links().stream())
                 .map(Link::parse)
                 .forEach(link -> {

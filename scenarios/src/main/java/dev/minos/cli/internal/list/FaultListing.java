@@ -1,6 +1,7 @@
 package dev.minos.cli.internal.list;
 
 import dev.minos.fault.Fault;
+import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.machine.FaultRow;
 import dev.minos.fault.machine.Machine;
 import dev.minos.scenario.internal.fit.FaultSupport;
@@ -54,7 +55,7 @@ public final class FaultListing {
                 String missing = row.ability(place).missing();
                 if (missing != null) {
                     List<String> verbs = reasons.computeIfAbsent(missing, reason -> new ArrayList<>());
-                    String verb = row.example().split(" ", 2)[0];
+                    String verb = FaultKind.of(row.fault()).verb();
                     if (!verbs.contains(verb)) {
                         verbs.add(verb);
                     }
@@ -70,7 +71,7 @@ public final class FaultListing {
                     ContainerFaults.engineObstacle(),
                     Objects.requireNonNullElse(containers.obstacle(Fault.parse(row.example())), ""));
             reasons.computeIfAbsent(missing, reason -> new LinkedHashSet<>())
-                    .add(row.example().split(" ", 2)[0]);
+                    .add(FaultKind.of(row.fault()).verb());
         }
         reasons.remove("");
         reasons.forEach(

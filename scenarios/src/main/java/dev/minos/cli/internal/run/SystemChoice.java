@@ -191,7 +191,7 @@ public sealed interface SystemChoice
      * @throws Fitting.UnfitException when nothing worth running is left of it
      */
     default Scenario fitted(Scenario scenario, Consumer<String> told) {
-        ComposeChoice.require(scenario, fault -> Services.problem(fault.line(), services()));
+        ComposeChoice.require(scenario, fault -> Services.problem(fault, services()));
         Fitting.Fitted fitted = fitting().of(scenario, this::faultObstacle);
         if (!fitted.leftOut().isEmpty()) {
             told.accept(scenario.name() + " without " + String.join(", ", fitted.leftOut()));

@@ -1,12 +1,8 @@
 package dev.minos.scenario.internal.fit;
 
 import dev.minos.fault.Fault;
-import dev.minos.fault.Flaky;
-import dev.minos.fault.Isolate;
-import dev.minos.fault.LinkFault;
-import dev.minos.fault.Partition;
-import dev.minos.fault.Ramp;
-import dev.minos.fault.Split;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.kind.Targets;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.file.FaultLineCheck;
 import dev.minos.system.Capability;
@@ -30,16 +26,13 @@ public final class ClusterSize {
 
     /** A single node is the leader, whether it says so or not. */
     private static String aimedAtTheOnlyNode(String line) {
-        return needsPeers(Fault.parse(line)) ? line : line.replaceFirst("(?<=\\s)(first-)?leader(?=\\s|$)", "n1");
+        Fault fault = Fault.parse(line);
+        return needsPeers(fault) || !Targets.dependOnALeader(fault)
+                ? line
+                : line.replaceFirst("(?<=\\s)(first-)?leader(?=\\s|$)", "n1");
     }
 
     private static boolean needsPeers(Fault fault) {
-        return fault instanceof Partition
-                || fault instanceof Split
-                || fault instanceof Isolate
-                || fault instanceof LinkFault
-                || fault instanceof Ramp
-                || fault instanceof Flaky
-                || Capability.MEMBERSHIP.equals(FaultSupport.needed(fault));
+        return FaultKind.of(fault).impact().isOnLinks() || Capability.MEMBERSHIP.equals(FaultSupport.needed(fault));
     }
 }

@@ -1,11 +1,9 @@
 package dev.minos.scenario.internal.fit;
 
-import dev.minos.fault.Failpoint;
 import dev.minos.fault.Fault;
-import dev.minos.fault.ProcessFault;
-import dev.minos.fault.RaftFault;
 import dev.minos.fault.Trigger;
-import dev.minos.scenario.internal.run.Nemesis;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.kind.Targets;
 import dev.minos.system.Capability;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -18,11 +16,11 @@ public final class FaultSupport {
     public static @Nullable String obstacle(Fault fault, Set<Capability> capabilities) {
         Capability needed = needed(fault);
         if (needed != null && !capabilities.contains(needed)) {
-            return isWipe(fault)
+            return FaultKind.of(fault) == FaultKind.WIPE
                     ? "restarts a voter with an empty disk, which is safe only with the capability " + needed
                     : "needs the capability " + needed + ", which this system does not declare";
         }
-        return !capabilities.contains(Capability.LEADER) && Nemesis.meansTheLeader(fault.line())
+        return !capabilities.contains(Capability.LEADER) && Targets.dependOnALeader(fault)
                 ? "targets the leader, and this system does not report its leader"
                 : null;
     }
@@ -44,19 +42,11 @@ public final class FaultSupport {
     }
 
     static @Nullable Capability needed(Fault fault) {
-        if (fault instanceof RaftFault raft) {
-            return switch (raft.verb()) {
-                case ADD, REMOVE, REPLACE -> Capability.MEMBERSHIP;
-                case TRANSFER, SNAPSHOT, PURGE -> Capability.RAFT_CONTROL;
-            };
-        }
-        if (fault instanceof Failpoint) {
-            return Capability.FAILPOINTS;
-        }
-        return isWipe(fault) ? Capability.MEMBERSHIP : null;
-    }
-
-    private static boolean isWipe(Fault fault) {
-        return fault instanceof ProcessFault process && process.verb() == ProcessFault.Verb.WIPE;
+        return switch (FaultKind.of(fault).mechanism().help()) {
+            case NONE -> null;
+            case RAFT_CONTROL -> Capability.RAFT_CONTROL;
+            case MEMBERSHIP -> Capability.MEMBERSHIP;
+            case FAILPOINTS -> Capability.FAILPOINTS;
+        };
     }
 }

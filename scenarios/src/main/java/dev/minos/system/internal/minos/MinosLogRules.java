@@ -1,5 +1,7 @@
 package dev.minos.system.internal.minos;
 
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.kind.Impact;
 import dev.minos.system.LogRules;
 import dev.minos.system.LogRules.Allowed;
 import java.util.List;
@@ -9,19 +11,11 @@ import java.util.regex.Pattern;
 /** The log lines that show a crash of Minos' own nodes, which log an error only when something is broken. */
 public final class MinosLogRules {
     /** Faults after which a node must complain: somebody has damaged what it has, or takes it away. */
-    private static final Set<String> DAMAGE = Set.of(
-            "fail",
-            "disk-error",
-            "disk-full",
-            "unsync-drop",
-            "torn-write",
-            "flip-bit",
-            "truncate",
-            "tear",
-            "copy-chunk",
-            "lose-file",
-            "restore",
-            "memory");
+    private static final Set<String> DAMAGE =
+            Set.copyOf(FaultKind.verbs(kind -> kind.remains().excusesErrors()));
+
+    private static final Set<String> REMOVALS =
+            Set.copyOf(FaultKind.verbs(kind -> kind.impact() == Impact.REMOVES_MEMBER));
 
     private MinosLogRules() {}
 
@@ -38,12 +32,12 @@ public final class MinosLogRules {
                                         "a node is expected to report a disk or memory fault"),
                                 new Allowed(
                                         Pattern.compile("this member's Raft division has closed"),
-                                        Set.of("remove", "replace"),
+                                        REMOVALS,
                                         false,
                                         "a node that is removed from the groups one by one may miss some removals"),
                                 new Allowed(
                                         Pattern.compile("the leader \\S+ is not in the conf"),
-                                        Set.of("remove", "replace"),
+                                        REMOVALS,
                                         false,
                                         "a leader that removes itself keeps leading until the change is committed"),
                                 new Allowed(

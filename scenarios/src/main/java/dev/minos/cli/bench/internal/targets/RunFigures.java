@@ -2,6 +2,7 @@ package dev.minos.cli.bench.internal.targets;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -56,7 +57,7 @@ record RunFigures(List<Double> writeMillis, List<Double> readMillis, List<Double
         for (String line : Files.exists(faults) ? Files.readAllLines(faults) : List.<String>of()) {
             JsonNode step = JSON.readTree(line);
             if (step.path("phase").asText().equals("healed")
-                    && step.path("fault").asText().startsWith("kill ")) {
+                    && FaultKind.find(step.path("fault").asText()).orElse(null) == FaultKind.KILL) {
                 long begun = step.path("begun").asLong();
                 step.path("nodes").forEach(node -> restartSeconds.add(secondsUntilRead(history, node.asText(), begun)));
             }
