@@ -1,0 +1,71 @@
+"""A Raft key-value store with switchable mistakes; see docs/evidence/raft-benchmark.md. ../system.yaml starts it."""
+import argparse
+import os
+import sys
+import time
+
+import mistakes
+import web
+from network import Address, Network
+from replica import Replica, Settings, log
+from service import Service
+from storage import Storage
+
+
+def address(text: str) -> Address:
+    host, _, port = text.rpartition(":")
+    return host, int(port)
+
+
+def members(text: str) -> dict[str, Address]:
+    return {name: address(place) for name, place in (member.split("=") for member in text.split(","))}
+
+
+def timeouts(text: str) -> tuple[float, float]:
+    seconds = [float(part[:-2]) / 1000 if part.endswith("ms") else float(part.removesuffix("s"))
+               for part in text.split("..")]
+    low, high = seconds if len(seconds) > 1 else (seconds[0], 2 * seconds[0])
+    if not 0 < low < high:
+        raise ValueError(text)
+    return low, high
+
+
+def options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--id", required=True)
+    parser.add_argument("--data", required=True, metavar="DIR")
+    parser.add_argument("--http", required=True, type=address, metavar="HOST:PORT")
+    parser.add_argument("--raft", required=True, type=address, metavar="HOST:PORT")
+    parser.add_argument("--members", required=True, type=members, metavar="ID=HOST:PORT,...")
+    parser.add_argument("--election-timeout", type=timeouts, default="150ms..300ms", metavar="MIN[..MAX]")
+    parser.add_argument("--snapshot-every", type=int, default=1000, metavar="ENTRIES")
+    parser.add_argument("--mistake", choices=mistakes.names(), default=mistakes.NONE, metavar="NAME")
+    parser.add_argument("--decisions", default=os.devnull, metavar="FILE")
+    return parser.parse_args()
+
+
+def main() -> None:
+    given = options()
+    boot = f"{os.getpid()}{time.monotonic_ns()}"
+    log(f"starting {given.id}, boot {boot}")
+    mistake = mistakes.Mistake(given.mistake, given.decisions, boot)
+    peers = {name: place for name, place in given.members.items() if name != given.id}
+    low, high = given.election_timeout
+    settings = Settings(given.id, list(peers), low, high, max(1, given.snapshot_every))
+    network = Network(peers)
+    try:
+        storage = Storage(given.data, mistake)
+        log(f"recovered term {storage.term}, a snapshot at index {storage.base} and a log to index {storage.last}")
+        service = Service(Replica(settings, storage, network, mistake), boot)
+        network.listen_to_peers(given.raft, service.receive)
+        network.listen(given.http, lambda connection: web.serve(service, connection))
+        while True:
+            service.turn()
+    except OSError as error:
+        # After a failed write or fsync, only recovery can tell what the disk holds.
+        log(f"stopping: {error}", "ERROR")
+        sys.exit(1)
+
+
+if __name__ == "__main__":
+    main()
