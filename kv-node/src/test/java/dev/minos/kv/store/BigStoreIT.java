@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * By hand, because it takes minutes and disk: a store that is many times larger than the memory of its node. {@code mvn
+ * A store that is many times larger than the memory of its node. It takes minutes, so it runs nightly, or with {@code mvn
  * verify -pl kv-node -am -Dit.test=BigStoreIT -Dminos.big.store.mib=5120}; three times that must be free on the disk of
  * the temporary directory, or of {@code -Djava.io.tmpdir}.
  */
@@ -34,7 +34,7 @@ final class BigStoreIT {
 
     @Test
     void aStoreLargerThanItsMemoryIsWrittenReadAndSent() throws Exception {
-        assumeTrue(MIB > 0, "a store of -Dminos.big.store.mib=5120 is made by hand only");
+        assumeTrue(MIB > 0, "needs a size, such as -Dminos.big.store.mib=1024");
         int batches = (int) (((long) MIB << 20) / (VALUE_BYTES * BATCH));
         try (TestCluster cluster = TestCluster.processes(directory, 1, "--cache", "64MiB")) {
             long begun = System.nanoTime();
