@@ -45,8 +45,8 @@ final class SnapshotInstallIT {
             HttpResponse<String> once = cluster.acknowledged("PUT", "/key/once", "1", "Idempotency-Key", "c:1");
             String behind = "n3";
             CompletableFuture<Integer> load = CompletableFuture.supplyAsync(() -> write(cluster, leader));
-            BlockingQueue<String> watched = cluster.watch(behind, "prefix=w/&after=0");
-            String seenBefore = id(read(watched, 0, 20));
+            Watcher watcher = new Watcher(cluster, behind, "0");
+            String seenBefore = watcher.read(0, 20);
 
             // Stopped with its watcher connected, until the log that it lacks is gone.
             cluster.node(behind).process().pause();
@@ -62,9 +62,9 @@ final class SnapshotInstallIT {
             enough.set(true);
             int last = load.get(60, TimeUnit.SECONDS);
 
-            read(watched, 20, last);
-            read(cluster.watch(behind, "prefix=w/", "Last-Event-ID", seenBefore), 20, last);
-            read(cluster.watch("n4", "prefix=w/", "Last-Event-ID", seenBefore), 20, last);
+            watcher.read(20, last);
+            new Watcher(cluster, behind, seenBefore).read(20, last);
+            new Watcher(cluster, "n4", seenBefore).read(20, last);
             for (String id : List.of(behind, "n4")) {
                 for (int i = 0; i < last; i += 50) {
                     assertEquals(
@@ -171,21 +171,47 @@ final class SnapshotInstallIT {
         return next;
     }
 
-    /** Reads the events of the keys from one number to another: each, once, in order. The last one. */
-    private static String read(BlockingQueue<String> events, int from, int to) throws InterruptedException {
-        String last = "";
-        List<String> seen = new ArrayList<>();
-        for (int i = from; i < to; i++) {
-            last = Objects.requireNonNull(events.poll(60, TimeUnit.SECONDS), "no event of w/" + i);
-            seen.add(last.substring(0, Math.min(60, last.length())));
-            assertTrue(
-                    last.contains(" put {\"key\":\"w/" + i + "\""),
-                    "w/" + i + " expected: " + seen.subList(Math.max(0, seen.size() - 3), seen.size()));
-        }
-        return last;
-    }
+    /** A node that has been behind for 5 s ends its watches, so this resumes at the same node, as a client must. */
+    private static final class Watcher {
+        private final TestCluster cluster;
+        private final String node;
+        private BlockingQueue<String> events;
+        private String lastId;
 
-    private static String id(String event) {
-        return event.substring(0, event.indexOf(' '));
+        Watcher(TestCluster cluster, String node, String after) {
+            this.cluster = cluster;
+            this.node = node;
+            lastId = after;
+            events = open();
+        }
+
+        private BlockingQueue<String> open() {
+            return cluster.watch(node, "prefix=w/", "Last-Event-ID", lastId);
+        }
+
+        /** Reads the events of the keys from one number to another: each, once, in order. Returns the last id. */
+        String read(int from, int to) throws InterruptedException {
+            for (int i = from; i < to; i++) {
+                String event = next("w/" + i);
+                assertTrue(
+                        event.contains(" put {\"key\":\"w/" + i + "\""),
+                        "w/" + i + " expected after " + lastId + ": "
+                                + event.substring(0, Math.min(60, event.length())));
+                lastId = event.substring(0, event.indexOf(' '));
+            }
+            return lastId;
+        }
+
+        private String next(String key) throws InterruptedException {
+            for (int attempt = 0; attempt < 5; attempt++) {
+                String event = Objects.requireNonNull(events.poll(60, TimeUnit.SECONDS), "no event of " + key);
+                if (!event.equals("ended") && !event.equals("refused 503")) {
+                    return event;
+                }
+                cluster.awaitHealthy(node);
+                events = open();
+            }
+            throw new AssertionError(node + " ended five watches before the event of " + key);
+        }
     }
 }
