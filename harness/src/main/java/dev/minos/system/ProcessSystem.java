@@ -8,27 +8,25 @@ import dev.minos.fault.Network;
 import dev.minos.fault.NodeProcess;
 import dev.minos.system.internal.host.NodeHosts;
 import dev.minos.system.internal.host.PortPlan;
+import dev.minos.system.internal.spi.Lifecycle;
+import dev.minos.system.internal.spi.Lifecycle.Readiness;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,12 +34,11 @@ import org.jspecify.annotations.Nullable;
  * Clients talk to the nodes directly, so a node that is cut from its peers is still reached by its clients.
  */
 public abstract class ProcessSystem implements SystemUnderTest, Cluster {
-    private static final long GLANCE_NANOS = Duration.ofMillis(60).toNanos();
-
     private final List<String> nodes;
     private final Path directory;
     private final Map<String, NodeProcess> processes = new LinkedHashMap<>();
     private final List<NodeProcess.Exit> crashes = new CopyOnWriteArrayList<>();
+    private final Lifecycle lifecycle = new Lifecycle(this::status);
     private final Wiring wiring;
     private final Means means;
 
@@ -176,26 +173,22 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
      * Waits for the condition. If a node exits meanwhile or the wait times out, it fails with a one-sentence message.
      */
     protected final void await(BooleanSupplier condition, long deadlineNanos) throws IOException, InterruptedException {
-        while (!condition.getAsBoolean()) {
-            if (!crashes().isEmpty()) {
-                NodeProcess.Exit exit = crashes.get(0);
-                throw new IOException("Node " + exit.node() + " exited during startup (exit code " + exit.code() + "): "
-                        + new NodeOutput(home(exit.node())).lastWords()
-                        + (exit.code() == 0 ? " (A node must stay in the foreground.)" : ""));
-            }
-            String loss = loss();
-            if (loss != null) {
-                throw new IOException(loss);
-            }
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
-            }
-            if (System.nanoTime() > deadlineNanos) {
-                throw new IOException("The cluster was not ready in time: " + states() + ". The nodes' logs are in "
-                        + directory + "." + whyNotReady());
-            }
-            whileNotReady();
-            LockSupport.parkNanos(GLANCE_NANOS);
+        Supplier<String> timeout = () -> "The cluster was not ready in time: " + states() + ". The nodes' logs are in "
+                + directory + "." + whyNotReady();
+        new Lifecycle.Startup(this::requireAlive, this::whileNotReady, timeout)
+                .await(condition::getAsBoolean, deadlineNanos);
+    }
+
+    private void requireAlive() throws IOException {
+        if (!crashes().isEmpty()) {
+            NodeProcess.Exit exit = crashes.get(0);
+            throw new IOException("Node " + exit.node() + " exited during startup (exit code " + exit.code() + "): "
+                    + new NodeOutput(home(exit.node())).lastWords()
+                    + (exit.code() == 0 ? " (A node must stay in the foreground.)" : ""));
+        }
+        String loss = loss();
+        if (loss != null) {
+            throw new IOException(loss);
         }
     }
 
@@ -209,19 +202,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
 
     @Override
     public boolean isReady() {
-        Set<@Nullable String> leaders = new HashSet<>();
-        for (String node : members()) {
-            try {
-                NodeStatus status = status(node);
-                if (!status.ready()) {
-                    return false;
-                }
-                leaders.add(status.leader());
-            } catch (IOException notYet) {
-                return false;
-            }
-        }
-        return !tellsLeader() || (leaders.size() == 1 && !leaders.contains(null));
+        return lifecycle.isReady(members(), tellsLeader() ? Readiness.AGREED_LEADER : Readiness.ANY_LEADER);
     }
 
     /** Whether nodes report the leader; if none ever does, a cluster is ready when its nodes are. */
@@ -232,16 +213,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
     /** The status of every node, as text. */
     @Override
     public String states() {
-        return nodes.stream()
-                .map(node -> {
-                    try {
-                        NodeStatus status = status(node);
-                        return node + " " + status.role() + (status.ready() ? "" : " (not ready)");
-                    } catch (IOException e) {
-                        return node + " " + e.getMessage();
-                    }
-                })
-                .collect(Collectors.joining(", "));
+        return lifecycle.states(nodes, node -> node);
     }
 
     @Override
@@ -271,21 +243,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
     /** The leader of the highest term, queried now. */
     @Override
     public @Nullable String leader() {
-        List<NodeStatus> leaders = new ArrayList<>();
-        for (String node : nodes) {
-            try {
-                NodeStatus status = status(node);
-                if (status.leads()) {
-                    leaders.add(status);
-                }
-            } catch (IOException unreachable) {
-                // A node that does not answer is not the leader that clients find.
-            }
-        }
-        return leaders.stream()
-                .max(Comparator.comparingLong(NodeStatus::term))
-                .map(NodeStatus::node)
-                .orElse(null);
+        return lifecycle.leader(nodes);
     }
 
     @Override
@@ -337,11 +295,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
 
     @Override
     public boolean isUp(String node) {
-        try {
-            return status(node).ready();
-        } catch (IOException e) {
-            return false;
-        }
+        return lifecycle.isUp(node);
     }
 
     @Override

@@ -57,8 +57,7 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
 
     @Override
     protected void whileNotReady() throws IOException {
-        statuses.requireFit(nodes());
-        connector.bootstrap();
+        statuses.whileNotReady(nodes());
     }
 
     @Override

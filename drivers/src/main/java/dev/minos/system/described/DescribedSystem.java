@@ -20,6 +20,8 @@ import dev.minos.system.described.internal.launch.Statuses;
 import dev.minos.system.described.internal.launch.Symptoms;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.preflight.Preflight;
+import dev.minos.system.internal.spi.Lifecycle;
+import dev.minos.system.internal.spi.Lifecycle.Readiness;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -142,13 +144,7 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
 
     @Override
     protected void whileNotReady() throws IOException {
-        // The check for readiness stops at the first node that is not ready, so it may never ask the leader its name.
-        List<String> started = started();
-        started.forEach(this::isUp);
-        statuses.requireFit(started);
-        if (started.size() == nodes().size()) {
-            connector.bootstrap();
-        }
+        statuses.whileNotReady(started());
         if (untoldPort != null && System.nanoTime() - createdNanos > PORT_PATIENCE.toNanos()) {
             throw new DescriptionMismatchException(launch.location()
                     + ": The nodes are never told their port, which Minos picks. Pass {" + untoldPort.name()
@@ -179,7 +175,10 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
 
     @Override
     public boolean isReady() {
-        return description.checks().leads() == null ? super.isReady() : statuses.haveOneLeader(members());
+        // With the command 'leads', followers name no leader.
+        return description.checks().leads() == null
+                ? super.isReady()
+                : new Lifecycle(statuses::of).isReady(members(), Readiness.SINGLE_LEADER);
     }
 
     @Override

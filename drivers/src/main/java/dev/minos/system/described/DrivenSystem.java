@@ -22,15 +22,15 @@ import dev.minos.system.described.internal.external.Observer;
 import dev.minos.system.described.internal.launch.Statuses;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.preflight.Preflight;
+import dev.minos.system.internal.spi.Lifecycle;
+import dev.minos.system.internal.spi.Lifecycle.Readiness;
 import dev.minos.system.internal.spi.UnbreakableCluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,8 +38,7 @@ import org.jspecify.annotations.Nullable;
  * It may hold any data, including that of an earlier run, so each run has its own keys and deletes them at the end.
  */
 public final class DrivenSystem extends UnbreakableCluster implements DescribedCluster {
-    private static final long GLANCE_NANOS = Duration.ofMillis(50).toNanos();
-
+    private final Lifecycle lifecycle = new Lifecycle(this::status);
     private final SystemDescription description;
     private final Connector connector;
     private final Statuses statuses;
@@ -81,47 +80,27 @@ public final class DrivenSystem extends UnbreakableCluster implements DescribedC
 
     @Override
     public void start(Duration patience) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + patience.toNanos();
-        while (!isReady()) {
-            if (System.nanoTime() > deadline) {
-                throw new IOException("The cluster is not ready: " + states() + "." + statuses.explain(nodes()));
-            }
-            statuses.requireFit(nodes());
-            connector.bootstrap();
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
-            }
-            LockSupport.parkNanos(GLANCE_NANOS);
-        }
+        new Lifecycle.Startup(
+                        () -> {},
+                        () -> statuses.whileNotReady(nodes()),
+                        () -> "The cluster is not ready: " + states() + "." + statuses.explain(nodes()))
+                .await(this::isReady, System.nanoTime() + patience.toNanos());
         connector.setUp();
     }
 
     @Override
     public boolean isReady() {
-        // All are asked, so that every name that a leader may be called by is known.
-        return nodes().stream().filter(node -> !isUp(node)).toList().isEmpty();
+        return lifecycle.isReady(nodes(), Readiness.ANY_LEADER);
     }
 
     @Override
     public String states() {
-        return nodes().stream()
-                .map(node -> {
-                    try {
-                        return node + (status(node).ready() ? " ready" : " not ready");
-                    } catch (IOException e) {
-                        return node + " " + e.getMessage();
-                    }
-                })
-                .collect(Collectors.joining(", "));
+        return lifecycle.states(nodes(), node -> node);
     }
 
     @Override
     public boolean isUp(String node) {
-        try {
-            return status(node).ready();
-        } catch (IOException e) {
-            return false;
-        }
+        return lifecycle.isUp(node);
     }
 
     @Override
@@ -139,21 +118,10 @@ public final class DrivenSystem extends UnbreakableCluster implements DescribedC
         return this;
     }
 
-    /** A leader that was cut off may still claim to lead, in an older term. */
     @Override
     public @Nullable String leader() {
-        NodeStatus latest = null;
-        for (String node : nodes()) {
-            try {
-                NodeStatus status = faults.isDown(node) ? null : status(node);
-                if (status != null && status.leads() && (latest == null || status.term() > latest.term())) {
-                    latest = status;
-                }
-            } catch (IOException unreachable) {
-                // Another one may answer.
-            }
-        }
-        return latest == null ? null : latest.node();
+        return lifecycle.leader(
+                nodes().stream().filter(node -> !faults.isDown(node)).toList());
     }
 
     @Override

@@ -9,13 +9,14 @@ import dev.minos.system.Capability;
 import dev.minos.system.NodeOutput;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.Lifecycle;
+import dev.minos.system.internal.spi.Lifecycle.Readiness;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,11 +38,11 @@ import org.jspecify.annotations.Nullable;
  * them, and its clients connect to the containers' own addresses. A subclass adds the store's protocol. Thread-safe.
  */
 public abstract class ComposeSystem implements SystemUnderTest, Cluster {
-    private static final long GLANCE_NANOS = Duration.ofMillis(100).toNanos();
     private static final long RESTART_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
     /** How often a restart policy may start a node again during start-up. */
     private static final int MAX_RESTARTS = 10;
 
+    private final Lifecycle lifecycle = new Lifecycle(this::status);
     private final Project project;
     private final Layout layout;
     private final Path directory;
@@ -117,27 +118,28 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
         long deadline = System.nanoTime() + patience.toNanos();
         List<Container> waiting = new ArrayList<>(containers.values());
         Set<String> healthy = new HashSet<>();
-        while (!waiting.isEmpty()) {
-            for (Container container : List.copyOf(waiting)) {
-                if (mayStart(container, waiting, healthy)) {
-                    container.start();
-                    waiting.remove(container);
-                    requireReachable(container);
-                }
-            }
-            keepWaiting(
-                    waiting.isEmpty() ? Long.MAX_VALUE : deadline,
-                    () -> waiting.get(0).instance().name() + " still waits for "
-                            + waiting.get(0).instance().service().dependencies());
-        }
-        while (!isReady()) {
-            whileNotReady();
-            keepWaiting(deadline, this::states);
-        }
+        startup(
+                        () -> {},
+                        () -> waiting.get(0).instance().name() + " still waits for "
+                                + waiting.get(0).instance().service().dependencies())
+                .await(() -> startNext(waiting, healthy), deadline);
+        startup(this::whileNotReady, this::states).await(this::isReady, deadline);
         served = true;
         network.open();
         whenReady();
         project.serving();
+    }
+
+    /** Starts the containers whose dependencies are met; returns whether none is left. */
+    private boolean startNext(List<Container> waiting, Set<String> healthy) throws IOException {
+        for (Container container : List.copyOf(waiting)) {
+            if (mayStart(container, waiting, healthy)) {
+                container.start();
+                waiting.remove(container);
+                requireReachable(container);
+            }
+        }
+        return waiting.isEmpty();
     }
 
     private void requireReachable(Container started) throws IOException {
@@ -183,21 +185,21 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
         return true;
     }
 
-    private void keepWaiting(long deadlineNanos, Supplier<String> state) throws IOException, InterruptedException {
+    private Lifecycle.Startup startup(Lifecycle.Action whileWaiting, Supplier<String> state) {
+        return new Lifecycle.Startup(
+                this::requireAlive,
+                whileWaiting,
+                () -> "The cluster was not ready in time: " + state.get() + ". The containers' logs are in " + directory
+                        + "." + whyNotReady());
+    }
+
+    private void requireAlive() throws IOException {
         project.requireOpen();
         if (!crashes.isEmpty()) {
             NodeProcess.Exit exit = crashes.get(0);
             throw new IOException("Node " + exit.node() + " (" + layout.service(exit.node())
                     + ") exited during startup (exit code " + exit.code() + "): " + lastWords(exit.node()));
         }
-        if (Thread.interrupted()) {
-            throw new InterruptedException();
-        }
-        if (System.nanoTime() > deadlineNanos) {
-            throw new IOException("The cluster was not ready in time: " + state.get() + ". The containers' logs are in "
-                    + directory + "." + whyNotReady());
-        }
-        LockSupport.parkNanos(GLANCE_NANOS);
     }
 
     private String lastWords(String id) {
@@ -286,63 +288,26 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
         return status;
     }
 
-    private List<NodeStatus> statuses() {
-        List<NodeStatus> statuses = new ArrayList<>();
-        for (String node : nodes()) {
-            try {
-                statuses.add(status(node));
-            } catch (IOException unreachable) {
-                // It is neither ready nor the leader.
-            }
-        }
-        return statuses;
-    }
-
     @Override
     public final boolean isReady() {
-        List<NodeStatus> ready = statuses().stream().filter(NodeStatus::ready).toList();
-        return ready.size() == nodes().size()
-                && (!capabilities().contains(Capability.LEADER)
-                        || (ready.stream().anyMatch(NodeStatus::leads)
-                                && ready.stream()
-                                                .map(NodeStatus::leader)
-                                                .filter(Objects::nonNull)
-                                                .distinct()
-                                                .count()
-                                        <= 1));
+        boolean hasLeader = capabilities().contains(Capability.LEADER);
+        return lifecycle.isReady(nodes(), hasLeader ? Readiness.UNDISPUTED_LEADER : Readiness.ANY_LEADER);
     }
 
     @Override
     public final @Nullable String leader() {
-        return statuses().stream()
-                .filter(NodeStatus::leads)
-                .max(Comparator.comparingLong(NodeStatus::term))
-                .map(NodeStatus::node)
-                .orElse(null);
+        return lifecycle.leader(nodes());
     }
 
     @Override
     public final boolean isUp(String node) {
-        try {
-            return nodes().contains(node) ? status(node).ready() : process(node).isAlive();
-        } catch (IOException e) {
-            return false;
-        }
+        return nodes().contains(node) ? lifecycle.isUp(node) : process(node).isAlive();
     }
 
     @Override
     public final String states() {
-        return nodes().stream()
-                .map(node -> {
-                    String name = node + " (" + layout.service(node) + ":" + layout.clientPort(node) + ") ";
-                    try {
-                        NodeStatus status = status(node);
-                        return name + status.role() + (status.ready() ? "" : " (not ready)");
-                    } catch (IOException e) {
-                        return name + e.getMessage();
-                    }
-                })
-                .collect(Collectors.joining(", "));
+        return lifecycle.states(
+                nodes(), node -> node + " (" + layout.service(node) + ":" + layout.clientPort(node) + ")");
     }
 
     @Override

@@ -7,8 +7,8 @@ import dev.minos.system.NodeStatus;
 import dev.minos.system.described.internal.driver.Connector;
 import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.described.internal.driver.Template;
-import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.preflight.Excerpt;
+import dev.minos.system.internal.spi.Lifecycle;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -73,27 +73,15 @@ public final class Statuses implements AutoCloseable {
                 isReady);
     }
 
-    /** With {@code leads} followers name no leader: the cluster serves if all nodes are ready and exactly one leads. */
-    public boolean haveOneLeader(List<String> members) {
-        int leaders = 0;
-        for (String node : members) {
-            try {
-                NodeStatus status = of(node);
-                if (!status.ready()) {
-                    return false;
-                }
-                leaders += status.leads() ? 1 : 0;
-            } catch (IOException notYet) {
-                return false;
-            }
-        }
-        return leaders == 1;
-    }
-
-    /** See {@link Connector#requireFit}. */
-    public void requireFit(List<String> started) throws DescriptionMismatchException {
+    /** Fails if the statuses cannot fit the file, and lets the driver form the cluster once all nodes have started. */
+    public void whileNotReady(List<String> started) throws IOException {
+        // The check for readiness stops at the first node that is not ready, so it may never ask the leader its name.
+        started.forEach(new Lifecycle(this::of)::isUp);
         if (asksDriver) {
             connector.requireFit(started);
+        }
+        if (started.size() == nodes.names().size()) {
+            connector.bootstrap();
         }
     }
 
