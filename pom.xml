@@ -30,6 +30,7 @@
     <module>kv-node</module>
     <module>harness</module>
     <module>report</module>
+    <module>search</module>
     <module>drivers</module>
     <module>scenarios</module>
     <module>packaging</module>
@@ -102,6 +103,7 @@
       <dependency><groupId>dev.minos</groupId><artifactId>kv-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.minos</groupId><artifactId>harness</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.minos</groupId><artifactId>report</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.minos</groupId><artifactId>search</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.minos</groupId><artifactId>drivers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.minos</groupId><artifactId>scenarios</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>

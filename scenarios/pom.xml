@@ -20,6 +20,7 @@
     <dependency><groupId>dev.minos</groupId><artifactId>kv-node</artifactId></dependency>
     <dependency><groupId>dev.minos</groupId><artifactId>harness</artifactId></dependency>
     <dependency><groupId>dev.minos</groupId><artifactId>report</artifactId></dependency>
+    <dependency><groupId>dev.minos</groupId><artifactId>search</artifactId></dependency>
     <dependency><groupId>dev.minos</groupId><artifactId>drivers</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId></dependency>

@@ -43,8 +43,18 @@ final class ArchitectureTest {
             "kv-node", Set.of(),
             "harness", Set.of("checker", "fault-injector"),
             "report", Set.of("checker", "fault-injector", "harness"),
+            "search", Set.of("checker", "fault-injector", "harness", "report"),
             "drivers", Set.of("checker", "fault-injector", "harness", "kv-node"),
-            "scenarios", Set.of("checker", "fault-injector", "harness", "kv-client", "kv-node", "report", "drivers"));
+            "scenarios",
+                    Set.of(
+                            "checker",
+                            "fault-injector",
+                            "harness",
+                            "kv-client",
+                            "kv-node",
+                            "report",
+                            "search",
+                            "drivers"));
 
     /**
      * The internal classes, and whole packages, that other modules may use. Names leave out
@@ -69,9 +79,10 @@ final class ArchitectureTest {
             "scenario.internal.result",
             // Reproducing and shrinking, for the commands.
             "scenario.internal.shrink",
-            // The files and the page of 'minos search'.
-            "scenario.internal.search",
-            "report.internal.search.SearchPage",
+            // The search has no public API, and its page looks like a report.
+            "search.internal",
+            "scenario.internal.generate",
+            "report.internal.html",
             // "Did you mean"
             "yaml.internal.Suggestion",
             // Fitting a scenario to a system.
@@ -79,8 +90,8 @@ final class ArchitectureTest {
             "scenario.internal.file.NodeOptionCheck",
             "scenario.internal.file.ScenarioBuilder",
             "scenario.internal.file.ScenarioReader",
-            // Searching and shrinking run their episodes on it.
-            "scenario.internal.reuse.WarmCluster",
+            // Searching and shrinking run their episodes on a warm cluster.
+            "scenario.internal.reuse",
             // The benchmark of the testbed runs its clients without a scenario.
             "scenario.internal.client.ClientContext",
             "scenario.internal.client.Clients",

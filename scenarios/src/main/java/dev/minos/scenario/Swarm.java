@@ -20,7 +20,7 @@ public final class Swarm {
 
     /** About as many scenarios as fit into the time. */
     public static Suite suite(long seed, Duration time) {
-        return Nightly.suite(Repertoire.complete(), seed, time);
+        return Nightly.suite(Repertoire.complete(Catalogue::scenario), seed, time);
     }
 
     /** Whether a scenario is a generated one, whose read modes stand for roles as those of built-in scenarios do. */

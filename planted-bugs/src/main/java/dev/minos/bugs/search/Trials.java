@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.cli.Main;
 import dev.minos.fault.Trees;
+import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.Timing;
@@ -79,7 +80,8 @@ record Trials(Path directory) {
     /** Tests of a minute each on five fresh nodes, with the search's clients, until one fails. */
     Trial baseline(Subject subject, long seed, long limit) throws IOException, InterruptedException {
         Path home = home(Trial.Part.BASELINE, subject, seed);
-        Generator generator = new Generator(Repertoire.complete().withFaults(List.of()), seed);
+        Generator generator =
+                new Generator(Repertoire.complete(Catalogue::scenario).withFaults(List.of()), seed);
         ClusterSettings cluster = new ClusterSettings(JepsenNemesis.NODES, Map.of(), Set.of());
         long began = System.nanoTime();
         String found = "";

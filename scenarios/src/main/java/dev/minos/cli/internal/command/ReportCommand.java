@@ -1,13 +1,15 @@
 package dev.minos.cli.internal.command;
 
 import dev.minos.cli.ExitCode;
+import dev.minos.cli.UnreadableInputException;
 import dev.minos.cli.UsageException;
-import dev.minos.cli.internal.search.SearchDirectory;
 import dev.minos.report.ComparisonPage;
 import dev.minos.report.ReportPage;
-import dev.minos.report.internal.search.SearchPage;
-import dev.minos.scenario.internal.search.Entry;
-import dev.minos.scenario.internal.search.SearchRecord;
+import dev.minos.search.internal.Entry;
+import dev.minos.search.internal.Journal;
+import dev.minos.search.internal.SearchDirectory;
+import dev.minos.search.internal.SearchPage;
+import dev.minos.search.internal.SearchRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +47,11 @@ final class ReportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (!SearchDirectory.searchesIn(run).isEmpty()) {
-            return merge();
+            try {
+                return merge();
+            } catch (Journal.Damaged e) {
+                throw new UnreadableInputException(String.valueOf(e.getMessage()));
+            }
         }
         if (more.size() > 1) {
             throw new UsageException("Only two runs can be compared, and " + run + " is not a search.");
@@ -69,7 +75,7 @@ final class ReportCommand implements Callable<Integer> {
             }
             searches.addAll(found);
         }
-        SearchRecord all = SearchDirectory.read(searches);
+        SearchRecord all = SearchRecord.read(searches);
         List<String> systems =
                 all.starts().stream().map(Entry.Start::system).distinct().toList();
         if (searches.size() > 1 && systems.size() > 1) {

@@ -4,6 +4,7 @@ import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.scenario.internal.reuse.ForwardingSystems;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.preflight.Probeable;
 import dev.minos.system.internal.spi.ForwardingSystem;

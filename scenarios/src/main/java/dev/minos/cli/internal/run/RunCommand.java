@@ -283,7 +283,7 @@ public final class RunCommand implements Callable<Integer> {
                 throw new UsageException("'" + Swarm.SUITE + "' is generated as a whole; run it by itself.");
             }
             Fitting fitting = system.fitting();
-            Repertoire repertoire = Repertoire.complete()
+            Repertoire repertoire = Repertoire.complete(Catalogue::scenario)
                     .forCluster(
                             fitting.nodes() == 0 && nodes != null
                                     ? Math.max(1, Math.min(nodes, MOST_NODES))

@@ -1,6 +1,7 @@
 package dev.minos.cli.internal.search;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.cli.UnreadableInputException;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.run.ComposeOptions;
 import dev.minos.cli.internal.run.Links;
@@ -11,13 +12,19 @@ import dev.minos.cli.internal.run.RunCommand;
 import dev.minos.cli.internal.run.SystemChoice;
 import dev.minos.cli.internal.support.Interruption;
 import dev.minos.cli.internal.support.Terminal;
+import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Reason;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.WorkloadSource;
-import dev.minos.scenario.internal.search.Entry;
-import dev.minos.scenario.internal.search.SearchRecord;
+import dev.minos.search.internal.Entry;
+import dev.minos.search.internal.Journal;
+import dev.minos.search.internal.Scope;
+import dev.minos.search.internal.Search;
+import dev.minos.search.internal.SearchDirectory;
+import dev.minos.search.internal.SearchRecord;
+import dev.minos.search.internal.SearchedSystem;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.IOException;
@@ -171,10 +178,10 @@ public final class SearchCommand implements Callable<Integer> {
         }
         MaelstromSearch maelstrom = bin == null ? null : new MaelstromSearch(maelstromOptions());
         SystemChoice chosen = system(maelstrom);
-        Scope.Wish wish = new Scope.Wish(workloads(chosen, maelstrom), excluded(chosen), nodes);
+        Scope.Wish wish = new Scope.Wish(workloads(chosen, maelstrom), excluded(chosen));
         Relaunch relaunch = new Relaunch(spec);
         relaunch.demandIf(chosen.needsNamespaces());
-        if (!chosen.isElsewhere() && !chosen.carriesMessages() && !Scope.isExternal(chosen)) {
+        if (!chosen.isElsewhere() && !chosen.carriesMessages() && !ChosenSystem.isExternal(chosen)) {
             FaultFamily.allTemplates().stream()
                     .filter(fault -> !wish.excluded().containsKey(FaultFamily.of(fault)))
                     .forEach(fault -> relaunch.wishFor(fault.needs()));
@@ -186,21 +193,28 @@ public final class SearchCommand implements Callable<Integer> {
         String command = String.join(" ", spec.commandLine().getParseResult().originalArgs());
         Search.Settings settings = new Search.Settings(
                 new SplittableRandom(drawn).nextLong() + shardNumber, command, duration, replays, stopAtViolation);
-        return search(settings, chosen, wish, new Entry.Start(name(chosen), "minos " + command, drawn, shard));
+        try {
+            return search(settings, chosen, wish, new Entry.Start(name(chosen), "minos " + command, drawn, shard));
+        } catch (SearchedSystem.UnfitException e) {
+            throw new UsageException(String.valueOf(e.getMessage()));
+        } catch (Journal.Damaged e) {
+            throw new UnreadableInputException(String.valueOf(e.getMessage()));
+        }
     }
 
     private int search(Search.Settings settings, SystemChoice chosen, Scope.Wish wish, Entry.Start start)
             throws IOException, InterruptedException {
         CommandLine line = spec.commandLine();
         ScenarioRun.Systems plain = chosen.systems(start.seed(), Links.AS_NEEDED);
-        Scope scope = new Scope(chosen, plain, wish);
         try (SearchTerminal terminal = new SearchTerminal(
                 json ? Terminal.standardError(line.getErr()) : Terminal.standardOutput(line.getOut()),
                 settings.time())) {
+            ScenarioRun.Systems systems = noPreflight ? plain : new PreflightSystems(plain, terminal::line);
+            SearchedSystem searched = ChosenSystem.of(chosen, systems, nodes);
+            Scope scope = new Scope(searched, wish);
             SearchDirectory directory = new SearchDirectory(out, start);
             terminal.begin(start, scope.entry(), directory.earlier());
-            ScenarioRun.Systems systems = noPreflight ? plain : new PreflightSystems(plain, terminal::line);
-            Search search = new Search(settings, chosen, systems, scope, directory, terminal);
+            Search search = new Search(settings, searched, scope, directory, terminal);
             try (Interruption interruption = Interruption.of(search::interrupt);
                     directory) {
                 try {
@@ -307,7 +321,7 @@ public final class SearchCommand implements Callable<Integer> {
             MaelstromSearch clients = maelstrom == null ? new MaelstromSearch(maelstromOptions()) : maelstrom;
             return Map.of(workloads.isEmpty() ? "lin-kv" : workloads.get(0), clients.clients());
         }
-        Map<String, WorkloadSource> builtIn = WorkloadSource.builtIn();
+        Map<String, WorkloadSource> builtIn = WorkloadSource.builtIn(Catalogue::scenario);
         Map<String, WorkloadSource> named = new LinkedHashMap<>();
         for (String name : workloads) {
             WorkloadSource source = builtIn.get(name);

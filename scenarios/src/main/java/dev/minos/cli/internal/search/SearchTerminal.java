@@ -1,8 +1,9 @@
 package dev.minos.cli.internal.search;
 
 import dev.minos.cli.internal.support.Terminal;
-import dev.minos.scenario.internal.search.Entry;
-import dev.minos.scenario.internal.search.SearchRecord;
+import dev.minos.search.internal.Entry;
+import dev.minos.search.internal.Search;
+import dev.minos.search.internal.SearchRecord;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * What a search prints. On a terminal its progress is one line that is redrawn; elsewhere a new line every 15 s. Safe for
  * use by many threads.
  */
-final class SearchTerminal implements AutoCloseable {
+final class SearchTerminal implements Search.Listener, AutoCloseable {
     private static final String CLEAR = "\r\033[K";
     private static final int MAX_REASONS = 3;
 
@@ -48,8 +49,8 @@ final class SearchTerminal implements AutoCloseable {
         line("faults   " + (scope.faults().isEmpty() ? "none" : String.join(", ", scope.faults())));
     }
 
-    /** @param activity what goes on if it is not an episode */
-    synchronized void progress(SearchRecord search, String activity) {
+    @Override
+    public synchronized void progress(SearchRecord search, String activity) {
         counts = "episodes " + search.episodes() + "  situations "
                 + search.situations().size() + "  findings " + search.findings().size()
                 + (activity.isEmpty() ? "" : "  " + activity);
@@ -65,12 +66,14 @@ final class SearchTerminal implements AutoCloseable {
     }
 
     /** Text from a store or a journal cannot move the cursor. */
-    synchronized void line(String text) {
+    @Override
+    public synchronized void line(String text) {
         out.println((rewritable ? CLEAR : "") + text.replaceAll("[\\p{Cntrl}&&[^\\n]]", "?"));
         out.flush();
     }
 
-    void found(Entry.Finding finding, int number) {
+    @Override
+    public void found(Entry.Finding finding, int number) {
         line("found    " + number + ". " + finding.description() + ", after " + finding.afterMillis() / 1000 + " s");
     }
 

@@ -3,6 +3,7 @@ package dev.minos.cli.internal.run;
 import static dev.minos.testing.Forwarding.assertForwardsEveryMethod;
 
 import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.reuse.ForwardingSystems;
 import org.junit.jupiter.api.Test;
 
 final class ForwardingSystemsTest {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Trigger;
+import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;
@@ -31,7 +32,8 @@ final class GeneratorTest {
             @ForAll @IntRange(max = 7) int nodes,
             @ForAll boolean hasLeader,
             @ForAll @IntRange(min = 400, max = 20_000) int failover) {
-        Generator generator = new Generator(Repertoire.complete().forCluster(nodes, hasLeader), seed);
+        Generator generator =
+                new Generator(Repertoire.complete(Catalogue::scenario).forCluster(nodes, hasLeader), seed);
         FaultFamily.allTemplates().forEach(fault -> generator.sawAfter(fault, List.of("lost the lease")));
         for (int number = 1; number <= 10; number++) {
             ClusterSettings cluster = generator.cluster(number);
@@ -50,7 +52,7 @@ final class GeneratorTest {
 
     @Test
     void aLongSearchReachesEveryFaultEventAndWorkload() {
-        Generator generator = new Generator(Repertoire.complete(), 1);
+        Generator generator = new Generator(Repertoire.complete(Catalogue::scenario), 1);
         FaultFamily.allTemplates().forEach(fault -> generator.sawAfter(fault, List.of("lost the lease")));
         Set<String> verbs = new HashSet<>();
         Set<Trigger.Event> events = EnumSet.noneOf(Trigger.Event.class);
@@ -74,7 +76,7 @@ final class GeneratorTest {
         assertEquals(
                 FaultFamily.allTemplates().stream().map(FaultTemplate::verb).collect(Collectors.toSet()), verbs);
         assertEquals(EnumSet.allOf(Trigger.Event.class), events);
-        assertEquals(WorkloadSource.builtIn().keySet(), Set.copyOf(workloads.subList(0, 30)));
+        assertEquals(WorkloadSource.builtIn(Catalogue::scenario).keySet(), Set.copyOf(workloads.subList(0, 30)));
     }
 
     @Property(tries = 30)
@@ -92,9 +94,9 @@ final class GeneratorTest {
 
     @Test
     void whatAnEarlierSearchTriedComesLast() {
-        Generator generator = new Generator(Repertoire.complete(), 1);
+        Generator generator = new Generator(Repertoire.complete(Catalogue::scenario), 1);
         generator.discourage(List.of("workload registers"), 100);
-        ClusterSettings plain = ClusterSettings.plain(Repertoire.complete());
+        ClusterSettings plain = ClusterSettings.plain(Repertoire.complete(Catalogue::scenario));
 
         for (int number = 1; number <= 40; number++) {
             String workload = generator

@@ -1,0 +1,40 @@
+package dev.minos.scenario.internal.reuse;
+
+import dev.minos.fault.Need;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioRun;
+import dev.minos.system.SystemUnderTest;
+import java.io.IOException;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** A source of clusters that passes every call on to another one; a subclass overrides what it changes. */
+public abstract class ForwardingSystems implements ScenarioRun.Systems {
+    private final ScenarioRun.Systems systems;
+
+    protected ForwardingSystems(ScenarioRun.Systems systems) {
+        this.systems = systems;
+    }
+
+    @Override
+    public SystemUnderTest make(Scenario scenario, RunDirectory directory) throws IOException {
+        return systems.make(scenario, directory);
+    }
+
+    @Override
+    public @Nullable String obstacle(Set<Need> needs) {
+        return systems.obstacle(needs);
+    }
+
+    @Override
+    public boolean reportsLeader() {
+        return systems.reportsLeader();
+    }
+
+    @Override
+    public void whenStarted(SystemUnderTest system, BooleanSupplier stopped) throws IOException {
+        systems.whenStarted(system, stopped);
+    }
+}

@@ -1,5 +1,0 @@
-/** The page of a search. Not API. */
-@NullMarked
-package dev.minos.report.internal.search;
-
-import org.jspecify.annotations.NullMarked;

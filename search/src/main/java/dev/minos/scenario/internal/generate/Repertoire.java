@@ -1,0 +1,76 @@
+package dev.minos.scenario.internal.generate;
+
+import dev.minos.fault.Trigger;
+import dev.minos.scenario.Scenario;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * What may be drawn for one system on one machine.
+ *
+ * @param workloads by name
+ * @param sizes numbers of nodes, the most usual first
+ * @param options the node options that the system has, among {@link #SETTINGS}
+ * @param carriesMessages whether the nodes are Maelstrom programs
+ */
+public record Repertoire(
+        Map<String, WorkloadSource> workloads,
+        List<FaultTemplate> faults,
+        Set<Trigger.Event> events,
+        List<Integer> sizes,
+        Set<String> options,
+        boolean reportsLeader,
+        boolean carriesMessages) {
+    public static final List<Integer> SIZES = List.of(3, 5, 1);
+
+    /** The node options that are varied, or that faults need. */
+    public static final Set<String> SETTINGS = Set.of(
+            "election-timeout",
+            "election-timeout-ms",
+            "heartbeat-ms",
+            "snapshot-every",
+            "segment-bytes",
+            "consistent-reads",
+            "groups",
+            "failpoints");
+
+    public Repertoire {
+        workloads = Collections.unmodifiableMap(new LinkedHashMap<>(workloads));
+        faults = List.copyOf(faults);
+        events = Set.copyOf(events);
+        sizes = List.copyOf(sizes);
+        options = Set.copyOf(options);
+    }
+
+    /** Everything, as Minos' own nodes support it on a machine with every means. */
+    public static Repertoire complete(Function<String, Optional<Scenario>> catalogue) {
+        return new Repertoire(
+                WorkloadSource.builtIn(catalogue),
+                FaultFamily.allTemplates(),
+                Set.of(Trigger.Event.values()),
+                SIZES,
+                SETTINGS,
+                true,
+                false);
+    }
+
+    /** @param nodes 0 for any number */
+    public Repertoire forCluster(int nodes, boolean hasLeader) {
+        return new Repertoire(
+                workloads, faults, events, nodes == 0 ? sizes : List.of(nodes), options, hasLeader, carriesMessages);
+    }
+
+    public Repertoire withFaults(List<FaultTemplate> others) {
+        return new Repertoire(workloads, others, events, sizes, options, reportsLeader, carriesMessages);
+    }
+
+    /** The number in the name of the first node. */
+    int firstNode() {
+        return carriesMessages ? 0 : 1;
+    }
+}

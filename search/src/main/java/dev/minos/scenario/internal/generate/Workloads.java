@@ -1,0 +1,118 @@
+package dev.minos.scenario.internal.generate;
+
+import dev.minos.fault.Plan;
+import dev.minos.scenario.ClientGroup;
+import dev.minos.scenario.Expectation;
+import dev.minos.scenario.OperationKind;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Timing;
+import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.verdict.WriteOnceKeys;
+import dev.minos.system.Capability;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Random variations of the built-in workloads. */
+public final class Workloads {
+    /** Marks a scenario whose read modes stand for roles, as those of built-in scenarios do. */
+    public static final String DESCRIPTION = WriteOnceKeys.GENERATED;
+
+    private static final OperationKind READ = OperationKind.of("read");
+
+    private Workloads() {}
+
+    static Scenario registers(int nodes, long failover, Choices choices) {
+        Map<OperationKind, Integer> mix = new HashMap<>(Map.of(OperationKind.of("write"), 5));
+        if (choices.chance(0.7)) {
+            mix.put(OperationKind.of("cas"), choices.any(List.of(2, 5)));
+            // A client expects the value that it last saw.
+            mix.put(READ.inMode("consistent"), 3);
+        }
+        if (choices.chance(0.7)) {
+            mix.put(OperationKind.of("delete"), choices.any(List.of(1, 3)));
+        }
+        int perNode = nodes == 1 ? 6 : choices.any(List.of(1, 2, 3));
+        int rate = (int) Math.max(5, choices.between(100, 400) / ((long) nodes * perNode));
+        List<ClientGroup> groups = new ArrayList<>();
+        groups.add(new ClientGroup(nodes * perNode, rate, mix));
+        // Clients with one operation go on while those with another wait.
+        groups.add(new ClientGroup(nodes * choices.any(List.of(1, 3)), 10, Map.of(OperationKind.of("write"), 1)));
+        groups.add(new ClientGroup(nodes * perNode, rate, Map.of(READ.inMode("consistent"), 1)));
+        groups.add(new ClientGroup(nodes, 10, Map.of(READ.inMode("default"), 1, READ.inMode("stale"), 1)));
+        int keys = choices.leastTried("keys", List.of(3, 30, 1, 10, 100), 0.8);
+        return of(
+                nodes,
+                new Workload(keys, timeout(failover, choices), groups),
+                Map.of("consistent", Expectation.LINEARIZABLE, "default", Expectation.ANY, "stale", Expectation.ANY));
+    }
+
+    /** The clients of a built-in scenario, with another rate and timeout. */
+    static Scenario varied(Scenario scenario, int nodes, long failover, Choices choices) {
+        Scenario builtIn = scenario.withNodes(nodes);
+        Workload usual = builtIn.workload();
+        boolean isTransactional = usual.kind().needs().contains(Capability.TRANSACTIONS);
+        // Transactions show anomalies only when they conflict.
+        int keys = isTransactional ? choices.any(List.of(3, 4, 8)) : usual.keys();
+        double factor = isTransactional ? choices.any(List.of(1.5, 3.0)) : choices.any(List.of(0.5, 1.0));
+        List<ClientGroup> groups = usual.groups().stream()
+                .map(group -> new ClientGroup(group.clients(), (int) Math.ceil(group.rate() * factor), group.mix()))
+                .toList();
+        Workload workload = new Workload(
+                usual.kind(),
+                keys,
+                timeout(failover, choices),
+                groups,
+                usual.levels(),
+                usual.systemModes(),
+                usual.maxStaleness());
+        return of(nodes, workload, builtIn.expectations());
+    }
+
+    /** A client that gives up early keeps sending during a fault; a patient one gets the responses that come after it. */
+    public static Duration timeout(long failover, Choices choices) {
+        boolean isShort =
+                choices.leastTried("timeout", List.of("short", "long"), 0.5).equals("short");
+        return Duration.ofMillis(
+                isShort
+                        ? Math.max(250, choices.between(failover * 0.25, failover * 0.5))
+                        : Math.max(250, Math.min(10_000, choices.between(failover * 2.0, failover * 5.0))));
+    }
+
+    public static Scenario withTimeout(Scenario scenario, Duration timeout) {
+        Workload old = scenario.workload();
+        return ScenarioBuilder.of(
+                scenario,
+                draft -> draft.workload = new Workload(
+                        old.kind(),
+                        old.keys(),
+                        timeout,
+                        old.groups(),
+                        old.levels(),
+                        old.systemModes(),
+                        old.maxStaleness()));
+    }
+
+    private static Scenario of(int nodes, Workload workload, Map<String, Expectation> expectations) {
+        Timing timing = new Timing(Duration.ZERO, Duration.ofSeconds(1), Duration.ZERO);
+        return new Scenario(
+                "clients",
+                DESCRIPTION,
+                nodes,
+                workload,
+                timing,
+                List.of(),
+                Plan.of(),
+                null,
+                Set.of(),
+                new TreeMap<>(expectations),
+                Map.of(),
+                List.of(),
+                null);
+    }
+}

@@ -1,0 +1,101 @@
+package dev.minos.search.internal;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A line of a search's journal. Exactly one part is present. */
+public record Entry(
+        @Nullable Start start,
+        @Nullable Scope scope,
+        @Nullable Episode episode,
+        @Nullable Finding finding) {
+    /** @param shard such as {@code 1/4} */
+    public record Start(String system, String command, long seed, String shard) {}
+
+    /**
+     * What the search can try. A later entry replaces an earlier one of its journal.
+     *
+     * @param faults their first words, such as {@code isolate}
+     * @param omitted what it cannot try, each with the reason
+     */
+    public record Scope(List<String> workloads, List<String> faults, List<String> events, List<String> omitted) {}
+
+    /**
+     * @param choices what the generator chose
+     * @param conclusion as in {@code verdict.json}
+     * @param reason why it did not pass; empty if it did
+     * @param failover the failover time that was assumed, in milliseconds
+     * @param situations pairs of a fault and an event that was in progress when it struck, such as {@code kill restart};
+     *     the fault alone if there was none
+     * @param events the kinds of event that occurred
+     * @param finding the key of its finding; empty if it has none
+     */
+    public record Episode(
+            long number,
+            String workload,
+            int nodes,
+            List<String> plan,
+            List<String> choices,
+            String conclusion,
+            String reason,
+            long operations,
+            long millis,
+            long failover,
+            List<String> situations,
+            List<String> events,
+            String finding) {}
+
+    /**
+     * One cause of failed episodes. A later entry with its key replaces an earlier one of its journal.
+     *
+     * @param sentence the verdict of the episode that was kept
+     * @param counterexample its anomalies, as the terminal shows them
+     * @param run its directory, relative to the search's
+     * @param afterMillis from the start of the search to the end of that episode
+     */
+    public record Finding(
+            String key,
+            String description,
+            String sentence,
+            List<String> counterexample,
+            String run,
+            long afterMillis,
+            Reproduction reproduction) {
+        public Finding with(Reproduction other) {
+            return new Finding(key, description, sentence, counterexample, run, afterMillis, other);
+        }
+    }
+
+    /**
+     * How to see a finding again.
+     *
+     * @param scenario the file, relative to the search's directory
+     * @param plan its faults
+     * @param failed in how many of the replays on fresh clusters it failed in the same way
+     */
+    public record Reproduction(String scenario, List<String> plan, String command, int replays, int failed) {
+        public String text() {
+            if (replays == 0) {
+                return "not replayed";
+            }
+            return (failed == 0 ? "not reproduced: " : "") + "failed in " + failed + " of " + replays
+                    + (replays == 1 ? " replay" : " replays");
+        }
+    }
+
+    public static Entry of(Start start) {
+        return new Entry(start, null, null, null);
+    }
+
+    public static Entry of(Scope scope) {
+        return new Entry(null, scope, null, null);
+    }
+
+    public static Entry of(Episode episode) {
+        return new Entry(null, null, episode, null);
+    }
+
+    public static Entry of(Finding finding) {
+        return new Entry(null, null, null, finding);
+    }
+}

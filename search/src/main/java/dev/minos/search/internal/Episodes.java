@@ -1,0 +1,219 @@
+package dev.minos.search.internal;
+
+import dev.minos.fault.Cluster;
+import dev.minos.fault.Fault;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.generate.ClusterSettings;
+import dev.minos.scenario.internal.generate.FaultTemplate;
+import dev.minos.scenario.internal.generate.Generator;
+import dev.minos.scenario.internal.generate.Workloads;
+import dev.minos.scenario.internal.result.RunEvents;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Decides what runs next, and on which cluster, from what has run before. Belongs to one thread. */
+final class Episodes {
+    /** A cluster's settings are kept until its start has cost less than a fifth of its time, but at least this long. */
+    private static final int LEAST_PER_CLUSTER = 6;
+
+    /** Of the failover time, without a reported leader. More nodes are removed only while none has mattered. */
+    private static final int MEASUREMENTS = 3;
+
+    private static final int MAX_REGRESSIONS = 5;
+    private static final int MAX_ATTEMPTS = 50;
+    /** How many draws each repetition of a known failure counts for. */
+    private static final int REPEAT_PENALTY = 2;
+
+    private static final int FAILOVERS_IN_USUAL_EPISODE = 5;
+    private static final int MAX_COST = 2;
+
+    private static final int SHORTEST_LOG_TEXT = 16;
+    private static final int LONGEST_LOG_TEXT = 60;
+
+    private final SearchedSystem system;
+    private final Scope scope;
+    private final Generator generator;
+    private final Pace pace;
+    private final boolean isResumed;
+    private final Deque<Scenario> regressions = new ArrayDeque<>();
+    private @Nullable ClusterSettings cluster;
+    private int onCluster;
+    private Duration timeOnCluster = Duration.ZERO;
+    private Duration startUp = Duration.ZERO;
+    private int probes;
+
+    /** @param expected faults for which its cluster is to be equipped */
+    record Next(Generator.Episode drawn, Scenario fitted, List<Fault> expected) {}
+
+    Episodes(SearchedSystem system, Scope scope, long seed, SearchRecord earlier) {
+        this.system = system;
+        this.scope = scope;
+        this.generator = new Generator(scope.repertoire(), seed);
+        this.pace = new Pace(earlier.failover());
+        this.isResumed = pace.hasMeasured();
+        earlier.choices().forEach((choice, times) -> generator.discourage(List.of(choice), times));
+        earlier.findings().forEach(this::tryAgain);
+    }
+
+    /** A search that goes on after a fix first shows whether the earlier findings are gone. */
+    private void tryAgain(SearchRecord.Located earlier) {
+        try {
+            Path file =
+                    earlier.directory().resolve(earlier.finding().reproduction().scenario());
+            if (regressions.size() < MAX_REGRESSIONS && Files.exists(file)) {
+                Scenario scenario = system.fitted(system.read(file));
+                if (scope.admits(scenario)) {
+                    regressions.add(scenario);
+                }
+            }
+        } catch (IOException | RuntimeException outdated) {
+            // The system file has changed since.
+        }
+    }
+
+    Next next(long number) {
+        Scenario old = regressions.poll();
+        if (old != null) {
+            return new Next(new Generator.Episode(old, old.workload().kind().word(), null, List.of()), old, List.of());
+        }
+        SearchedSystem.UnfitException unfit = null;
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            // Another draw for the same number, since the counts of the choices have changed.
+            ClusterSettings settings = cluster == null || isUsedUp() ? use(generator.cluster(number)) : cluster;
+            Generator.Episode drawn = measuring(number, settings);
+            if (drawn == null) {
+                drawn = generator.episode(number, settings, pace.failover(), pace.margin(), 1);
+            }
+            try {
+                Scenario fitted = system.fitted(withLeastTimeout(drawn.scenario()));
+                List<Fault> expected = scope.repertoire().faults().stream()
+                        .filter(fault ->
+                                settings.supports(fault) && !fault.needs().isEmpty())
+                        .map(fault -> fault.sample("n1", "n1"))
+                        .toList();
+                return new Next(drawn, fitted, expected);
+            } catch (SearchedSystem.UnfitException e) {
+                unfit = e;
+            }
+        }
+        throw new IllegalStateException(
+                "No episode fits this system: " + Objects.requireNonNull(unfit).getMessage() + ".");
+    }
+
+    private Scenario withLeastTimeout(Scenario scenario) {
+        return Workloads.withTimeout(
+                scenario, Collections.max(List.of(scenario.workload().timeout(), pace.leastTimeout())));
+    }
+
+    /** To measure the failover time, the leader is removed, or each node in turn. Null afterwards. */
+    private Generator.@Nullable Episode measuring(long number, ClusterSettings settings) {
+        int needed = scope.repertoire().reportsLeader() ? 1 : pace.hasMeasured() ? MEASUREMENTS : settings.nodes();
+        return isResumed || settings.nodes() < 3 || probes >= needed
+                ? null
+                : generator.measuring(number, settings, probes++);
+    }
+
+    private boolean isUsedUp() {
+        return onCluster >= LEAST_PER_CLUSTER && timeOnCluster.compareTo(startUp.multipliedBy(5)) > 0;
+    }
+
+    private ClusterSettings use(ClusterSettings settings) {
+        cluster = settings;
+        onCluster = 0;
+        timeOnCluster = Duration.ZERO;
+        return settings;
+    }
+
+    /** Zero until it has been measured. */
+    Duration failover() {
+        return pace.hasMeasured() ? pace.failover() : Duration.ZERO;
+    }
+
+    /** Leaves out the faults that a running cluster turns out not to support. Returns whether there were any. */
+    boolean started(Cluster running, Duration took) {
+        startUp = took;
+        ClusterSettings settings = cluster;
+        if (settings == null) {
+            return false;
+        }
+        List<FaultTemplate> before = scope.repertoire().faults();
+        List<String> nodes = running.nodes();
+        for (FaultTemplate template : before) {
+            String obstacle = settings.supports(template)
+                    ? template.sample(nodes.get(0), nodes.get(nodes.size() - 1)).obstacle(running)
+                    : null;
+            // A fault without needs may only lack the other kind of network.
+            if (obstacle != null
+                    && (settings.needs().isEmpty() || !template.needs().isEmpty())) {
+                scope.exclude(template, obstacle);
+            }
+        }
+        generator.restrictTo(scope.repertoire().faults());
+        return before.size() != scope.repertoire().faults().size();
+    }
+
+    void ended(Next episode, RunResult result, RunEvents events) {
+        onCluster++;
+        timeOnCluster = timeOnCluster.plus(result.took());
+        Duration leastTimeout = pace.leastTimeout();
+        pace.learn(result);
+        if (!pace.hasMeasured() && pace.leastTimeout().compareTo(leastTimeout) > 0) {
+            // Measure again with clients that wait longer.
+            probes = 0;
+        }
+        // Time is shared out, not episodes: a restart can take ten times as long as a partition.
+        Duration own =
+                result.took().minus(result.conditions().earlierScenarios().isEmpty() ? startUp : Duration.ZERO);
+        long usual = own.dividedBy(pace.failover().multipliedBy(FAILOVERS_IN_USUAL_EPISODE));
+        generator.discourage(episode.drawn().faultChoices(), Math.min(MAX_COST, Math.max(0, usual - 1)));
+        FaultTemplate first = episode.drawn().firstFault();
+        if (first != null) {
+            generator.sawAfter(
+                    first,
+                    events.templates().stream().flatMap(Episodes::expression).toList());
+        }
+    }
+
+    /** The longest stretch of plain words in a log template, which as a regular expression matches itself. */
+    private static Stream<String> expression(String template) {
+        return Arrays.stream(template.split("[^A-Za-z _-]+| after | within | until "))
+                .map(String::strip)
+                .max(Comparator.comparingInt(String::length))
+                .filter(text -> text.length() >= SHORTEST_LOG_TEXT)
+                .map(text -> text.substring(0, Math.min(text.length(), LONGEST_LOG_TEXT))
+                        .strip())
+                .stream();
+    }
+
+    /** The failed cluster is gone, so other settings cost nothing. */
+    void failed(Next episode, boolean isKnown) {
+        cluster = null;
+        if (isKnown) {
+            generator.discourage(episode.drawn().choices(), REPEAT_PENALTY);
+        }
+    }
+
+    /** The next cluster has the store's own settings. Returns false if this one had them already. */
+    boolean couldNotRun(Next episode) {
+        ClusterSettings plain = ClusterSettings.plain(scope.repertoire());
+        boolean wasPlain = plain.equals(cluster);
+        generator.discourage(episode.drawn().choices(), 5L * REPEAT_PENALTY);
+        use(plain);
+        if (!wasPlain && !pace.hasMeasured()) {
+            probes = 0;
+        }
+        return !wasPlain;
+    }
+}

@@ -1,0 +1,172 @@
+package dev.minos.search.internal;
+
+import dev.minos.fault.Trees;
+import dev.minos.report.ReportPage;
+import dev.minos.scenario.Reason;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.ScenarioYaml;
+import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.scenario.internal.result.ViolationText;
+import dev.minos.scenario.internal.shrink.FailureKind;
+import dev.minos.scenario.internal.shrink.ReplayLine;
+import dev.minos.scenario.internal.shrink.Reproducer;
+import dev.minos.scenario.internal.shrink.Reproduction;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Groups failed episodes by cause, keeps the first of each group, and finds a scenario that reproduces it. Belongs to one
+ * thread, except for {@link #interrupt}.
+ */
+final class Findings {
+    private static final String SCENARIO = "finding.yaml";
+    private static final int MAX_CANDIDATES = 30;
+    /** Of groups, which bounds the disk that a store with many symptoms fills. */
+    private static final int MAX_KEPT = 50;
+
+    private final SearchDirectory directory;
+    private final ScenarioRun.Setup setup;
+    private final Consumer<String> told;
+    private final Symptoms seen = new Symptoms();
+
+    private volatile boolean interrupted;
+    private volatile @Nullable Reproducer reproducer;
+
+    Findings(SearchDirectory directory, ScenarioRun.Setup setup, Consumer<String> told) {
+        this.directory = directory;
+        this.setup = setup;
+        this.told = told;
+    }
+
+    /** The symptom that makes an episode with these a new finding; null if it belongs to a known one. */
+    @Nullable
+    FailureKind unexplained(List<FailureKind> symptoms) {
+        return directory.own().findings().size() < MAX_KEPT ? seen.unexplained(symptoms) : null;
+    }
+
+    /** The key of the finding of an episode without an unexplained symptom. Beyond the limit, it may be of none. */
+    String keyOf(List<FailureKind> symptoms) {
+        return Objects.requireNonNullElse(
+                seen.findingOf(symptoms), symptoms.get(0).key());
+    }
+
+    /**
+     * Records a finding of an earlier search again, if this was its scenario. Any other episode with its symptom may
+     * show another bug, so it needs evidence of its own.
+     */
+    boolean recurs(Scenario episode, FailureKind kind, List<FailureKind> symptoms) throws IOException {
+        for (SearchRecord.Located earlier : directory.earlier().findings()) {
+            Entry.Finding old = earlier.finding();
+            if (old.key().equals(kind.key())
+                    && old.reproduction().failed() > 0
+                    && old.reproduction().plan().equals(episode.plan().lines())
+                    && Files.exists(
+                            earlier.directory().resolve(old.reproduction().scenario()))) {
+                told.accept("again    " + old.description());
+                record(old, kind, symptoms);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Moves the episode out of the work directory, and records it as a finding that has not been replayed. */
+    Entry.Finding keep(RunResult episode, long number, FailureKind kind, List<FailureKind> symptoms, Duration after)
+            throws IOException {
+        List<String> counterexample = new ArrayList<>(ViolationText.lines(episode.modes(), episode.directory()));
+        counterexample.addAll(skipped(episode.directory()));
+        Path run = Files.move(episode.directory(), directory.kept(number));
+        try {
+            ReportPage.write(run);
+        } catch (IOException e) {
+            told.accept("report   none for episode " + number + ": " + Reason.of(e));
+        }
+        Entry.Finding finding = new Entry.Finding(
+                kind.key(),
+                kind.description(),
+                episode.sentence(),
+                counterexample,
+                run.getFileName().toString(),
+                after.toMillis(),
+                write(episode.scenario(), run, 0, 0));
+        return record(finding, kind, symptoms);
+    }
+
+    /** A plan that has not been shrunk lists these too, although they cannot be the cause. */
+    static List<String> skipped(Path run) throws IOException {
+        return RunFiles.lines(new RunDirectory(run).faults()).stream()
+                .filter(entry -> entry.path("phase").asText().equals("skipped"))
+                .map(entry -> "  not injected in this episode: "
+                        + entry.path("intent").asText())
+                .toList();
+    }
+
+    private Entry.Finding record(Entry.Finding finding, FailureKind kind, List<FailureKind> symptoms)
+            throws IOException {
+        seen.add(kind, symptoms);
+        directory.add(Entry.of(finding));
+        return finding;
+    }
+
+    /**
+     * Replays a finding on fresh clusters.
+     *
+     * @param earlier the episodes before it on its cluster
+     * @param shrinks whether it is made smaller first
+     */
+    void reproduce(
+            Entry.Finding finding,
+            FailureKind kind,
+            List<Scenario> earlier,
+            Duration time,
+            int replays,
+            boolean shrinks)
+            throws IOException, InterruptedException {
+        Path run = directory.path().resolve(finding.run());
+        Path trials = directory.work().resolve("replays");
+        Reproducer current = Reproducer.of(run, kind, earlier, new Reproducer.Workplace(setup, trials, line -> {}));
+        reproducer = current;
+        if (interrupted) {
+            return;
+        }
+        Reproducer.Budget budget = new Reproducer.Budget(time, replays, MAX_CANDIDATES);
+        Reproduction result;
+        try {
+            result = shrinks ? current.shrink(budget) : current.confirm(budget);
+        } catch (IOException | RuntimeException e) {
+            if (!interrupted) {
+                told.accept("replay   impossible: " + Reason.of(e));
+            }
+            return;
+        } finally {
+            Trees.remove(trials);
+        }
+        Entry.Finding reproduced = finding.with(write(
+                result.scenario(), run, result.rate().replays(), result.rate().failed()));
+        directory.add(Entry.of(reproduced));
+    }
+
+    private Entry.Reproduction write(Scenario scenario, Path run, int replays, int failed) throws IOException {
+        Path file = Files.writeString(run.resolve(SCENARIO), ScenarioYaml.text(scenario));
+        return new Entry.Reproduction(
+                run.getFileName() + "/" + SCENARIO, scenario.plan().lines(), ReplayLine.of(file, run), replays, failed);
+    }
+
+    void interrupt() {
+        interrupted = true;
+        Reproducer running = reproducer;
+        if (running != null) {
+            running.interrupt();
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package dev.minos.search.internal;
+
+import dev.minos.scenario.Cause;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Window;
+import dev.minos.scenario.internal.generate.Generator;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Learns how fast the store is, so that episodes are as short as they can be. Belongs to one thread. */
+final class Pace {
+    private static final Set<String> REMOVING = Set.of("isolate", "kill", "pause", "stop", "partition");
+    private static final int SAMPLES = 7;
+    /** A shorter stall is no failover: the fault hit a node that did not matter. */
+    private static final long LEAST_FAILOVER = 400;
+
+    private static final long LEAST_MARGIN = 250;
+    private static final long MOST_MARGIN = 3_000;
+
+    /** The warm-up waits for writes, so it was not the episode that was too short, but the clients' timeout. */
+    private static final Pattern FEW_WRITES = Pattern.compile("(?i)only \\d+ writes succeeded in the whole run");
+
+    private static final long FIRST_RAISED_TIMEOUT = 1_000;
+    private static final long MOST_RAISED_TIMEOUT = 4_000;
+
+    private final Deque<Long> stalls = new ArrayDeque<>();
+    private long margin = LEAST_MARGIN;
+    private long leastTimeout;
+    /** False for a store that waits for its primary to return. */
+    private boolean failsOver = true;
+
+    /** @param known the failover time that an earlier search measured, in milliseconds; 0 if none did */
+    Pace(long known) {
+        if (known > 0) {
+            add(Math.max(LEAST_FAILOVER, known));
+        }
+    }
+
+    /** The lower median of the latest stalls of writes that began with the loss of a node and ended while it was away. */
+    Duration failover() {
+        long median = stalls.isEmpty()
+                ? Generator.USUAL_FAILOVER.toMillis()
+                : stalls.stream().sorted().toList().get((stalls.size() - 1) / 2);
+        return Duration.ofMillis(Math.max(median, leastTimeout));
+    }
+
+    /** Below it, a slow store or a busy machine has served almost no request. */
+    Duration leastTimeout() {
+        return Duration.ofMillis(leastTimeout);
+    }
+
+    /** Adapts {@link #leastTimeout} to the verdict of an episode. Returns whether its clients were too impatient. */
+    boolean adaptTimeout(String sentence) {
+        boolean wasTooShort = FEW_WRITES.matcher(sentence).find();
+        leastTimeout = wasTooShort
+                ? Math.min(MOST_RAISED_TIMEOUT, Math.max(FIRST_RAISED_TIMEOUT, 2 * leastTimeout))
+                : leastTimeout * 9 / 10;
+        return wasTooShort;
+    }
+
+    boolean hasMeasured() {
+        return !stalls.isEmpty();
+    }
+
+    /** The traffic before and after an episode's faults. */
+    Duration margin() {
+        return Duration.ofMillis(margin);
+    }
+
+    void learn(RunResult result) {
+        if (adaptTimeout(result.sentence())) {
+            // Its stalls say nothing about the failover.
+            return;
+        }
+        boolean hadTooLittle =
+                result.cause() == Cause.INCONCLUSIVE && !result.sentence().contains("fault");
+        margin = hadTooLittle ? Math.min(MOST_MARGIN, margin * 2) : Math.max(LEAST_MARGIN, margin * 4 / 5);
+        // A patient client would measure its own timeout, and a second fault the two together.
+        if (result.windows().isEmpty() || result.scenario().workload().timeout().compareTo(failover()) > 0) {
+            return;
+        }
+        Window first = result.windows().get(0);
+        long end = result.windows().size() == 1
+                ? first.toNanos()
+                : Math.min(first.toNanos(), result.windows().get(1).fromNanos());
+        if (!REMOVING.contains(first.fault().split(" ", 2)[0]) || first.left() == Window.Left.NO_MAJORITY) {
+            return;
+        }
+        long stall = first.recovery().stallNanos() / 1_000_000;
+        long length = (end - first.fromNanos()) / 1_000_000;
+        if (stall < length) {
+            if (stall >= LEAST_FAILOVER) {
+                add(stall);
+            }
+        } else if (length >= Generator.LONGEST_FAILOVER.toMillis() * 9 / 10) {
+            failsOver = false;
+        } else if (failsOver && length > 2 * failover().toMillis()) {
+            // It takes longer than was assumed, or no episode would ever outlast it.
+            add(length * 3 / 2);
+        }
+    }
+
+    void add(long stall) {
+        stalls.addLast(Math.min(stall, Generator.LONGEST_FAILOVER.toMillis()));
+        if (stalls.size() > SAMPLES) {
+            stalls.removeFirst();
+        }
+    }
+}

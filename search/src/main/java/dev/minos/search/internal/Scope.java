@@ -1,0 +1,190 @@
+package dev.minos.search.internal;
+
+import dev.minos.fault.Fault;
+import dev.minos.fault.Plan;
+import dev.minos.fault.Trigger;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.generate.Choices;
+import dev.minos.scenario.internal.generate.FaultFamily;
+import dev.minos.scenario.internal.generate.FaultTemplate;
+import dev.minos.scenario.internal.generate.Generator;
+import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.generate.WorkloadSource;
+import dev.minos.system.Capability;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** What a search can try on one system and machine, and why it cannot try the rest. Belongs to one thread. */
+public final class Scope {
+    private final SearchedSystem system;
+    /** What is left out, by the reason. */
+    private final Map<String, Set<String>> omitted = new LinkedHashMap<>();
+
+    private Repertoire repertoire;
+
+    /**
+     * What the user asks for.
+     *
+     * @param excluded the families of faults that are not to be injected, each with the reason
+     */
+    public record Wish(Map<String, WorkloadSource> workloads, Map<FaultFamily, String> excluded) {}
+
+    /** @throws SearchedSystem.UnfitException if the system supports none of the workloads */
+    public Scope(SearchedSystem system, Wish wish) {
+        this.system = system;
+        List<Integer> sizes = system.sizes();
+        int largest = Collections.max(sizes);
+        Map<String, WorkloadSource> workloads = new LinkedHashMap<>();
+        String lastReason = "";
+        for (Map.Entry<String, WorkloadSource> workload : wish.workloads().entrySet()) {
+            String obstacle = obstacle(sample(workload.getValue(), sizes.get(0)));
+            if (obstacle == null) {
+                workloads.put(workload.getKey(), workload.getValue());
+            } else {
+                omit("workload " + workload.getKey(), obstacle);
+                lastReason = obstacle;
+            }
+        }
+        if (workloads.isEmpty()) {
+            throw new SearchedSystem.UnfitException("Nothing to search: " + lastReason + ".");
+        }
+        Scenario clients = sample(workloads.values().iterator().next(), largest);
+        List<FaultTemplate> faults = new ArrayList<>();
+        for (FaultTemplate template : FaultFamily.allTemplates()) {
+            String obstacle = wish.excluded().get(FaultFamily.of(template));
+            if (obstacle == null) {
+                obstacle = template.leastNodes() > largest
+                        ? "needs more nodes"
+                        : obstacle(sample(template, largest), clients);
+            }
+            if (obstacle == null) {
+                faults.add(template);
+            } else {
+                omit(template.verb(), obstacle);
+            }
+        }
+        repertoire = new Repertoire(
+                workloads,
+                faults,
+                events(),
+                sizes,
+                system.options(),
+                system.capabilities().contains(Capability.LEADER),
+                system.carriesMessages());
+    }
+
+    private static Scenario sample(WorkloadSource source, int nodes) {
+        return source.draw(nodes, Generator.USUAL_FAILOVER.toMillis(), new Choices())
+                .following("this search", Plan.of());
+    }
+
+    private Fault sample(FaultTemplate template, int nodes) {
+        int first = system.carriesMessages() ? 0 : 1;
+        return template.sample("n" + first, "n" + (first + nodes - 1));
+    }
+
+    private @Nullable String obstacle(Scenario scenario) {
+        try {
+            system.fitted(scenario);
+            return null;
+        } catch (SearchedSystem.UnfitException e) {
+            return String.valueOf(e.getMessage()).replace(" of this search", "");
+        }
+    }
+
+    private @Nullable String obstacle(Fault fault, Scenario clients) {
+        String obstacle = system.obstacle(fault);
+        if (obstacle == null) {
+            Plan.Step step = new Plan.Step(Duration.ZERO, Duration.ofSeconds(1), fault);
+            obstacle = obstacle(clients.following(clients.name(), Plan.of(step)));
+        }
+        return obstacle == null
+                ? system.systems().obstacle(fault.needs())
+                : obstacle.replace("'" + fault.line() + "' ", "");
+    }
+
+    private Set<Trigger.Event> events() {
+        Set<Trigger.Event> events = EnumSet.noneOf(Trigger.Event.class);
+        for (Trigger.Event event : Trigger.Event.values()) {
+            String argument = event == Trigger.Event.LOG ? "." : event == Trigger.Event.FILE ? "fsync" : "";
+            String obstacle = system.obstacle(new Trigger(event, argument, Duration.ZERO, null));
+            if (obstacle == null) {
+                events.add(event);
+            } else {
+                omit("event " + event.text(), obstacle.replaceFirst("^waits for .*?, and ", ""));
+            }
+        }
+        return events;
+    }
+
+    private void omit(String what, String reason) {
+        omitted.computeIfAbsent(reason, unused -> new LinkedHashSet<>()).add(what);
+    }
+
+    /** Some obstacles show only in a running cluster. */
+    void exclude(FaultTemplate template, String reason) {
+        omit(template.verb(), reason);
+        repertoire = repertoire.withFaults(repertoire.faults().stream()
+                .filter(other -> !other.equals(template))
+                .toList());
+    }
+
+    /**
+     * Whether a scenario keeps to the nodes, faults and guarantees of this search. That of an earlier search may demand
+     * what the user has since said that the store does not promise.
+     */
+    boolean admits(Scenario scenario) {
+        Set<String> verbs =
+                repertoire.faults().stream().map(FaultTemplate::verb).collect(Collectors.toSet());
+        return repertoire.sizes().contains(scenario.nodes())
+                && scenario.plan().steps().stream()
+                        .allMatch(step -> verbs.contains(step.fault().line().split(" ", 2)[0]))
+                && repertoire.workloads().values().stream()
+                        .map(source -> sample(source, scenario.nodes()))
+                        .filter(clients -> obstacle(clients) == null)
+                        .anyMatch(clients -> demands(system.fitted(clients)).equals(demands(scenario)));
+    }
+
+    private static List<Object> demands(Scenario scenario) {
+        Map<String, String> settings = new HashMap<>(scenario.workload().kind().settings());
+        // Drawn for each episode of a Maelstrom program.
+        settings.keySet().removeAll(List.of("total-rate", "topology", "end-early", "add-for"));
+        return List.of(
+                scenario.workload().kind().word(), settings, scenario.workload().levels(), scenario.expectations());
+    }
+
+    public Repertoire repertoire() {
+        return repertoire;
+    }
+
+    public Entry.Scope entry() {
+        List<String> faults =
+                repertoire.faults().stream().map(FaultTemplate::verb).distinct().toList();
+        List<String> lines = new ArrayList<>();
+        omitted.forEach((reason, names) -> {
+            String missing =
+                    names.stream().filter(name -> !faults.contains(name)).collect(Collectors.joining(", "));
+            if (!missing.isEmpty()) {
+                lines.add(missing + ": " + reason);
+            }
+        });
+        // Log lines and file operations are instants, during which nothing else can happen.
+        List<String> events = Arrays.stream(Trigger.Event.values())
+                .filter(event -> repertoire.events().contains(event))
+                .filter(event -> event != Trigger.Event.LOG && event != Trigger.Event.FILE)
+                .map(Trigger.Event::text)
+                .toList();
+        return new Entry.Scope(List.copyOf(repertoire.workloads().keySet()), faults, events, lines);
+    }
+}

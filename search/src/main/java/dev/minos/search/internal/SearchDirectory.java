@@ -1,0 +1,127 @@
+package dev.minos.search.internal;
+
+import dev.minos.fault.Trees;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+
+/**
+ * One invocation's use of the directory of a search. Several may use it at once: each has a journal and a work directory
+ * of its own. Belongs to one thread.
+ */
+public final class SearchDirectory implements AutoCloseable {
+    private static final String PREFIX = "search-";
+    private static final String WORK = "work-";
+    private static final String LOCK = "lock";
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss").withZone(ZoneOffset.UTC);
+
+    private final Path path;
+    private final String tag;
+    private final SearchRecord earlier;
+    private final SearchRecord own = new SearchRecord();
+    private final Journal journal;
+    private final FileChannel lock;
+
+    /** {@code out/search-SYSTEM}, to which {@code out/latest} points from now on. */
+    public SearchDirectory(Path out, Entry.Start start) throws IOException {
+        path = out.resolve(PREFIX + start.system().replaceAll("[^\\w.-]", "_"));
+        // Its result may be absolute, and a replay command must also work where the directory is copied to.
+        Files.createDirectories(path);
+        tag = Integer.toHexString(ThreadLocalRandom.current().nextInt(0x100000, 0x1000000));
+        earlier = SearchRecord.read(List.of(path));
+        removeAbandonedWork();
+        lock = FileChannel.open(
+                Files.createDirectory(work()).resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        lock.lock();
+        journal = Journal.create(path, TIME.format(Instant.now()) + "-" + tag);
+        add(Entry.of(start));
+        Path link = Files.createSymbolicLink(out.resolve(".latest-" + tag), path.getFileName());
+        Files.move(link, out.resolve("latest"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** The directory itself if it is that of a search, or else the searches in it. */
+    public static List<Path> searchesIn(Path directory) throws IOException {
+        if (Journal.isSearch(directory)) {
+            return List.of(directory);
+        }
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> children = Files.list(directory)) {
+            return children.filter(child -> !Files.isSymbolicLink(child) && Journal.isSearch(child))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** That of a search that was killed, which holds its lock no longer. */
+    private void removeAbandonedWork() throws IOException {
+        try (Stream<Path> children = Files.list(path)) {
+            for (Path child : children.filter(
+                            one -> one.getFileName().toString().startsWith(WORK))
+                    .toList()) {
+                try (FileChannel other = FileChannel.open(child.resolve(LOCK), StandardOpenOption.WRITE)) {
+                    if (other.tryLock() != null) {
+                        Trees.remove(child);
+                    }
+                } catch (NoSuchFileException | OverlappingFileLockException inUse) {
+                    // Its search is starting, or runs in this process.
+                }
+            }
+        }
+    }
+
+    Path path() {
+        return path;
+    }
+
+    /** For clusters and running episodes; it is deleted at the end. */
+    Path work() {
+        return path.resolve(WORK + tag);
+    }
+
+    /** Where an episode is kept. */
+    Path kept(long episode) {
+        return path.resolve("episode-" + episode + "-" + tag);
+    }
+
+    /** What earlier invocations recorded. */
+    public SearchRecord earlier() {
+        return earlier;
+    }
+
+    /** What this one has recorded. */
+    public SearchRecord own() {
+        return own;
+    }
+
+    void add(Entry entry) throws IOException {
+        journal.append(entry);
+        own.add(entry, path);
+    }
+
+    /** The page of all invocations. */
+    public Path writePage() throws IOException {
+        Path draft = SearchPage.write(SearchRecord.read(List.of(path)), path.resolve(".report-" + tag));
+        return Files.move(draft, path.resolve("report.html"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (lock) {
+            Trees.remove(work());
+        }
+    }
+}

@@ -1,0 +1,186 @@
+package dev.minos.search.internal;
+
+import dev.minos.report.internal.html.Formats;
+import dev.minos.report.internal.html.Markup;
+import dev.minos.report.internal.html.Page;
+import dev.minos.report.internal.section.VerdictMarkup;
+import dev.minos.scenario.Conclusion;
+import java.io.File;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The findings of one or several searches, what they tried, and what they never reached. */
+public final class SearchPage {
+    private static final int MAX_COMMANDS = 20;
+
+    private final SearchRecord search;
+    private final Path home;
+
+    private SearchPage(SearchRecord search, Path home) {
+        this.search = search;
+        this.home = home;
+    }
+
+    public static Path write(SearchRecord search, Path file) throws IOException {
+        return Page.write(
+                file, new SearchPage(search, file.toAbsolutePath().resolve("..").normalize()).html());
+    }
+
+    private String html() {
+        Conclusion outcome = search.conclusion();
+        String systems = Formats.visible(
+                search.starts().stream().map(Entry.Start::system).distinct().collect(Collectors.joining(", ")), 120);
+        List<Markup> findings = new ArrayList<>();
+        search.findings().forEach(one -> findings.add(finding(findings.size() + 1, one)));
+        Markup main = Markup.of(
+                """
+                <header class="top"><span class="brand">Minos</span> <span>search</span> <span class="meta">{}</span></header>
+                <main><section id="verdict" class="verdict verdict-{}" aria-labelledby="verdict-heading">
+                <p class="badge"><span aria-hidden="true">{}</span> {}</p>
+                <h1 id="verdict-heading">{}</h1>{}</section>
+                {}{}{}{}</main>
+                <footer><p>This page is computed from the files in <code>journals/</code>. Run the same command again to
+                continue the search, and <code>minos report</code> with several directories to merge them.</p></footer>
+                """,
+                systems,
+                outcome.text(),
+                VerdictMarkup.mark(outcome),
+                VerdictMarkup.outcome(outcome),
+                search.sentence(),
+                Markup.when(
+                        outcome == Conclusion.EXPECTED,
+                        Markup.of("<p>This does not prove the store correct. See below what was never reached.</p>")),
+                findings,
+                facts(),
+                situations(),
+                gaps());
+        return Page.still("Search: " + systems + " – Minos", main);
+    }
+
+    private Markup finding(int number, SearchRecord.Located located) {
+        Entry.Finding finding = located.finding();
+        Entry.Reproduction reproduction = finding.reproduction();
+        return Markup.of(
+                """
+                <section class="run" id="finding-{}"><h2>Finding {}: {}</h2>
+                <p>{}</p>{}
+                <p>Seen in {}, first after {}. <a href="{}">The report of that episode</a> has its charts and logs.{}</p>
+                <h3>Reproduction: {}</h3>
+                <p>The faults of <a href="{}">the scenario</a>, and the command that runs it:</p>{}{}</section>
+                """,
+                number,
+                number,
+                Formats.visible(finding.description(), 200),
+                Formats.visible(finding.sentence(), 2000),
+                block(finding.counterexample()),
+                Formats.count(Math.max(1, search.occurrences(finding)), "episode"),
+                Formats.duration(finding.afterMillis() * 1_000_000),
+                link(located.directory(), finding.run() + "/report.html"),
+                search.isOutdated(located) ? " The latest search did not see it again." : "",
+                reproduction.text(),
+                link(located.directory(), reproduction.scenario()),
+                block(reproduction.plan().isEmpty() ? List.of("no fault") : reproduction.plan()),
+                block(List.of(reproduction.command())));
+    }
+
+    private static Markup block(List<String> lines) {
+        String text = lines.stream().map(line -> Formats.visible(line, 1000)).collect(Collectors.joining("\n"));
+        return Markup.when(!text.isBlank(), Markup.of("<pre class=\"picture\" tabindex=\"0\">{}</pre>", text));
+    }
+
+    /** Relative and encoded, so that no name in a journal can make it another kind of address. */
+    private String link(Path directory, String file) {
+        String base = home.relativize(directory.toAbsolutePath().normalize()).toString();
+        return Arrays.stream((base.replace(File.separatorChar, '/') + "/" + file).split("/"))
+                .filter(part -> !part.isEmpty())
+                .map(part -> URLEncoder.encode(part, StandardCharsets.UTF_8).replace("+", "%20"))
+                .collect(Collectors.joining("/"));
+    }
+
+    private Markup facts() {
+        Map<String, String> facts = new LinkedHashMap<>();
+        facts.put(
+                "Episodes",
+                Formats.count(search.episodes()) + ", of which " + Formats.count(search.passed()) + " passed");
+        facts.put("Time in episodes", Formats.duration(search.millis() * 1_000_000));
+        facts.put("Operations", Formats.count(search.operations()));
+        facts.put(
+                "Workloads",
+                search.inScope(Entry.Scope::workloads).stream()
+                        .map(name -> name + " " + search.workloads().getOrDefault(name, 0L))
+                        .collect(Collectors.joining(", ")));
+        facts.put("Failover time", search.failover() == 0 ? "" : Formats.duration(search.failover() * 1_000_000));
+        List<Entry.Start> starts = search.starts();
+        List<String> commands = starts.subList(Math.max(0, starts.size() - MAX_COMMANDS), starts.size()).stream()
+                .map(start -> start.command() + "   # seed " + start.seed() + ", shard " + start.shard())
+                .toList();
+        return Markup.of(
+                "<section class=\"run\" id=\"tried\"><h2>What was tried</h2>{}{}</section>",
+                Page.facts("Totals", facts),
+                block(commands));
+    }
+
+    private Markup situations() {
+        List<String> events = search.inScope(Entry.Scope::events);
+        List<Markup> rows = search.inScope(Entry.Scope::faults).stream()
+                .map(fault -> Markup.of(
+                        "<tr><th scope=\"row\"><code>{}</code></th>{}{}</tr>",
+                        Formats.visible(fault, 40),
+                        cell(search.situations().get(fault)),
+                        events.stream()
+                                .map(event -> cell(search.situations().get(fault + " " + event)))
+                                .toList()))
+                .toList();
+        return Markup.of(
+                """
+                <section id="situations"><h3 id="situations-heading">Faults against events</h3>
+                <p class="hint">The number of episodes with a verdict in which the fault struck while the event was in progress.</p>
+                <div class="scroll" tabindex="0" role="group" aria-labelledby="situations-heading"><table>
+                <thead><tr><th scope="col">fault</th><th scope="col" class="n">no event</th>{}</tr></thead>
+                <tbody>{}</tbody>
+                <tfoot><tr><th scope="row">episodes with the event</th><td></td>{}</tr></tfoot></table></div></section>
+                """,
+                events.stream()
+                        .map(event -> Markup.of("<th scope=\"col\" class=\"n\">{}</th>", Formats.visible(event, 40)))
+                        .toList(),
+                rows,
+                events.stream().map(event -> cell(search.events().get(event))).toList());
+    }
+
+    private static Markup cell(@Nullable Long episodes) {
+        return episodes == null
+                ? Markup.of("<td class=\"n undecided\">never</td>")
+                : Markup.of("<td class=\"n\">{}</td>", Formats.count(episodes));
+    }
+
+    private Markup gaps() {
+        return Markup.of(
+                "{}{}",
+                list("Not tried", search.inScope(Entry.Scope::omitted)),
+                list(
+                        "Episodes without a verdict",
+                        search.reasons().stream()
+                                .map(reason -> Formats.count(reason.getValue()) + " × " + reason.getKey())
+                                .toList()));
+    }
+
+    private static Markup list(String heading, List<String> items) {
+        return Markup.when(
+                !items.isEmpty(),
+                Markup.of(
+                        "<section><h3>{}</h3><ul>{}</ul></section>",
+                        heading,
+                        items.stream()
+                                .map(item -> Markup.of("<li>{}</li>", Formats.visible(item, 400)))
+                                .toList()));
+    }
+}

@@ -1,0 +1,237 @@
+package dev.minos.search.internal;
+
+import dev.minos.scenario.Conclusion;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * What entries of journals add up to. Its size depends on the kinds of faults, events and findings, and not on the
+ * number of episodes. Belongs to one thread.
+ */
+public final class SearchRecord {
+    /** Fewer passed episodes show too little, and so do fewer than a third of all. */
+    private static final int LEAST_PASSED = 3;
+
+    private static final int MAX_REASONS = 30;
+    private static final int REASON_LENGTH = 240;
+
+    private final List<Entry.Start> starts = new ArrayList<>();
+    private final List<Entry.Scope> scopes = new ArrayList<>();
+    private final Map<String, Located> findings = new LinkedHashMap<>();
+    private final Map<String, Long> occurrences = new HashMap<>();
+    /** The number of the invocation, counted by its start. */
+    private final Map<String, Integer> lastSeenBy = new HashMap<>();
+
+    private final Map<Path, Integer> lastPassedBy = new HashMap<>();
+    private final Map<String, Long> conclusions = new HashMap<>();
+    private final Map<String, Long> workloads = new TreeMap<>();
+    private final Map<String, Long> situations = new TreeMap<>();
+    private final Map<String, Long> events = new TreeMap<>();
+    private final Map<String, Long> choices = new HashMap<>();
+    private final Map<String, Long> reasons = new HashMap<>();
+    private final Map<String, String> examples = new HashMap<>();
+    private boolean hasScope;
+    private long episodes;
+    private long operations;
+    private long millis;
+    private long failover;
+
+    /** A finding, and the directory of the search that has its files. */
+    public record Located(Entry.Finding finding, Path directory) {}
+
+    /** A journal that several of the directories have counts once. */
+    public static SearchRecord read(List<Path> directories) throws IOException {
+        SearchRecord all = new SearchRecord();
+        Set<Path> seen = new HashSet<>();
+        for (Path directory : directories) {
+            for (Journal journal : Journal.in(directory)) {
+                if (seen.add(journal.file().getFileName())) {
+                    journal.read(entry -> all.add(entry, directory));
+                }
+            }
+        }
+        return all;
+    }
+
+    public void add(Entry entry, Path directory) {
+        if (entry.start() != null) {
+            starts.add(entry.start());
+            hasScope = false;
+        }
+        if (entry.scope() != null) {
+            if (hasScope) {
+                scopes.remove(scopes.size() - 1);
+            }
+            scopes.add(entry.scope());
+            hasScope = true;
+        }
+        if (entry.episode() != null) {
+            add(entry.episode());
+            if (entry.episode().conclusion().equals(Conclusion.EXPECTED.text())) {
+                lastPassedBy.put(directory, starts.size());
+            }
+        }
+        if (entry.finding() != null) {
+            findings.merge(entry.finding().key(), new Located(entry.finding(), directory), SearchRecord::better);
+        }
+    }
+
+    /** A later finding in one directory is about the store as it is now. Among shards, the more reliable one is shown. */
+    private static Located better(Located earlier, Located later) {
+        return earlier.directory().equals(later.directory()) || rate(later) >= rate(earlier) ? later : earlier;
+    }
+
+    private static double rate(Located located) {
+        Entry.Reproduction reproduction = located.finding().reproduction();
+        return reproduction.replays() == 0 ? 0 : (double) reproduction.failed() / reproduction.replays();
+    }
+
+    private void add(Entry.Episode episode) {
+        episodes++;
+        operations += episode.operations();
+        millis += episode.millis();
+        failover = episode.failover();
+        conclusions.merge(episode.conclusion(), 1L, Long::sum);
+        episode.choices().forEach(choice -> choices.merge(choice, 1L, Long::sum));
+        if (!episode.finding().isEmpty()) {
+            occurrences.merge(episode.finding(), 1L, Long::sum);
+            lastSeenBy.put(episode.finding(), starts.size());
+        } else if (!episode.conclusion().equals(Conclusion.EXPECTED.text())) {
+            // It proves nothing, so what it reached does not count as tried.
+            reasons.merge(firstOfItsKind(episode.reason()), 1L, Long::sum);
+            return;
+        }
+        workloads.merge(episode.workload(), 1L, Long::sum);
+        episode.situations().forEach(situation -> situations.merge(situation, 1L, Long::sum));
+        episode.events().forEach(event -> events.merge(event, 1L, Long::sum));
+    }
+
+    /** Reasons are of one kind if their first clauses differ only in numbers. */
+    private String firstOfItsKind(String reason) {
+        String kind = reason.split("; |\\. ", 2)[0].replaceAll("\\d+([.,]\\d+)*|\\.$", "");
+        if (examples.size() < MAX_REASONS) {
+            examples.putIfAbsent(
+                    kind, reason.length() > REASON_LENGTH ? reason.substring(0, REASON_LENGTH) + "…" : reason);
+        }
+        return examples.getOrDefault(kind, "Other reasons.");
+    }
+
+    public Conclusion conclusion() {
+        if (!occurrences.isEmpty() || !findings.isEmpty()) {
+            return Conclusion.VIOLATED;
+        }
+        if (passed() == 0 && conclusions.getOrDefault(Conclusion.FAILED.text(), 0L) > episodes / 2) {
+            return Conclusion.FAILED;
+        }
+        return passed() < LEAST_PASSED || passed() * 3 < episodes || situations.isEmpty()
+                ? Conclusion.UNKNOWN
+                : Conclusion.EXPECTED;
+    }
+
+    public String sentence() {
+        String in = " in " + count(episodes, "episode");
+        return switch (conclusion()) {
+            case VIOLATED -> count(findings.size(), "finding") + in + ".";
+            case EXPECTED -> "Nothing was found" + in + "; " + passed() + " passed.";
+            case FAILED -> "The testbed failed" + in + ".";
+            case UNKNOWN ->
+                "Too little was tested: "
+                        + (passed() > 0 && situations.isEmpty()
+                                ? "no fault took effect" + in
+                                : passed() + " of " + count(episodes, "episode") + " passed, and none failed; at least "
+                                        + LEAST_PASSED + ", and a third of all, must pass")
+                        + ".";
+        };
+    }
+
+    private static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+
+    public List<Entry.Start> starts() {
+        return starts;
+    }
+
+    /** The union of one part of the scopes. */
+    public List<String> inScope(Function<Entry.Scope, List<String>> part) {
+        Set<String> all = new LinkedHashSet<>();
+        scopes.forEach(scope -> all.addAll(part.apply(scope)));
+        return List.copyOf(all);
+    }
+
+    public Collection<Located> findings() {
+        return findings.values();
+    }
+
+    /** How many episodes had this finding. */
+    public long occurrences(Entry.Finding finding) {
+        return occurrences.getOrDefault(finding.key(), 0L);
+    }
+
+    /** Whether one directory was searched again, with passing episodes, after this finding was last seen. */
+    public boolean isOutdated(Located located) {
+        int lastSeen = lastSeenBy.getOrDefault(located.finding().key(), starts.size());
+        return lastPassedBy.getOrDefault(located.directory(), 0) > lastSeen;
+    }
+
+    public long episodes() {
+        return episodes;
+    }
+
+    public long passed() {
+        return conclusions.getOrDefault(Conclusion.EXPECTED.text(), 0L);
+    }
+
+    public long operations() {
+        return operations;
+    }
+
+    /** The time in episodes. */
+    public long millis() {
+        return millis;
+    }
+
+    /** The latest estimate in milliseconds; 0 before the first episode. */
+    public long failover() {
+        return failover;
+    }
+
+    /** Episodes with a verdict, by workload. */
+    public Map<String, Long> workloads() {
+        return workloads;
+    }
+
+    /** Episodes with a verdict, by each of their {@link Entry.Episode#situations}. */
+    public Map<String, Long> situations() {
+        return situations;
+    }
+
+    /** Episodes with a verdict, by each kind of event in them. */
+    public Map<String, Long> events() {
+        return events;
+    }
+
+    public Map<String, Long> choices() {
+        return choices;
+    }
+
+    /** Why episodes had no verdict, each kind in the words of its first episode; the most frequent first. */
+    public List<Map.Entry<String, Long>> reasons() {
+        return reasons.entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())
+                        .thenComparing(Map.Entry.comparingByKey()))
+                .toList();
+    }
+}

@@ -1,0 +1,56 @@
+package dev.minos.search.internal;
+
+import dev.minos.fault.Fault;
+import dev.minos.fault.Trigger;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioRun;
+import dev.minos.system.Capability;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** All that a search knows of the store and of the place where it runs. */
+public interface SearchedSystem {
+    /** Starts its clusters. */
+    ScenarioRun.Systems systems();
+
+    /** The numbers of nodes to try, the most usual first. */
+    List<Integer> sizes();
+
+    /** Whether Minos carries the messages of its nodes, whose names then count from {@code n0} instead of {@code n1}. */
+    boolean carriesMessages();
+
+    Set<Capability> capabilities();
+
+    /** The names of its node options. */
+    Set<String> options();
+
+    /** Reads a scenario file that was written for this system. */
+    Scenario read(Path file) throws IOException;
+
+    /**
+     * The scenario with this system's read modes, and without what the system lacks.
+     *
+     * @throws UnfitException if nothing worth running is left
+     */
+    Scenario fitted(Scenario scenario);
+
+    /** Why the system cannot have this fault; null if it can. */
+    @Nullable
+    String obstacle(Fault fault);
+
+    /** Why the system cannot show this event; null if it can. */
+    @Nullable
+    String obstacle(Trigger trigger);
+
+    /** The message says what the system lacks. */
+    final class UnfitException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        public UnfitException(String message) {
+            super(message);
+        }
+    }
+}

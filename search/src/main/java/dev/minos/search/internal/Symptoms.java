@@ -1,0 +1,52 @@
+package dev.minos.search.internal;
+
+import dev.minos.scenario.internal.shrink.FailureKind;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which failed episodes have one cause. One bug shows with more symptoms in some episodes than in others: a lost
+ * write is also a stale read, if it is read before it is overwritten. But a known crash or stall never explains wrong
+ * data, and nothing explains a new crash. Belongs to one thread.
+ */
+final class Symptoms {
+    /** The key of the finding of each symptom that has been seen. */
+    private final Map<String, String> findings = new HashMap<>();
+
+    /**
+     * The symptom that makes an episode a new finding; null if there is none.
+     *
+     * @param symptoms the most specific first
+     */
+    @Nullable
+    FailureKind unexplained(List<FailureKind> symptoms) {
+        if (findingOf(symptoms) == null) {
+            return symptoms.get(0);
+        }
+        return symptoms.stream()
+                .filter(kind -> kind.isCrash() && !findings.containsKey(kind.key()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The key of the finding that explains the first symptom; null if none does. */
+    @Nullable
+    String findingOf(List<FailureKind> symptoms) {
+        FailureKind first = symptoms.get(0);
+        if (findings.containsKey(first.key())) {
+            return findings.get(first.key());
+        }
+        return symptoms.stream()
+                .filter(kind -> first.isWrongData() && kind.isWrongData())
+                .map(FailureKind::key)
+                .filter(findings::containsValue)
+                .findFirst()
+                .orElse(null);
+    }
+
+    void add(FailureKind finding, List<FailureKind> symptoms) {
+        symptoms.forEach(kind -> findings.putIfAbsent(kind.key(), finding.key()));
+    }
+}
