@@ -11,4 +11,9 @@ public final class FaultLines {
     public static @Nullable String problem(String line) {
         return FaultLineCheck.problem(line);
     }
+
+    /** The same for a line that can never apply to the nodes {@code n1} to {@code nN}. */
+    public static @Nullable String problem(String line, int nodes) {
+        return FaultLineCheck.problem(line, nodes);
+    }
 }

@@ -1,6 +1,6 @@
 package dev.minos.scenario;
 
-import dev.minos.scenario.internal.file.NodeOptionCheck;
+import dev.minos.system.internal.spi.NodeOptionCheck;
 import dev.minos.scenario.internal.file.ScenarioReader;
 import dev.minos.scenario.internal.file.WorkloadReader;
 import dev.minos.system.ReadMode;

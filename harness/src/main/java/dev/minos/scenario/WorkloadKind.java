@@ -48,6 +48,11 @@ public interface WorkloadKind {
         return WorkloadKinds.load().usable();
     }
 
+    /** A sentence for each workload on the class path that cannot be used. */
+    static List<String> problems() {
+        return WorkloadKinds.load().problems();
+    }
+
     /** The name in scenario files and {@code run.json}: lower-case letters, digits and dashes. */
     String word();
 

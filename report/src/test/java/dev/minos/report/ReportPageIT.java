@@ -213,7 +213,6 @@ class ReportPageIT {
                 history,
                 new RunVerdict(Conclusion.UNKNOWN, Cause.INCONCLUSIVE, "", List.of(), RunRecord.NONE),
                 false,
-                "Unknown",
                 List.of(),
                 List.of(),
                 Map.of()));

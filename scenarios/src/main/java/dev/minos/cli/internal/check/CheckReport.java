@@ -87,19 +87,8 @@ public final class CheckReport {
                 judged.history(),
                 judged.verdict(),
                 judged.isOfRun(),
-                label(judged),
                 warnings,
                 notes,
                 figures);
-    }
-
-    private static String label(JudgedHistory judged) {
-        Conclusion conclusion = judged.verdict().conclusion();
-        if (judged.isOfRun() || conclusion != Conclusion.EXPECTED) {
-            return VerdictMarkup.outcome(conclusion);
-        }
-        return judged.modes().stream().allMatch(mode -> mode.result().subject().linearizability())
-                ? "Linearizable"
-                : "Valid";
     }
 }

@@ -15,9 +15,8 @@ public final class WorkloadListing {
 
     /** @param err gets a sentence for each workload that cannot be loaded */
     public static void details(PrintWriter out, PrintWriter err) {
-        WorkloadKinds kinds = WorkloadKinds.load();
         out.println("Workloads (in a scenario, workload: {kind: NAME}):");
-        for (WorkloadKind kind : kinds.usable()) {
+        for (WorkloadKind kind : WorkloadKind.all()) {
             out.printf("  %-12s %s%n", kind.word(), kind.description());
             Stream<String> modal = sorted(kind.modalOperations(), name -> "MODE-" + name);
             Stream<String> modes = kind.modalOperations().isEmpty() ? Stream.of() : Stream.of("MODE");
@@ -29,7 +28,7 @@ public final class WorkloadListing {
         }
         out.println();
         out.println("MODE is a read mode of the system, such as consistent, default or stale.");
-        kinds.problems().forEach(problem -> err.println("minos: " + problem));
+        WorkloadKind.problems().forEach(problem -> err.println("minos: " + problem));
     }
 
     private static <T> Stream<String> sorted(Collection<T> items, Function<T, String> text) {

@@ -1,6 +1,6 @@
 package dev.minos.scenario.internal.builtin;
 
-import dev.minos.scenario.internal.file.NodeOptionCheck;
+import dev.minos.system.internal.spi.NodeOptionCheck;
 import dev.minos.system.MinosOptions;
 import dev.minos.yaml.YamlMap;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.fit;
 
+import dev.minos.scenario.FaultLines;
 import dev.minos.fault.Fault;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.kind.Targets;
@@ -20,7 +21,7 @@ public final class ClusterSize {
         return FaultOmission.of(
                 scenario.withNodes(nodes),
                 line -> nodes == 1 ? aimedAtTheOnlyNode(line) : line,
-                fault -> FaultLineCheck.problem(fault.line(), nodes) == null && (nodes > 1 || !needsPeers(fault)),
+                fault -> FaultLines.problem(fault.line(), nodes) == null && (nodes > 1 || !needsPeers(fault)),
                 leftOut);
     }
 

@@ -1,4 +1,4 @@
-package dev.minos.scenario.internal.file;
+package dev.minos.system.internal.spi;
 
 import dev.minos.yaml.YamlMap;
 import java.util.Map;
