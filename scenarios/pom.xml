@@ -32,6 +32,20 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>builtin</directory>
+        <includes><include>*.yaml</include></includes>
+        <targetPath>dev/minos/scenarios</targetPath>
+      </resource>
+      <!-- A module's list of resources replaces the parent's. -->
+      <resource><directory>src/main/resources</directory></resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
+        <includes><include>LICENSE</include><include>NOTICE</include></includes>
+        <targetPath>META-INF</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <!-- Not beside the main jar: launchers put target/scenarios-*.jar on the class path. -->
       <plugin>

@@ -1,9 +1,9 @@
 package dev.minos.scenario;
 
-import dev.minos.system.internal.spi.NodeOptionCheck;
 import dev.minos.scenario.internal.file.ScenarioReader;
 import dev.minos.scenario.internal.file.WorkloadReader;
 import dev.minos.system.ReadMode;
+import dev.minos.system.internal.spi.NodeOptionCheck;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * The scenarios and suites that come with Minos: the YAML files beside {@code scenarios/suites.yaml}. The files refer
+ * The scenarios and suites that come with Minos: the YAML files in {@code scenarios/builtin}. The files refer
  * to read modes by role. The scenarios returned here have the standard names instead, and so run on Minos' own nodes as
  * they are; {@link Fitting} adapts them to other systems.
  */

@@ -84,7 +84,7 @@ final class FittingModesTest {
     }
 
     private static Scenario copy(String name) throws IOException {
-        return ScenarioFile.read(Path.of("src/main/resources/dev/minos/scenarios", name + ".yaml"));
+        return ScenarioFile.read(Path.of("builtin", name + ".yaml"));
     }
 
     @Test

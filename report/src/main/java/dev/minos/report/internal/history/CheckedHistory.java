@@ -1,8 +1,8 @@
 package dev.minos.report.internal.history;
 
-import dev.minos.scenario.Conclusion;
-import dev.minos.report.internal.section.VerdictMarkup;
 import dev.minos.history.History;
+import dev.minos.report.internal.section.VerdictMarkup;
+import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.result.RunVerdict;
 import java.util.Collections;
 import java.util.LinkedHashMap;

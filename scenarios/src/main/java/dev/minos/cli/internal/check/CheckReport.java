@@ -3,8 +3,6 @@ package dev.minos.cli.internal.check;
 import dev.minos.cli.UsageException;
 import dev.minos.report.internal.history.CheckedHistory;
 import dev.minos.report.internal.history.HistoryReport;
-import dev.minos.report.internal.section.VerdictMarkup;
-import dev.minos.scenario.Conclusion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

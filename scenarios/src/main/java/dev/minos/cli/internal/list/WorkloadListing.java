@@ -1,7 +1,6 @@
 package dev.minos.cli.internal.list;
 
 import dev.minos.scenario.WorkloadKind;
-import dev.minos.scenario.internal.workload.WorkloadKinds;
 import dev.minos.system.Capability;
 import java.io.PrintWriter;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.builtin;
 
-import dev.minos.system.internal.spi.NodeOptionCheck;
 import dev.minos.system.MinosOptions;
+import dev.minos.system.internal.spi.NodeOptionCheck;
 import dev.minos.yaml.YamlMap;
 import java.util.Map;
 

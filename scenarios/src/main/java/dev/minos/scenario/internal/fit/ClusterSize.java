@@ -1,11 +1,10 @@
 package dev.minos.scenario.internal.fit;
 
-import dev.minos.scenario.FaultLines;
 import dev.minos.fault.Fault;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.kind.Targets;
+import dev.minos.scenario.FaultLines;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.file.FaultLineCheck;
 import dev.minos.system.Capability;
 import java.util.function.Consumer;
 
