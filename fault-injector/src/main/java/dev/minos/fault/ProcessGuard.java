@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.support.Commands;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -209,11 +210,7 @@ public final class ProcessGuard implements AutoCloseable {
     }
 
     private List<String> command() throws IOException {
-        List<String> shellCommand = List.of("/bin/sh", "-c", script(), "minos-guard", MARK + "=" + id, Proc.session());
-        return Tools.find("setsid")
-                .map(Path::toString)
-                .map(setsid -> Tools.prepend(setsid, shellCommand))
-                .orElse(shellCommand);
+        return Commands.detached(List.of("/bin/sh", "-c", script(), "minos-guard", MARK + "=" + id, Proc.session()));
     }
 
     private static String script() throws IOException {

@@ -1,5 +1,7 @@
 package dev.minos.fault;
 
+import java.time.Duration;
+import dev.minos.fault.internal.support.Commands;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 /** Finds executables on this machine and runs them to completion. */
 public final class Tools {
     private static final String SYSTEM_DIRECTORIES = "/usr/sbin:/sbin:/usr/bin:/bin";
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private Tools() {}
 
@@ -28,32 +31,14 @@ public final class Tools {
         return Optional.empty();
     }
 
-    static List<String> prepend(String program, List<String> command) {
-        List<String> whole = new ArrayList<>(List.of(program));
-        whole.addAll(command);
-        return whole;
-    }
-
-    /** Runs a short command; anything but exit code 0 is an {@link IOException} that quotes what it printed. */
+    /** Runs a command for at most 30 s; anything but exit code 0 is an {@link IOException} that quotes its output. */
     public static String run(List<String> command) throws IOException {
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectInput(new File("/dev/null"))
-                .start();
-        try {
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            if (!process.waitFor(30, TimeUnit.SECONDS)) {
-                throw new IOException("'" + String.join(" ", command) + "' timed out");
-            }
-            if (process.exitValue() != 0) {
-                throw new IOException("'" + String.join(" ", command) + "' failed: " + output);
-            }
-            return output;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while running '" + String.join(" ", command) + "'", e);
-        } finally {
-            process.destroyForcibly();
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        Commands.Result result = Commands.attempt(builder, PATIENCE, Commands.NEVER, pid -> {});
+        if (result == null || result.code() != 0) {
+            throw new IOException(
+                    "'" + String.join(" ", command) + "' " + (result == null ? "timed out" : "failed: " + result.out()));
         }
+        return result.out();
     }
 }

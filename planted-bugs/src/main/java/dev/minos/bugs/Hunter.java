@@ -1,5 +1,7 @@
 package dev.minos.bugs;
 
+import java.time.Duration;
+import dev.minos.fault.internal.support.Commands;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.cli.Main;
@@ -24,7 +26,7 @@ import java.util.stream.Stream;
  */
 record Hunter(Path directory) {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final long PATIENCE_MINUTES = 5;
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final int VIOLATED = 1;
     private static final int AS_EXPECTED = 0;
     private static final int FAILED = 3;
@@ -87,13 +89,8 @@ record Hunter(Path directory) {
                 .redirectOutput(said.toFile())
                 .redirectError(told.toFile())
                 .start();
-        try {
-            if (!process.waitFor(PATIENCE_MINUTES, TimeUnit.MINUTES)) {
-                throw new IOException(
-                        "A hunt did not finish within " + PATIENCE_MINUTES + " minutes; see " + told + ".");
-            }
-        } finally {
-            process.destroy();
+        if (!Commands.awaitOrStop(process, PATIENCE, Commands.PATIENCE)) {
+            throw new IOException("A hunt did not finish within " + PATIENCE.toMinutes() + " minutes; see " + told + ".");
         }
         return trial(seed, process.exitValue(), said, told);
     }

@@ -1,5 +1,6 @@
 package dev.minos.system.internal.compose;
 
+import dev.minos.fault.internal.support.Commands;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;

@@ -1,5 +1,6 @@
 package dev.minos.system.internal.compose;
 
+import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Network;
 import dev.minos.fault.NodeProcess;

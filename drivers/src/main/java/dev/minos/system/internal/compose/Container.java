@@ -1,5 +1,6 @@
 package dev.minos.system.internal.compose;
 
+import dev.minos.fault.internal.support.Commands;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Limit;
@@ -124,7 +125,7 @@ final class Container implements NodeProcess {
             started.foreseen = damaged;
             run = started;
             long deadline = System.nanoTime() + Commands.PATIENCE.toNanos();
-            while (started.pid <= 0 && !Commands.await(started.attached, Duration.ofMillis(1), () -> false)) {
+            while (started.pid <= 0 && !Commands.await(started.attached, Duration.ofMillis(1), Commands.NEVER)) {
                 JsonNode state = state();
                 if (state.path("Running").asBoolean()) {
                     started.pid = state.path("Pid").asLong();
@@ -222,7 +223,7 @@ final class Container implements NodeProcess {
                 engine.attempt("unpause", container);
                 engine.attempt("kill", container);
             }
-            if (!Commands.await(now.attached, Commands.PATIENCE, () -> false)) {
+            if (!Commands.await(now.attached, Commands.PATIENCE, Commands.NEVER)) {
                 throw new IOException("The container of " + name() + " did not stop: " + result.complaint());
             }
         });

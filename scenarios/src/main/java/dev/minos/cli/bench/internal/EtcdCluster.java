@@ -1,5 +1,6 @@
 package dev.minos.cli.bench.internal;
 
+import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.Tools;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -43,14 +44,8 @@ final class EtcdCluster extends BenchCluster {
 
     @Override
     String version() throws IOException {
-        Process process = new ProcessBuilder(program.toString(), "--version")
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
-            return out.lines().findFirst().orElse(name()).replace(" Version:", "");
-        } finally {
-            process.destroy();
-        }
+        String said = Commands.run(List.of(program.toString(), "--version")).out();
+        return said.lines().findFirst().orElse(name()).replace(" Version:", "");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.minos.cli.cluster.internal;
 
+import dev.minos.fault.internal.support.Commands;
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.run.ComposeOptions;
@@ -170,13 +171,7 @@ public final class UpCommand implements Callable<Integer> {
                     + " down' stops it.");
         }
         Files.createDirectories(file.log().toAbsolutePath().getParent());
-        List<String> words = new ArrayList<>();
-        if (Files.isExecutable(Path.of("/usr/bin/setsid"))) {
-            words.add("/usr/bin/setsid");
-        }
-        words.addAll(thisCommand());
-        Process process = new ProcessBuilder(words)
-                .redirectInput(new File("/dev/null"))
+        Process process = Commands.builder(thisCommand())
                 .redirectErrorStream(true)
                 .redirectOutput(file.log().toFile())
                 .start();

@@ -1,5 +1,7 @@
 package dev.minos.cli.internal.bench;
 
+import org.jspecify.annotations.Nullable;
+import dev.minos.fault.internal.support.Commands;
 import dev.minos.cli.UsageException;
 import java.io.File;
 import java.io.IOException;
@@ -35,22 +37,19 @@ public final class PeerCommand {
     }
 
     /** The median of that many runs, and the verdict; or why there is none. */
-    String measure(Path file, int repetitions, Duration limit) throws IOException {
+    String measure(Path file, int repetitions, Duration limit) {
         double[] millis = new double[repetitions];
         String verdict = "";
         for (int i = 0; i < repetitions; i++) {
-            Path output = Files.createTempFile("minos-peer", ".out");
-            try {
-                long start = System.nanoTime();
-                if (!ended(file, output.toFile(), limit)) {
-                    silent++;
-                    return "no result";
-                }
-                millis[i] = (System.nanoTime() - start) / 1e6;
-                verdict = lastWord(output);
-            } finally {
-                Files.deleteIfExists(output);
+            long start = System.nanoTime();
+            Commands.Result result = run(file, limit);
+            if (result == null) {
+                silent++;
+                return "no result";
             }
+            millis[i] = (System.nanoTime() - start) / 1e6;
+            String said = result.out();
+            verdict = said.substring(Math.max(said.lastIndexOf(' '), said.lastIndexOf('\n')) + 1);
         }
         double median = CheckBench.median(millis);
         sumMillis += median;
@@ -62,33 +61,15 @@ public final class PeerCommand {
         return String.format(Locale.ROOT, "%.1f%s", sumMillis, silent == 0 ? "" : " (" + silent + " without a result)");
     }
 
-    private boolean ended(Path file, File output, Duration limit) throws IOException {
-        List<String> command = new ArrayList<>();
-        words.forEach(word -> command.add(word.replace(FILE, file.toString())));
-        Process process;
+    private Commands.@Nullable Result run(Path file, Duration limit) {
+        List<String> command =
+                words.stream().map(word -> word.replace(FILE, file.toString())).toList();
         try {
-            process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(output)
-                    .start();
+            ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+            return Commands.attempt(builder, limit, Commands.ON_INTERRUPT, pid -> {});
         } catch (IOException e) {
             throw new UsageException("--peer could not be started: " + e.getMessage());
         }
-        try {
-            process.getOutputStream().close();
-            return process.waitFor(limit.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException cancelled) {
-            Thread.currentThread().interrupt();
-            return false;
-        } finally {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
-        }
-    }
-
-    private static String lastWord(Path output) throws IOException {
-        String said = new String(Files.readAllBytes(output), StandardCharsets.UTF_8).trim();
-        return said.substring(Math.max(said.lastIndexOf(' '), said.lastIndexOf('\n')) + 1);
     }
 
     @Override

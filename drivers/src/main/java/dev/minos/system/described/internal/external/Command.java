@@ -1,5 +1,6 @@
 package dev.minos.system.described.internal.external;
 
+import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.Durations;
 import dev.minos.fault.Tools;
 import dev.minos.system.described.internal.driver.Fields;
@@ -21,61 +22,23 @@ import java.util.function.LongConsumer;
  * @param location its file and line
  */
 record Command(String key, String location, List<String> words, Duration timeout) {
-    private static final int MOST_BYTES = 4096;
-
-    /** How a command ended. */
-    record Exit(int code, String output) {}
-
     /** Runs it, and fails unless it exits with 0. */
     void run(LongConsumer onStart) throws IOException {
-        Exit exit = execute(onStart);
+        Commands.Result exit = execute(onStart);
         if (exit.code() != 0) {
             throw new IOException(this + " exited with " + exit.code()
-                    + (exit.output().isEmpty() ? "" : ": " + Excerpt.of(exit.output())));
+                    + (exit.out().isEmpty() ? "" : ": " + Excerpt.of(exit.out())));
         }
     }
 
     /** @param onStart gets the process id */
-    Exit execute(LongConsumer onStart) throws IOException {
-        // Not a pipe, which a server that the command starts would keep open.
-        Path output = Files.createTempFile("minos-" + key, ".log");
-        try {
-            Process process = new ProcessBuilder(detached(words))
-                    .redirectErrorStream(true)
-                    .redirectOutput(output.toFile())
-                    .start();
-            process.getOutputStream().close();
-            onStart.accept(process.pid());
-            if (!ends(process, timeout)) {
-                throw new IOException(this + " did not exit within " + Durations.text(timeout) + " and was killed");
-            }
-            try (InputStream in = Files.newInputStream(output)) {
-                return new Exit(
-                        process.exitValue(), new String(in.readNBytes(MOST_BYTES), StandardCharsets.UTF_8).strip());
-            }
-        } finally {
-            Files.deleteIfExists(output);
+    Commands.Result execute(LongConsumer onStart) throws IOException {
+        Commands.Result exit =
+                Commands.attempt(Commands.builder(words).redirectErrorStream(true), timeout, Commands.NEVER, onStart);
+        if (exit == null) {
+            throw new IOException(this + " did not exit within " + Durations.text(timeout) + " and was killed");
         }
-    }
-
-    /** Whether it exits in time; if not, it is killed with its descendants. An interrupt does not end the wait. */
-    static boolean ends(Process process, Duration timeout) {
-        boolean hasEnded = process.onExit()
-                .thenApply(ended -> true)
-                .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
-        if (!hasEnded) {
-            List<ProcessHandle> descendants = process.descendants().toList();
-            process.destroyForcibly();
-            descendants.forEach(ProcessHandle::destroyForcibly);
-        }
-        return hasEnded;
-    }
-
-    static List<String> detached(List<String> command) {
-        return Tools.find("setsid")
-                .map(setsid -> Fields.concat(List.of(setsid.toString()), command))
-                .orElse(command);
+        return exit;
     }
 
     /** Without the arguments, which may hold credentials. */

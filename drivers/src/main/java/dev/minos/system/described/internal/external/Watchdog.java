@@ -1,5 +1,6 @@
 package dev.minos.system.described.internal.external;
 
+import dev.minos.fault.internal.support.Commands;
 import dev.minos.system.described.internal.driver.Fields;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -35,7 +36,7 @@ final class Watchdog {
         this.undo = undo;
         String seconds = Long.toString(undo.timeout().toSeconds() + 1);
         List<String> script = List.of("/bin/sh", "-c", SCRIPT, "minos-watchdog", seconds);
-        shell = new ProcessBuilder(Command.detached(Fields.concat(script, undo.words())))
+        shell = new ProcessBuilder(Commands.detached(Fields.concat(script, undo.words())))
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
@@ -62,7 +63,7 @@ final class Watchdog {
 
     /** Waits for the command, and kills one that hangs. */
     void await() {
-        boolean ignored = Command.ends(shell, undo.timeout().plusSeconds(2));
+        boolean ignored = Commands.awaitOrKill(shell, undo.timeout().plusSeconds(2), Commands.NEVER);
     }
 
     private void tell(String line) {

@@ -1,5 +1,6 @@
 package dev.minos.system.described.internal.process;
 
+import dev.minos.fault.internal.support.Commands;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.system.described.internal.process.ProgramException.Kind;
 import dev.minos.system.internal.message.Json;
@@ -199,12 +200,7 @@ final class Program {
     }
 
     private boolean awaitExit() {
-        try {
-            return process.waitFor(EXIT_PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        return Commands.await(process, EXIT_PATIENCE, Commands.ON_INTERRUPT);
     }
 
     private void closeInput() {
@@ -218,13 +214,7 @@ final class Program {
     /** Also kills what it has started. Its stderr can still be read to the end. */
     void kill() {
         isKilled = true;
-        kill(process);
+        Commands.kill(process);
         closeInput();
-    }
-
-    static void kill(Process process) {
-        List<ProcessHandle> family = process.descendants().toList();
-        process.toHandle().destroyForcibly();
-        family.forEach(ProcessHandle::destroyForcibly);
     }
 }

@@ -1,5 +1,6 @@
 package dev.minos.system.described.internal.process;
 
+import dev.minos.fault.internal.support.Commands;
 import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.described.internal.driver.Template;
 import dev.minos.system.described.internal.launch.Symptoms;
@@ -102,7 +103,7 @@ final class Setup {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("'setup' was interrupted.");
         } finally {
-            Program.kill(process);
+            Commands.kill(process);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.minos.cli.bench.internal.targets;
 
+import dev.minos.fault.internal.support.Commands;
 import dev.minos.cli.UsageException;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -64,14 +65,13 @@ public record Launcher(List<String> command) {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
-        Thread hook = new Thread(() -> stop(process), "minos-bench-child");
+        Thread hook = new Thread(() -> Commands.stop(process, CLEAN_UP), "minos-bench-child");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
-            if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+            if (!Commands.awaitOrStop(process, TIMEOUT, CLEAN_UP)) {
                 throw new IOException(name(arguments) + " did not finish within " + TIMEOUT.toMinutes() + " minutes.");
             }
         } finally {
-            stop(process);
             remove(hook);
         }
         if (process.exitValue() > LAST_VERDICT) {
@@ -87,17 +87,6 @@ public record Launcher(List<String> command) {
     private String name(List<String> arguments) {
         Object program = command.size() == 1 ? Path.of(command.get(0)).getFileName() : "minos";
         return "'" + program + " " + String.join(" ", arguments) + "'";
-    }
-
-    /** A run that is terminated stops its nodes. */
-    private static void stop(Process process) {
-        process.destroy();
-        try {
-            process.waitFor(CLEAN_UP.toSeconds(), TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        process.destroyForcibly();
     }
 
     private static void remove(Thread hook) {
