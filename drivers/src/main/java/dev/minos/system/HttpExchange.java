@@ -1,5 +1,7 @@
 package dev.minos.system;
 
+import java.io.InputStreamReader;
+import java.io.Reader;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -49,6 +51,8 @@ public final class HttpExchange implements AutoCloseable {
     private final DefaultBHttpClientConnectionFactory connections = new DefaultBHttpClientConnectionFactory();
     private @Nullable DefaultBHttpClientConnection connection;
     private long usedNanos;
+    private volatile @Nullable Socket latestSocket;
+    private volatile boolean isAborted;
 
     /** Makes a socket that is not connected yet. */
     private interface Sockets {
@@ -87,6 +91,13 @@ public final class HttpExchange implements AutoCloseable {
         }
     }
 
+    /** A response whose body is read while it arrives. Close the exchange, not the body, which would be read to its end. */
+    public record Streamed(int status, Reader body, Map<String, String> headers) {
+        public Streamed {
+            headers = Map.copyOf(headers);
+        }
+    }
+
     /** No byte of the request was sent. */
     public static final class NotSentException extends IOException {
         private static final long serialVersionUID = 1L;
@@ -100,20 +111,13 @@ public final class HttpExchange implements AutoCloseable {
         DefaultBHttpClientConnection open = connect();
         boolean reusable = false;
         HttpCoreContext context = HttpCoreContext.create();
-        try {
-            request.setHeader("Host", address.getHostString() + ":" + address.getPort());
-            HttpEntity sent = request.getEntity();
-            if (sent != null) {
-                request.setHeader("Content-Length", Long.toString(sent.getContentLength()));
-            }
-            try (ClassicHttpResponse response = executor.execute(request, open, context)) {
-                HttpEntity entity = response.getEntity();
-                String body = entity == null ? "" : EntityUtils.toString(entity, StandardCharsets.UTF_8);
-                reusable = DefaultConnectionReuseStrategy.INSTANCE.keepAlive(request, response, context);
-                return new Answer(response.getCode(), body == null ? "" : body, headers(response));
-            }
+        try (ClassicHttpResponse response = execute(request, open, context)) {
+            HttpEntity entity = response.getEntity();
+            String body = entity == null ? "" : EntityUtils.toString(entity, StandardCharsets.UTF_8);
+            reusable = DefaultConnectionReuseStrategy.INSTANCE.keepAlive(request, response, context);
+            return new Answer(response.getCode(), body == null ? "" : body, headers(response));
         } catch (HttpException e) {
-            throw new IOException("not an HTTP response: " + e.getMessage(), e);
+            throw malformed(e);
         } finally {
             usedNanos = System.nanoTime();
             if (!reusable) {
@@ -122,11 +126,61 @@ public final class HttpExchange implements AutoCloseable {
         }
     }
 
+    /**
+     * Sends the last request of this exchange.
+     *
+     * @param silence the longest pause in the body of a 2xx response; zero for no limit
+     */
+    public Streamed stream(ClassicHttpRequest request, Duration silence) throws IOException {
+        DefaultBHttpClientConnection open = connect();
+        try {
+            ClassicHttpResponse response = execute(request, open, HttpCoreContext.create());
+            if (response.getCode() / 100 == 2) {
+                open.setSocketTimeout(Timeout.of(silence));
+            }
+            HttpEntity entity = response.getEntity();
+            Reader body = entity == null
+                    ? Reader.nullReader()
+                    : new InputStreamReader(entity.getContent(), StandardCharsets.UTF_8);
+            return new Streamed(response.getCode(), body, headers(response));
+        } catch (HttpException e) {
+            throw malformed(e);
+        }
+    }
+
+    /** Ends a blocked call or read, and refuses all later requests. Any thread may call it. */
+    public void abort() {
+        isAborted = true;
+        Socket socket = latestSocket;
+        try {
+            if (socket != null) {
+                socket.close();
+            }
+        } catch (IOException e) {
+            // The connection is over either way.
+        }
+    }
+
+    private ClassicHttpResponse execute(
+            ClassicHttpRequest request, DefaultBHttpClientConnection open, HttpCoreContext context)
+            throws IOException, HttpException {
+        request.setHeader("Host", address.getHostString() + ":" + address.getPort());
+        HttpEntity sent = request.getEntity();
+        if (sent != null) {
+            request.setHeader("Content-Length", Long.toString(sent.getContentLength()));
+        }
+        return executor.execute(request, open, context);
+    }
+
+    private static IOException malformed(HttpException e) {
+        return new IOException("not an HTTP response: " + e.getMessage(), e);
+    }
+
     private DefaultBHttpClientConnection connect() throws NotSentException {
         DefaultBHttpClientConnection old = connection;
         try {
             if (old != null) {
-                if (old.isOpen() && (System.nanoTime() - usedNanos < FRESH_NANOS || !old.isStale())) {
+                if (!isAborted && old.isOpen() && (System.nanoTime() - usedNanos < FRESH_NANOS || !old.isStale())) {
                     return old;
                 }
                 drop();
@@ -140,7 +194,11 @@ public final class HttpExchange implements AutoCloseable {
 
     private DefaultBHttpClientConnection open() throws IOException {
         Socket socket = sockets.make();
+        latestSocket = socket;
         try {
+            if (isAborted) {
+                throw new SocketException("aborted");
+            }
             socket.setTcpNoDelay(true);
             socket.setSoTimeout((int) timeout.toMilliseconds());
             socket.connect(address, (int) timeout.toMilliseconds());

@@ -82,6 +82,6 @@ class Asking implements SystemClient {
 
     @Override
     public void close() {
-        // The JDK's client ends its threads when nobody holds it any more.
+        http.close();
     }
 }

@@ -12,7 +12,7 @@ import java.util.Map;
 public abstract class Manner extends StandardNodes {
     /** The same nodes with such clients. */
     public SystemUnderTest around(MinosSystem nodes, long seed) {
-        return new WithClients(nodes, (node, timeout) -> client(new Http(nodes.address(node), timeout), seed));
+        return new WithClients(nodes, (node, timeout) -> client(new Http(node, nodes.address(node), timeout), seed));
     }
 
     /** One client; belongs to one thread. */

@@ -74,25 +74,30 @@ public final class MinosClient implements SystemClient {
         if (http == null) {
             return Reply.unsupported(request);
         }
+        try {
+            HttpExchange.Answer answer = send(http);
+            return answer == null ? Reply.fail("too many redirects", home) : reply(request, answer);
+        } catch (HttpExchange.NotSentException e) {
+            return Reply.fail("not sent: " + HttpExchange.reason(e), null);
+        } catch (IOException e) {
+            return unanswered(request, e);
+        }
+    }
+
+    /** One attempt, which follows redirects to the leader. Null if there are too many. */
+    public HttpExchange.@Nullable Answer send(ClassicHttpRequest http) throws IOException {
         InetSocketAddress address = homeAddress;
         for (int hop = 0; hop <= MOST_REDIRECTS; hop++) {
-            HttpExchange.Answer answer;
-            try {
-                answer = exchange(address).send(http);
-            } catch (HttpExchange.NotSentException e) {
-                return Reply.fail("not sent: " + HttpExchange.reason(e), null);
-            } catch (IOException e) {
-                return unanswered(request, e);
-            }
+            HttpExchange.Answer answer = exchange(address).send(http);
             String location = answer.location();
             if (answer.status() != 307 || location == null) {
-                return reply(request, answer);
+                return answer;
             }
             URI target = URI.create(location);
             address = HttpExchange.addressOf(target, resolver);
             http.setPath(target.getRawPath() + (target.getRawQuery() == null ? "" : "?" + target.getRawQuery()));
         }
-        return Reply.fail("too many redirects", home);
+        return null;
     }
 
     /** The one place that decides what an answer means. Whatever is not known to be harmless is unknown. */

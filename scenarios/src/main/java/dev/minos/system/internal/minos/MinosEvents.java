@@ -1,5 +1,13 @@
 package dev.minos.system.internal.minos;
 
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import java.net.SocketTimeoutException;
+import java.io.Reader;
+import dev.minos.system.EventStream.ForgottenException;
+import dev.minos.system.EventStream.Told;
+import dev.minos.system.HttpExchange;
+import dev.minos.system.internal.spi.EventQueue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.kv.client.internal.sse.EventParser;
@@ -26,154 +34,77 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code GET /watch} of one of Minos' own nodes: server-sent events, read by a thread of their own, so that whoever waits
- * for the next one waits no longer than he wants to. Once it is open it stays so while nothing happens, as it does when the
- * cluster has no leader for a while: what a node tells then is what is to be tested.
+ * Decodes the server-sent events of {@code GET /watch} on a Minos node. The stream stays open while nothing happens, as
+ * when the cluster has no leader: what a node sends then is what is to be tested.
  */
-public final class MinosEvents implements EventStream {
-    private static final int MOST_WAITING = 1000;
-    /** The node says something at least every five seconds. */
+public final class MinosEvents {
+    /** The node sends something at least every five seconds. */
     private static final Duration SILENCE = Duration.ofSeconds(12);
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    private final InputStream stream;
-    private final BlockingQueue<Said> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
-    private volatile boolean closed;
-    private volatile long heardNanos = System.nanoTime();
-
-    /** Something told, or why nothing more will be. */
-    private record Said(@Nullable Told told, @Nullable IOException end) {}
-
-    private MinosEvents(InputStream stream) {
-        this.stream = stream;
-    }
+    private MinosEvents() {}
 
     /**
      * Begins to watch.
      *
-     * @param cursor behind which to go on; {@code 0} for everything that is remembered
-     * @param patience for the begin of the answer
+     * @param cursor after which to resume; {@code 0} for everything that is remembered
+     * @param patience for the start of the response
      */
     public static EventStream open(InetSocketAddress address, String prefix, String cursor, Duration patience)
             throws IOException {
-        URI uri = URI.create("http://" + address.getAddress().getHostAddress() + ":" + address.getPort()
-                + "/watch?prefix=" + MinosClient.encoded(prefix));
-        HttpRequest request = HttpRequest.newBuilder(uri)
-                .header("Accept", "text/event-stream")
-                .header("Last-Event-ID", cursor)
-                .build();
-        HttpResponse<InputStream> answer = answer(request, patience);
-        if (answer.statusCode() != HttpURLConnection.HTTP_OK) {
-            answer.body().close();
-            throw answer.statusCode() == HttpURLConnection.HTTP_GONE
-                    ? new ForgottenException("410: changes after " + cursor + " were compacted")
-                    : new IOException("HTTP " + answer.statusCode());
-        }
-        Optional<String> unavailable = answer.headers().firstValue("Minos-Unavailable");
-        if (unavailable.isPresent()) {
-            // The node's form of 503 for an event stream.
-            answer.body().close();
-            throw new IOException("the node rejected the watch: " + unavailable.get());
-        }
-        MinosEvents events = new MinosEvents(answer.body());
-        Thread thread = new Thread(events::read, "events-" + address.getPort());
-        thread.setDaemon(true);
-        thread.start();
-        return events;
-    }
-
-    private static HttpResponse<InputStream> answer(HttpRequest request, Duration patience) throws IOException {
-        CompletableFuture<HttpResponse<InputStream>> asked =
-                HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofInputStream());
+        ClassicHttpRequest request = new BasicClassicHttpRequest("GET", "/watch?prefix=" + MinosClient.encoded(prefix));
+        request.setHeader("Accept", "text/event-stream");
+        request.setHeader("Last-Event-ID", cursor);
+        HttpExchange exchange = new HttpExchange(address, patience);
         try {
-            return asked.get(patience.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-            throw new IOException(String.valueOf(e.getCause()), e);
-        } catch (TimeoutException e) {
-            asked.cancel(true);
-            throw new IOException("no response in time", e);
-        } catch (InterruptedException e) {
-            asked.cancel(true);
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        }
-    }
-
-    @Override
-    public @Nullable Told next(Duration patience) throws IOException, InterruptedException {
-        Said said = waiting.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
-        if (said == null) {
-            if (System.nanoTime() - heardNanos > SILENCE.toNanos()) {
-                throw new IOException("no data for " + SILENCE.toSeconds() + " s");
+            HttpExchange.Streamed response = exchange.stream(request, SILENCE);
+            if (response.status() != HttpURLConnection.HTTP_OK) {
+                throw response.status() == HttpURLConnection.HTTP_GONE
+                        ? new ForgottenException("410: changes after " + cursor + " were compacted")
+                        : new IOException("HTTP " + response.status());
             }
-            return null;
+            // The node's form of 503 for an event stream.
+            String unavailable = response.headers().get("minos-unavailable");
+            if (unavailable != null) {
+                throw new IOException("the node rejected the watch: " + unavailable);
+            }
+            return EventQueue.start(sink -> decode(exchange, response.body(), sink), exchange::abort);
+        } catch (IOException e) {
+            exchange.close();
+            throw e;
         }
-        if (said.end() != null) {
-            throw said.end();
-        }
-        return said.told();
     }
 
-    private void read() {
-        IOException end = new IOException("the stream ended");
-        try (BufferedReader lines = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
+    private static void decode(HttpExchange exchange, Reader body, EventQueue.Sink sink)
+            throws IOException, InterruptedException {
+        try (exchange) {
+            BufferedReader lines = new BufferedReader(body);
             EventParser parser = new EventParser();
-            for (String line = lines.readLine(); line != null && !closed; line = lines.readLine()) {
-                heardNanos = System.nanoTime();
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 EventParser.Dispatch complete = parser.accept(line);
-                if (complete != null) {
-                    tell(complete.lastEventId(), complete.type(), complete.data());
+                Told told = complete == null ? null : told(complete.lastEventId(), complete.type(), complete.data());
+                if (told != null) {
+                    sink.put(told);
                 }
             }
-        } catch (IOException e) {
-            end = e;
+        } catch (SocketTimeoutException e) {
+            throw new IOException("no data for " + SILENCE.toSeconds() + " s", e);
         }
-        put(new Said(null, end));
     }
 
-    private void tell(@Nullable String id, String kind, @Nullable String data) throws IOException {
+    private static @Nullable Told told(@Nullable String id, String kind, @Nullable String data) throws IOException {
         if (data != null && "error".equals(kind)) {
             throw new ForgottenException("the watch was too slow: " + data);
         }
         if (id == null) {
-            return;
+            return null;
         }
         if (data == null) {
-            put(new Said(new Told(null, "", null, -1, id), null));
-            return;
+            return new Told(null, "", null, -1, id);
         }
         JsonNode json = JSON.readTree(data);
-        JsonNode value = json.path("value");
-        put(new Said(
-                new Told(
-                        kind,
-                        json.path("key").asText(),
-                        value.isTextual() ? value.asText() : null,
-                        json.path("version").asLong(-1),
-                        id),
-                null));
-    }
-
-    private void put(Said said) {
-        try {
-            while (!closed && !waiting.offer(said, 100, TimeUnit.MILLISECONDS)) {
-                // The reader is slow; the node waits with us.
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    @Override
-    public void close() {
-        closed = true;
-        try {
-            stream.close();
-        } catch (IOException e) {
-            // It is over either way.
-        }
+        return new Told(
+                kind, json.path("key").asText(), json.path("value").textValue(), json.path("version").asLong(-1), id);
     }
 }

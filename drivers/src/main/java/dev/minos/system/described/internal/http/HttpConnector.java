@@ -79,7 +79,7 @@ final class HttpConnector implements Connector {
         }
         HttpEvents.Subject subject =
                 new HttpEvents.Subject(node, nodes.address(node), nodes.keyPrefix(), prefix, cursor);
-        return HttpEvents.open(api, watch, subject, patience);
+        return new HttpEvents(api, watch, subject, patience);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.minos.system.described.internal.http;
 
+import dev.minos.system.internal.spi.EventQueue;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -22,22 +23,19 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A watch whose response is a sequence of JSON messages, each judged by the request's rules. A thread of its own reads
- * them, so that {@link #next} can wait for a limited time; all methods belong to one other thread.
+ * A watch whose response is a sequence of JSON messages, each judged by the request's rules. Belongs to one thread.
  *
  * <p>The cursor {@code 12} stands after all events of version 12, and {@code 12.1} after the first of them. The events of
  * one version must arrive in one message.
  */
 final class HttpEvents implements EventStream, Traced {
-    private static final int MOST_WAITING = 1000;
+    private static final int LONGEST_ERROR = 16_384;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final RequestTemplate ask;
     private final String keyPrefix;
     private final Map<String, String> values;
-    private final StreamedExchange connection;
-    private final BlockingQueue<Said> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
-    private final Thread reader = new Thread(this::read, "watch");
+    private final EventQueue queue;
 
     /** The version of which the cursor has passed some events, and how many of them have yet to be skipped. */
     private final long partialVersion;
@@ -45,13 +43,11 @@ final class HttpEvents implements EventStream, Traced {
     private int toSkip;
     private volatile Exchange latest;
 
-    /** An event, or why there will be no more. */
-    private record Said(@Nullable Told told, @Nullable IOException end) {}
-
     /** What to watch, and at which node. */
     record Subject(String node, InetSocketAddress address, String keyPrefix, String prefix, String cursor) {}
 
-    private HttpEvents(HttpApi api, RequestTemplate ask, Subject subject, Duration patience) {
+    /** Returns at once; {@link #next} throws if the response does not begin within {@code patience}. */
+    HttpEvents(HttpApi api, RequestTemplate ask, Subject subject, Duration patience) {
         this.ask = ask;
         this.keyPrefix = subject.keyPrefix();
         String[] cursor = subject.cursor().split("\\.", -1);
@@ -62,7 +58,6 @@ final class HttpEvents implements EventStream, Traced {
         values.put("key", keyPrefix + subject.prefix());
         values.put("last-version", Long.toString(last));
         values.put("next-version", Long.toString(last + 1));
-        this.connection = new StreamedExchange(subject.address(), patience, api.tls());
         this.latest = new Exchange(
                 new Transport.Query("watch", subject.prefix()),
                 subject.node(),
@@ -71,23 +66,13 @@ final class HttpEvents implements EventStream, Traced {
                 Exchange.Response.none("timeout"),
                 null,
                 Reply.fail("no message", null));
-    }
-
-    /** Returns at once; {@link #next} throws if the response does not begin within {@code patience}. */
-    static HttpEvents open(HttpApi api, RequestTemplate ask, Subject subject, Duration patience) {
-        HttpEvents events = new HttpEvents(api, ask, subject, patience);
-        events.reader.setDaemon(true);
-        events.reader.start();
-        return events;
+        HttpExchange connection = api.exchange(subject.address(), patience);
+        this.queue = EventQueue.start(sink -> decode(connection, sink), connection::abort);
     }
 
     @Override
     public @Nullable Told next(Duration patience) throws IOException, InterruptedException {
-        Said said = waiting.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
-        if (said != null && said.end() != null) {
-            throw said.end();
-        }
-        return said == null ? null : said.told();
+        return queue.next(patience);
     }
 
     @Override
@@ -95,41 +80,34 @@ final class HttpEvents implements EventStream, Traced {
         return latest;
     }
 
-    private void read() {
+    private void decode(HttpExchange connection, EventQueue.Sink sink) throws IOException, InterruptedException {
         try (connection) {
-            waiting.put(new Said(null, messages()));
-        } catch (InterruptedException closed) {
-            // Nothing reads the queue any more.
-        }
-    }
-
-    /** Returns why the stream has ended. */
-    private IOException messages() throws InterruptedException {
-        try {
-            StreamedExchange.Response response = connection.send(ask.request(values));
+            HttpExchange.Streamed response = connection.stream(ask.request(values), Duration.ZERO);
             if (response.status() / 100 != 2) {
-                HttpExchange.Answer answer = new HttpExchange.Answer(response.status(), response.text(), Map.of());
-                accept(answer, Body.of(answer, values));
-                return new IOException("HTTP " + response.status());
+                StringBuilder text = new StringBuilder();
+                for (int c; text.length() < LONGEST_ERROR && (c = response.body().read()) >= 0; ) {
+                    text.append((char) c);
+                }
+                HttpExchange.Answer answer = new HttpExchange.Answer(response.status(), text.toString(), Map.of());
+                accept(answer, Body.of(answer, values), sink);
+                throw new IOException("HTTP " + response.status());
             }
             JsonParser parser = JSON.createParser(response.body()).disable(JsonParser.Feature.AUTO_CLOSE_SOURCE);
             while (parser.nextToken() != null) {
                 JsonNode message = JSON.readTree(parser);
-                accept(
-                        new HttpExchange.Answer(response.status(), message.toString(), Map.of()),
-                        new Body(message, values));
+                HttpExchange.Answer answer = new HttpExchange.Answer(response.status(), message.toString(), Map.of());
+                accept(answer, new Body(message, values), sink);
             }
-            return new IOException("the stream ended");
         } catch (ForgottenException e) {
-            return e;
+            throw e;
         } catch (JsonProcessingException e) {
-            return new IOException("the stream is not a sequence of JSON values", e);
+            throw new IOException("the stream is not a sequence of JSON values", e);
         } catch (IOException e) {
-            return new IOException(HttpExchange.reason(e), e);
+            throw new IOException(HttpExchange.reason(e), e);
         }
     }
 
-    private void accept(HttpExchange.Answer message, Body body) throws IOException, InterruptedException {
+    private void accept(HttpExchange.Answer message, Body body, EventQueue.Sink sink) throws IOException, InterruptedException {
         ResponseRule rule = ask.ruleFor(message, body);
         ResponseRule.Meaning meaning = rule == null ? ResponseRule.Meaning.UNKNOWN : rule.means();
         String error = null;
@@ -160,7 +138,7 @@ final class HttpEvents implements EventStream, Traced {
             if (event.version() == partialVersion && toSkip > 0) {
                 toSkip--;
             } else {
-                waiting.put(new Said(event, null));
+                sink.put(event);
             }
         }
     }
@@ -188,7 +166,6 @@ final class HttpEvents implements EventStream, Traced {
 
     @Override
     public void close() {
-        reader.interrupt();
-        connection.close();
+        queue.close();
     }
 }
