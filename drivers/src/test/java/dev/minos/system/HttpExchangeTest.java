@@ -78,7 +78,8 @@ final class HttpExchangeTest {
         HttpExchange.Streamed response = exchange.stream(get("/endless"), Duration.ZERO);
         CompletableFuture<String> end = new CompletableFuture<>();
         EventQueue.Decoder decoder = sink -> {
-            sink.put(new EventStream.Told("put", Character.toString(response.body().read()), null, 1, "1"));
+            sink.put(new EventStream.Told(
+                    "put", Character.toString(response.body().read()), null, 1, "1"));
             try {
                 end.complete("read " + response.body().read());
             } catch (IOException e) {

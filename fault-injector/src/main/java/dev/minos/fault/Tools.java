@@ -1,16 +1,13 @@
 package dev.minos.fault;
 
-import java.time.Duration;
 import dev.minos.fault.internal.support.Commands;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /** Finds executables on this machine and runs them to completion. */
 public final class Tools {
@@ -36,8 +33,8 @@ public final class Tools {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         Commands.Result result = Commands.attempt(builder, PATIENCE, Commands.NEVER, pid -> {});
         if (result == null || result.code() != 0) {
-            throw new IOException(
-                    "'" + String.join(" ", command) + "' " + (result == null ? "timed out" : "failed: " + result.out()));
+            throw new IOException("'" + String.join(" ", command) + "' "
+                    + (result == null ? "timed out" : "failed: " + result.out()));
         }
         return result.out();
     }

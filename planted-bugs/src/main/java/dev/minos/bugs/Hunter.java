@@ -1,21 +1,20 @@
 package dev.minos.bugs;
 
-import java.time.Duration;
-import dev.minos.fault.internal.support.Commands;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.cli.Main;
+import dev.minos.fault.internal.support.Commands;
 import dev.minos.system.Build;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -90,7 +89,8 @@ record Hunter(Path directory) {
                 .redirectError(told.toFile())
                 .start();
         if (!Commands.awaitOrStop(process, PATIENCE, Commands.PATIENCE)) {
-            throw new IOException("A hunt did not finish within " + PATIENCE.toMinutes() + " minutes; see " + told + ".");
+            throw new IOException(
+                    "A hunt did not finish within " + PATIENCE.toMinutes() + " minutes; see " + told + ".");
         }
         return trial(seed, process.exitValue(), said, told);
     }

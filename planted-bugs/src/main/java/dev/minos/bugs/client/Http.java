@@ -1,21 +1,15 @@
 package dev.minos.bugs.client;
 
-import java.nio.charset.StandardCharsets;
-import org.apache.hc.core5.http.io.entity.StringEntity;
-import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
-import org.apache.hc.core5.http.ClassicHttpRequest;
-import dev.minos.system.internal.minos.MinosClient;
 import dev.minos.system.HttpExchange;
 import dev.minos.system.HttpExchange.Answer;
+import dev.minos.system.internal.minos.MinosClient;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Locale;
-import java.util.Map;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.io.entity.StringEntity;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 
 /**
  * Requests of one client to one node: one attempt each, and redirects are followed to the leader. Belongs to one thread.

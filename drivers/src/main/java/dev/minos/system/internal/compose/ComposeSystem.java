@@ -1,11 +1,11 @@
 package dev.minos.system.internal.compose;
 
-import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Network;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Trees;
 import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.support.Commands;
 import dev.minos.system.Capability;
 import dev.minos.system.NodeOutput;
 import dev.minos.system.NodeStatus;

@@ -1,6 +1,5 @@
 package dev.minos.system.internal.compose;
 
-import dev.minos.fault.internal.support.Commands;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Limit;
@@ -8,6 +7,7 @@ import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Proc;
 import dev.minos.fault.Scarcity;
 import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.support.Commands;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -5,6 +5,7 @@ import dev.minos.fault.LinkFault;
 import dev.minos.fault.Tools;
 import dev.minos.fault.Trouble;
 import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.ssh.SshConnection;
 import dev.minos.fault.ssh.internal.Shaper;
 import dev.minos.fault.ssh.internal.Shell;

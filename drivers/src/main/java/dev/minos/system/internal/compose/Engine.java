@@ -1,9 +1,9 @@
 package dev.minos.system.internal.compose;
 
-import dev.minos.fault.internal.support.Commands;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.fault.Tools;
+import dev.minos.fault.internal.support.Commands;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.minos.system.internal.compose;
 
-import dev.minos.fault.internal.support.Commands;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.fault.Proc;
 import dev.minos.fault.Trees;
 import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.internal.support.Directories;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.minos.system.internal.compose;
 
-import dev.minos.fault.internal.support.Commands;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.minos.fault.internal.support.Commands;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 public final class Commands {
     public static final Duration PATIENCE = Duration.ofSeconds(60);
     public static final BooleanSupplier NEVER = () -> false;
-    public static final BooleanSupplier ON_INTERRUPT = () -> Thread.currentThread().isInterrupted();
+    public static final BooleanSupplier ON_INTERRUPT =
+            () -> Thread.currentThread().isInterrupted();
 
     private static final List<String> SETSID =
             Tools.find("setsid").map(path -> List.of(path.toString())).orElse(List.of());

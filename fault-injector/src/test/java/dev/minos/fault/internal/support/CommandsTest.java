@@ -57,7 +57,8 @@ final class CommandsTest {
 
     @Test
     void aStoppedProcessGetsTimeToCleanUp() throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(shell("trap 'exit 7' TERM; echo ready; while :; do sleep 0.02; done")).start();
+        Process process =
+                new ProcessBuilder(shell("trap 'exit 7' TERM; echo ready; while :; do sleep 0.02; done")).start();
         assertEquals('r', process.getInputStream().read());
         assertFalse(Commands.awaitOrStop(process, BRIEF, Commands.PATIENCE));
         assertEquals(7, process.exitValue());

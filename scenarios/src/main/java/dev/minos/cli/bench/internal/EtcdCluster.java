@@ -1,8 +1,7 @@
 package dev.minos.cli.bench.internal;
 
-import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.Tools;
-import java.io.BufferedReader;
+import dev.minos.fault.internal.support.Commands;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;

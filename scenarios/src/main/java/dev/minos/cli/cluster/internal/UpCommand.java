@@ -1,16 +1,15 @@
 package dev.minos.cli.cluster.internal;
 
-import dev.minos.fault.internal.support.Commands;
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.run.ComposeOptions;
 import dev.minos.cli.internal.run.SystemChoice;
 import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.fault.Need;
+import dev.minos.fault.internal.support.Commands;
 import dev.minos.system.Means;
 import dev.minos.system.local.LocalCluster;
 import dev.minos.system.local.StateFile;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;

@@ -1,19 +1,14 @@
 package dev.minos.cli.internal.bench;
 
-import org.jspecify.annotations.Nullable;
-import dev.minos.fault.internal.support.Commands;
 import dev.minos.cli.UsageException;
-import java.io.File;
+import dev.minos.fault.internal.support.Commands;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Another checker, as a command in which {@code {file}} stands for the history, to be timed. Its verdict is the last

@@ -1,36 +1,22 @@
 package dev.minos.system.internal.minos;
 
-import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
-import org.apache.hc.core5.http.ClassicHttpRequest;
-import java.net.SocketTimeoutException;
-import java.io.Reader;
-import dev.minos.system.EventStream.ForgottenException;
-import dev.minos.system.EventStream.Told;
-import dev.minos.system.HttpExchange;
-import dev.minos.system.internal.spi.EventQueue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.kv.client.internal.sse.EventParser;
 import dev.minos.system.EventStream;
+import dev.minos.system.EventStream.ForgottenException;
+import dev.minos.system.EventStream.Told;
+import dev.minos.system.HttpExchange;
+import dev.minos.system.internal.spi.EventQueue;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
+import java.io.Reader;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,6 +91,10 @@ public final class MinosEvents {
         }
         JsonNode json = JSON.readTree(data);
         return new Told(
-                kind, json.path("key").asText(), json.path("value").textValue(), json.path("version").asLong(-1), id);
+                kind,
+                json.path("key").asText(),
+                json.path("value").textValue(),
+                json.path("version").asLong(-1),
+                id);
     }
 }

@@ -1,18 +1,11 @@
 package dev.minos.system.described.internal.external;
 
-import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.Durations;
-import dev.minos.fault.Tools;
-import dev.minos.system.described.internal.driver.Fields;
+import dev.minos.fault.internal.support.Commands;
 import dev.minos.system.internal.preflight.Excerpt;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /**
@@ -26,8 +19,8 @@ record Command(String key, String location, List<String> words, Duration timeout
     void run(LongConsumer onStart) throws IOException {
         Commands.Result exit = execute(onStart);
         if (exit.code() != 0) {
-            throw new IOException(this + " exited with " + exit.code()
-                    + (exit.out().isEmpty() ? "" : ": " + Excerpt.of(exit.out())));
+            throw new IOException(
+                    this + " exited with " + exit.code() + (exit.out().isEmpty() ? "" : ": " + Excerpt.of(exit.out())));
         }
     }
 

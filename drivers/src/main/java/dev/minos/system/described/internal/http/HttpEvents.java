@@ -1,6 +1,5 @@
 package dev.minos.system.described.internal.http;
 
-import dev.minos.system.internal.spi.EventQueue;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,6 +9,7 @@ import dev.minos.system.HttpExchange;
 import dev.minos.system.Reply;
 import dev.minos.system.internal.preflight.Exchange;
 import dev.minos.system.internal.preflight.Traced;
+import dev.minos.system.internal.spi.EventQueue;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -17,9 +17,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +82,8 @@ final class HttpEvents implements EventStream, Traced {
             HttpExchange.Streamed response = connection.stream(ask.request(values), Duration.ZERO);
             if (response.status() / 100 != 2) {
                 StringBuilder text = new StringBuilder();
-                for (int c; text.length() < LONGEST_ERROR && (c = response.body().read()) >= 0; ) {
+                for (int c;
+                        text.length() < LONGEST_ERROR && (c = response.body().read()) >= 0; ) {
                     text.append((char) c);
                 }
                 HttpExchange.Answer answer = new HttpExchange.Answer(response.status(), text.toString(), Map.of());
@@ -107,7 +105,8 @@ final class HttpEvents implements EventStream, Traced {
         }
     }
 
-    private void accept(HttpExchange.Answer message, Body body, EventQueue.Sink sink) throws IOException, InterruptedException {
+    private void accept(HttpExchange.Answer message, Body body, EventQueue.Sink sink)
+            throws IOException, InterruptedException {
         ResponseRule rule = ask.ruleFor(message, body);
         ResponseRule.Meaning meaning = rule == null ? ResponseRule.Meaning.UNKNOWN : rule.means();
         String error = null;

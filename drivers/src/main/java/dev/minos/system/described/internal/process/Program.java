@@ -1,7 +1,7 @@
 package dev.minos.system.described.internal.process;
 
-import dev.minos.fault.internal.support.Commands;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.minos.fault.internal.support.Commands;
 import dev.minos.system.described.internal.process.ProgramException.Kind;
 import dev.minos.system.internal.message.Json;
 import dev.minos.system.internal.message.Lines;

@@ -1,7 +1,7 @@
 package dev.minos.cli.bench.internal.targets;
 
-import dev.minos.fault.internal.support.Commands;
 import dev.minos.cli.UsageException;
+import dev.minos.fault.internal.support.Commands;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Starts some build's {@code minos} command, or a peer, as a process of its own, so that each run starts cold, as a user's does. */
