@@ -1,5 +1,6 @@
 package dev.minos.fault.disk.internal;
 
+import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.Disk;
 import dev.minos.fault.Tools;
 import java.io.IOException;
@@ -23,6 +24,9 @@ public final class DiskObserver {
             try dd if="$0" of=/dev/null bs=4096 count=1 status=none""";
     private static final String FSYNC = "try sync \"$0\"";
     private static final String SUMS = "cd \"$0\" && find . -type f -exec md5sum -z {} +";
+    /** A slow fsync may be given any delay, and a disk may hold much. */
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
+
     private static final int EIO = 5;
     private static final int ENOSPC = 28;
 
@@ -39,12 +43,20 @@ public final class DiskObserver {
 
     /** A line for each of the commands: its exit code and its message. */
     private static List<String> tried(String commands, Path file) throws IOException {
-        String said = Tools.run(List.of("/bin/sh", "-c", TRY + commands, file.toString()));
+        String said = shell(TRY + commands, file);
         List<String> lines = said.lines().toList();
         if (lines.size() != commands.lines().count()) {
             throw new IOException(file + " cannot be probed: " + said);
         }
         return lines;
+    }
+
+    private static String shell(String script, Path path) throws IOException {
+        Commands.Result result = Commands.run(List.of("/bin/sh", "-c", script, path.toString()), PATIENCE, Commands.NEVER);
+        if (result.code() != 0) {
+            throw new IOException(path + " cannot be read: " + result.complaint());
+        }
+        return result.out();
     }
 
     private static int errno(String line) throws IOException {
@@ -64,7 +76,7 @@ public final class DiskObserver {
     public static SortedMap<String, String> sums(Path directory) throws IOException {
         SortedMap<String, String> sums = new TreeMap<>();
         for (String line :
-                Tools.run(List.of("/bin/sh", "-c", SUMS, directory.toString())).split("\0", -1)) {
+                shell(SUMS, directory).split("\0", -1)) {
             if (!line.isBlank()) {
                 // "sum  ./path"
                 int name = line.indexOf("  ./");
