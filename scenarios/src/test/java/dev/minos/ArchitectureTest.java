@@ -61,6 +61,8 @@ final class ArchitectureTest {
      * {@code dev.minos.}. Before adding one, try to move the code to where it is used.
      */
     private static final Set<String> SEAMS = Set.of(
+            // The one way to run a command.
+            "fault.internal.support.Commands",
             // Nodes that a system file starts.
             "fault.internal.process.ProcessGroup",
             "fault.internal.support.Directories",

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.cli.Main;
 import dev.minos.fault.Trees;
+import dev.minos.fault.internal.support.Commands;
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioYaml;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -130,13 +130,8 @@ record Trials(Path directory) {
         if (subject.programs() != null) {
             builder.environment().put("PATH", subject.programs() + File.pathSeparator + System.getenv("PATH"));
         }
-        Process process = builder.start();
-        try {
-            process.waitFor(seconds, TimeUnit.SECONDS);
-        } finally {
-            process.destroy();
-        }
-        process.waitFor();
+        boolean ignored =
+                Commands.awaitOrStop(builder.start(), Duration.ofSeconds(seconds), Duration.ofSeconds(GRACE_SECONDS));
         return JSON.readTree(Files.readString(document));
     }
 

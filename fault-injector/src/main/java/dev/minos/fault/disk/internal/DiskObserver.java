@@ -1,8 +1,7 @@
 package dev.minos.fault.disk.internal;
 
-import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.Disk;
-import dev.minos.fault.Tools;
+import dev.minos.fault.internal.support.Commands;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,7 +51,8 @@ public final class DiskObserver {
     }
 
     private static String shell(String script, Path path) throws IOException {
-        Commands.Result result = Commands.run(List.of("/bin/sh", "-c", script, path.toString()), PATIENCE, Commands.NEVER);
+        Commands.Result result =
+                Commands.run(List.of("/bin/sh", "-c", script, path.toString()), PATIENCE, Commands.NEVER);
         if (result.code() != 0) {
             throw new IOException(path + " cannot be read: " + result.complaint());
         }
@@ -75,8 +75,7 @@ public final class DiskObserver {
     /** The MD5 sum of each file under the directory, by its path there. */
     public static SortedMap<String, String> sums(Path directory) throws IOException {
         SortedMap<String, String> sums = new TreeMap<>();
-        for (String line :
-                shell(SUMS, directory).split("\0", -1)) {
+        for (String line : shell(SUMS, directory).split("\0", -1)) {
             if (!line.isBlank()) {
                 // "sum  ./path"
                 int name = line.indexOf("  ./");
