@@ -1,6 +1,7 @@
 package dev.minos.checker.internal.generic;
 
 import dev.minos.checker.Model;
+import dev.minos.checker.internal.model.CounterModel;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +18,13 @@ final class EquivalentOps {
             boolean refused,
             boolean actualKnown,
             @Nullable Object actual) {
-        static Deed of(Operation o) {
+        static Deed of(Model<?> model, Operation o) {
             return new Deed(
                     o.f(),
                     o.argument(),
                     o.expected(),
                     o.outcome(),
-                    o.result(),
+                    CounterModel.namesRequest(o) && model.name().equals("counter") ? null : o.result(),
                     o.refused(),
                     o.actualKnown(),
                     o.actual());
@@ -35,7 +36,7 @@ final class EquivalentOps {
     EquivalentOps(Model<?> model, ModelHistory history) {
         this.deeds = new Object[history.size()];
         for (int op = 0; op < deeds.length; op++) {
-            deeds[op] = model.anonymous() ? Deed.of(history.operations.get(op)) : (Object) op;
+            deeds[op] = model.anonymous() ? Deed.of(model, history.operations.get(op)) : (Object) op;
         }
     }
 

@@ -3,12 +3,14 @@ package dev.minos.checker.internal.model;
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A counter: {@code add} of a number counts exactly once if it is ok, once or not at all if its outcome is unknown;
  * {@code read} returns the sum. Also {@code inc} and {@code dec} by one. None of the three returns anything: whether a number
- * would be the sum before or after it, nobody could say.
+ * would be the sum before or after it, nobody could say. The result {@code {"cas": ...}} says how an add was made, and is ignored.
  */
 public final class CounterModel implements Model<Long> {
     @Override
@@ -47,8 +49,15 @@ public final class CounterModel implements Model<Long> {
     }
 
     private long counted(Operation operation, long change) {
-        Responses.requireNoResult(this, operation);
+        if (!namesRequest(operation)) {
+            Responses.requireNoResult(this, operation);
+        }
         return change;
+    }
+
+    public static boolean namesRequest(Operation operation) {
+        return operation.result() instanceof Map<?, ?> request
+                && request.keySet().equals(Set.of(Operation.CAS));
     }
 
     /** Counting an amount as 1 would make a correct counter look violated. */

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.workload;
 
+import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.OperationKind;
@@ -12,6 +13,7 @@ import dev.minos.system.Request;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A client of counters; what an add is stands on {@link CounterWorkload}. */
@@ -55,7 +57,10 @@ final class CounterClient implements WorkloadClients.Client {
         }
         long amount = !repeatsWrites || session.random().nextBoolean() ? 1 : -1;
         ClientSession.Invocation entry = new ClientSession.Invocation("add", key, amount, null);
-        return session.record(entry, () -> add(key, amount), reply -> null);
+        return session.record(entry, () -> add(key, amount), reply -> {
+            long after = Objects.requireNonNull(beliefs.get(key)).number();
+            return Map.of(Operation.CAS, List.of(after - amount, after));
+        });
     }
 
     /** Until it is counted, or clients shall stop. Refused attempts have not counted; each new one has a new name. */

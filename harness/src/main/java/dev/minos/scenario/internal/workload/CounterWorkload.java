@@ -3,8 +3,12 @@ package dev.minos.scenario.internal.workload;
 import dev.minos.checker.Anomaly;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.CheckResult;
+import dev.minos.checker.Counterexample;
 import dev.minos.checker.Models;
 import dev.minos.history.History;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
+import dev.minos.history.Values;
 import dev.minos.scenario.CheckContext;
 import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.WorkloadClients;
@@ -16,7 +20,11 @@ import dev.minos.scenario.promise.ReadsPromise;
 import dev.minos.system.Capability;
 import dev.minos.system.Reply;
 import dev.minos.yaml.YamlMap;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +53,7 @@ import org.jspecify.annotations.Nullable;
 public final class CounterWorkload implements WorkloadProvider {
     static final String ZERO = "0";
     private static final String PREFIX = "c";
+    private static final String WRONG_COUNT = "wrong-count";
 
     @Override
     public WorkloadDefinition define(YamlMap settings) {
@@ -90,6 +99,38 @@ public final class CounterWorkload implements WorkloadProvider {
     private static CheckResult check(History history, CheckContext context) {
         CheckOptions options = context.options().withModel(Models.named("counter"));
         return CheckResult.of(
-                ReadsPromise.judge(history, context.mode(), options), example -> Anomaly.of("wrong-count", example));
+                ReadsPromise.judge(history, context.mode(), options), example -> explain(example, history));
+    }
+
+    /**
+     * A read after a lost update looks stale. Two adds that swapped the same number prove the loss, unless an add in the
+     * other direction may have brought that number back.
+     */
+    private static Anomaly explain(Counterexample example, History history) {
+        Map<Object, Operation> swaps = new HashMap<>();
+        List<Operation> adds = IntStream.range(0, history.size())
+                .mapToObj(history::operation)
+                .filter(op -> op.f().equals("add") && op.outcome() != Outcome.FAIL)
+                .filter(op -> Objects.equals(op.key(), example.key()))
+                .toList();
+        for (Operation add : adds) {
+            Operation twin =
+                    add.result() == null || add.invoked() > example.culprit().completed()
+                            ? null
+                            : swaps.put(add.result(), add);
+            if (twin != null && adds.stream().noneMatch(other -> mayUndo(other, twin, add))) {
+                String both = "the adds of key " + add.key() + " by processes " + twin.process() + " and "
+                        + add.process() + " both succeeded with the same compare-and-set, " + Values.text(add.result());
+                return Anomaly.of(
+                        WRONG_COUNT, "An update was lost: " + both, Anomaly.Evidence.of("the two adds", twin, add));
+            }
+        }
+        return Anomaly.of(WRONG_COUNT, example);
+    }
+
+    private static boolean mayUndo(Operation other, Operation first, Operation second) {
+        return !Objects.equals(other.argument(), first.argument())
+                && other.invoked() < Math.max(first.completed(), second.completed())
+                && (other.outcome() == Outcome.INFO || other.completed() > first.invoked());
     }
 }
