@@ -84,11 +84,14 @@
     return names.length ? " · fault: " + names.join(", ") : "";
   };
 
-  minos.roleAt = (node, time) => {
-    const at = node.spans.find(([from, to]) => from <= time && time < to);
-    if (!at) return "–";
-    if (at[2] === "down") return "no response";
-    return at[2] + (at[4] && at[2] !== "leader" ? " of " + at[4] : "") + (at[3] > 0 ? " (term " + at[3] + ")" : "");
+  const roleOf = ([, , role, term, leader]) =>
+    role === "down" ? "no response" : role + (leader && role !== "leader" ? " of " + leader : "") + (term > 0 ? " (term " + term + ")" : "");
+
+  /** Between two samples that disagree, either may hold. */
+  minos.roleAt = ({ spans }, time) => {
+    const i = spans.findIndex(([from, to]) => from <= time && time < to);
+    if (i < 0) return "–";
+    return spans[i][2] === "changing" ? roleOf(spans[i - 1]) + " or " + roleOf(spans[i + 1]) : roleOf(spans[i]);
   };
 
   /** Leads to the message diagram, if the run has one. Times are rounded to 0.1 ms, hence the margin. */

@@ -438,7 +438,7 @@
   const ROLE = { leader: "--accent", follower: "--line", candidate: "--unsure", down: null };
 
   function roles(host, group, data) {
-    const parts = frame(host, "Role and term of each node", "As each node reported it. Blank: not sampled.");
+    const parts = frame(host, "Role and term of each node", "As each node reported it. Blank: not sampled, or changing.");
     const names = data.nodes.map(node => node.name);
     const lane = 22;
     const lanes = {
@@ -455,7 +455,7 @@
             u.ctx.textBaseline = "middle";
             u.ctx.textAlign = "left";
             data.nodes.forEach((node, i) => {
-              for (const [from, to, role, term] of node.spans) span(u, top + i * each, each, from, to, role, term);
+              for (const [from, to, role, term] of node.spans) if (role !== "changing") span(u, top + i * each, each, from, to, role, term);
             });
             u.ctx.restore();
           },

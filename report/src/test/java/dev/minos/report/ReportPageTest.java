@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,6 +60,29 @@ class ReportPageTest {
         assertTrue(page.contains("v42-lost&quot;, indeterminate"));
         assertTrue(page.contains(">process 902<") && page.contains(">11.000 s</text>"));
         assertTrue(page.contains("time since the start (not to scale"));
+    }
+
+    @Test
+    void lostWritesMakeOnlyTheStaleReadsThatShowThemUnexpected() throws IOException {
+        Path run = Fixtures.forbidden(directory);
+        Path file = run.resolve("verdict.json");
+        ObjectNode verdict = (ObjectNode) new ObjectMapper().readTree(file.toFile());
+        ObjectNode mode = verdict.withObject("/modes/default").put("expectation", "any");
+        ArrayNode lost = verdict.withObject("/lostWrites")
+                .putArray("keys")
+                .addObject()
+                .putArray("operations")
+                .add(0);
+        Files.writeString(file, verdict.toString());
+        String page = page(run);
+        assertTrue(page.contains("<code>default</code> reads: allowed violations"));
+        assertFalse(page.contains("unexpected violation"));
+
+        lost.add(mode.at("/counterexamples/0/operations/2"));
+        Files.writeString(file, verdict.toString());
+        page = page(run);
+        assertTrue(page.contains("<code>default</code> reads: unexpected violations"));
+        assertTrue(page.contains("<code>stale</code> reads: allowed violations"));
     }
 
     @Test

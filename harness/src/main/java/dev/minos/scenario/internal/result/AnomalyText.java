@@ -120,16 +120,21 @@ public final class AnomalyText {
         if (facts.size() > most) {
             lines.add("  - and " + (facts.size() - most) + " more; --json has them all");
         }
-        Set<Integer> wanted = Set.copyOf(anomaly.operations());
-        List<Operation> operations = IntStream.range(0, history.size())
-                .filter(i -> wanted.contains(history.index(i)))
-                .mapToObj(history::operation)
-                .toList();
+        List<Operation> operations = cited(history, anomaly.operations());
         if (!operations.isEmpty()) {
             lines.add("");
             OperationPicture.draw(operations, Map.of(), evidence).forEach(line -> lines.add("  " + line));
             lines.add("");
         }
+    }
+
+    /** The operations with these indexes, in the order of the history. */
+    public static List<Operation> cited(History history, List<Integer> indexes) {
+        Set<Integer> wanted = Set.copyOf(indexes);
+        return IntStream.range(0, history.size())
+                .filter(i -> wanted.contains(history.index(i)))
+                .mapToObj(history::operation)
+                .toList();
     }
 
     private static String indexes(Anomaly.Evidence fact) {

@@ -47,7 +47,7 @@ public record ModeStatus(String label, Kind kind) {
         }
 
         /** What the violation of this mode is. No expectation allows that of a staleness bound. */
-        static Kind ofViolation(ModeResult mode) {
+        public static Kind ofViolation(ModeResult mode) {
             return mode.violatesBound() ? UNEXPECTED : ofViolation(mode.expectation());
         }
 

@@ -3,18 +3,25 @@ package dev.minos.scenario.internal.result;
 import dev.minos.checker.Counterexample;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
+import dev.minos.history.Operation;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.internal.status.NodeTrack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The anomalies of a run, for the terminal and for a failed JUnit test. */
 public final class ViolationText {
     /** A longer history is not read again only to draw a few of its operations. */
     private static final long MAX_HISTORY_BYTES = 100 << 20;
+
+    private static final int MAX_ROLES = 8;
 
     private ViolationText() {}
 
@@ -40,19 +47,51 @@ public final class ViolationText {
     public static List<String> of(ModeResult mode, Path directory) {
         List<String> lines = new ArrayList<>();
         lines.add(ModeStatus.Kind.ofViolation(mode).note() + " violation in " + mode.mode() + ":");
+        List<Operation> cited = List.of();
         if (mode.violations().isEmpty()) {
-            lines.addAll(AnomalyText.lines(mode.anomalies(), mode.details(), history(directory)));
+            History history = history(directory);
+            lines.addAll(AnomalyText.lines(mode.anomalies(), mode.details(), history));
+            cited = mode.anomalies().isEmpty()
+                    ? cited
+                    : AnomalyText.cited(history, mode.anomalies().get(0).operations());
         } else {
             ModeResult.Violation first = mode.violations().get(0);
             lines.add(AnomalyText.names(mode.anomalies(), mode.details()));
+            // A workload may know the cause of a counterexample.
+            mode.anomalies().stream()
+                    .limit(1)
+                    .filter(cause -> !cause.description().equals(first.sentence()))
+                    .forEach(cause -> lines.add(AnomalyText.plain(cause.description())));
             lines.add(first.sentence());
             Counterexample example = first.example();
             if (example != null) {
                 lines.addAll(OperationPicture.draw(example));
+                cited = example.operations();
             }
         }
+        lines.addAll(roles(cited, directory));
         lines.addAll(AnomalyText.details(mode.details()));
         return lines;
+    }
+
+    /** What each node was while it served the last operations. */
+    private static List<String> roles(List<Operation> cited, Path directory) {
+        List<NodeTrack> tracks;
+        try {
+            tracks = NodeTrack.of(List.of(), RunFiles.lines(directory.resolve("status.jsonl")));
+        } catch (IOException unreadable) {
+            return List.of();
+        }
+        Map<String, String> operations = new LinkedHashMap<>();
+        cited.stream()
+                .sorted(Comparator.comparingInt(Operation::invoked))
+                .skip(Math.max(0, cited.size() - MAX_ROLES))
+                .forEach(one ->
+                        operations.merge(NodeTrack.during(tracks, one), "#" + one.index(), (a, b) -> a + ", " + b));
+        operations.remove("");
+        return operations.entrySet().stream()
+                .map(role -> AnomalyText.plain(role.getValue() + ": " + role.getKey()))
+                .toList();
     }
 
     private static void separate(List<String> lines) {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.minos.checker.Anomaly;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,22 @@ class ViolationTextTest {
                         ""),
                 ViolationText.lines(
                         List.of(violated("cached", Expectation.ANY), violated("scan", Expectation.KEPT)), directory));
+    }
+
+    @Test
+    void theRolesOfTheNodesFollowTheOperations(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("history.jsonl"), """
+                {"index":4,"time":22,"process":0,"type":"invoke","f":"read","key":"a","node":"n2"}
+                {"index":5,"time":23,"process":0,"type":"ok","f":"read","key":"a","value":47,"node":"n2"}
+                """);
+        Files.writeString(directory.resolve("status.jsonl"), """
+                {"time":20,"node":"n2","role":"follower","term":7}
+                {"time":30,"node":"n2","role":"leader","term":8}
+                """);
+        List<String> lines = ViolationText.of(violated("scan", Expectation.KEPT), directory);
+        assertEquals(
+                "#4: Around that time, n2 was a follower in term 7, then the leader in term 8.",
+                lines.get(lines.size() - 2));
     }
 
     private static ModeResult violated(String mode, Expectation expectation) {

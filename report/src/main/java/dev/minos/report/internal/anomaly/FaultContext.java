@@ -3,11 +3,11 @@ package dev.minos.report.internal.anomaly;
 import dev.minos.checker.Counterexample.Role;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
-import dev.minos.report.internal.data.NodeSpan;
-import dev.minos.report.internal.data.NodeTrack;
 import dev.minos.report.internal.data.Violation;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.status.NodeSpan;
+import dev.minos.scenario.internal.status.NodeTrack;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -63,7 +63,7 @@ final class FaultContext {
         }
         List<String> sentences = new ArrayList<>();
         sentences.add(faultSentence(node, read));
-        sentences.add(leaderSentence(node, read.completedNanos()));
+        sentences.add(leaderSentence(node, read));
         sentences.add(writerSentence(node, others, violation));
         sentences.removeIf(String::isEmpty);
         return String.join(" ", sentences);
@@ -100,19 +100,20 @@ final class FaultContext {
                 .orElse("; no fault was active");
     }
 
-    private String leaderSentence(String node, long when) {
+    private String leaderSentence(String node, Operation read) {
+        long when = read.completedNanos();
         @Nullable NodeSpan own = spanOf(node, when);
         Optional<NodeSpan> other = leaderBeside(node, when);
-        if (own != null && own.leads() && other.isPresent() && other.get().supersedes(own)) {
+        if (own != null
+                && own.leads()
+                && own.fromNanos() <= read.invokedNanos()
+                && other.isPresent()
+                && other.get().supersedes(own)) {
             return node + " still believed it was the leader" + own.termAfter(" of term ") + ", while "
                     + other.get().node() + " had been the leader" + other.get().termAfter(" of term ") + " for "
                     + Formats.duration(when - other.get().fromNanos()) + ".";
         }
-        if (own == null || own.role().equals(NodeSpan.DOWN) || own.role().equals("unknown")) {
-            return "";
-        }
-        return node + (own.leads() ? " was the leader" : " was a " + Formats.visible(own.role(), 20))
-                + own.termAfter(" in term ") + ".";
+        return Formats.visible(NodeTrack.during(tracks, read), 400);
     }
 
     /** Of the other nodes the one that took itself for the leader of the highest term. */

@@ -5,12 +5,12 @@ import static dev.minos.report.internal.html.Formats.number;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
-import dev.minos.report.internal.data.NodeSpan;
-import dev.minos.report.internal.data.NodeTrack;
 import dev.minos.report.internal.data.Violation;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.status.NodeSpan;
+import dev.minos.scenario.internal.status.NodeTrack;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -261,21 +261,24 @@ final class ViolationPicture {
                     "<text class=\"lane-label\" x=\"4\" y=\"{}\">{}</text>",
                     number(y + 13),
                     "node " + Formats.visible(track.node(), 7)));
-            for (NodeSpan span : track.spans()) {
-                strips.add(strip(span, y));
+            List<NodeSpan> spans = track.spans();
+            for (int i = 0; i < spans.size(); i++) {
+                String text = spans.get(i).role().equals(NodeSpan.CHANGING)
+                        ? said(spans.get(i - 1)) + " or " + said(spans.get(i + 1))
+                        : said(spans.get(i));
+                strips.add(strip(spans.get(i), text, y));
             }
             y += STRIP;
         }
         return strips;
     }
 
-    private Markup strip(NodeSpan span, double y) {
+    private Markup strip(NodeSpan span, String text, double y) {
         double from = axis.ofMoment(span.fromNanos(), LEFT, right);
         double to = axis.ofMoment(span.toNanos(), LEFT, right);
         if (to - from < 0.5) {
             return Markup.NONE;
         }
-        String text = span.role().equals(NodeSpan.DOWN) ? "no response" : said(span);
         return Markup.of(
                 "<rect class=\"role role-{}\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\"><title>{}</title></rect>{}",
                 span.role(),
@@ -297,7 +300,8 @@ final class ViolationPicture {
     /** What the node took itself and others for. */
     private static String said(NodeSpan span) {
         String leader = span.leader();
-        return (span.role().equals("unknown") ? "running" : span.role())
+        String role = span.role().equals(NodeSpan.DOWN) ? "no response" : span.role();
+        return (role.equals("unknown") ? "running" : role)
                 + (leader == null || span.leads() ? "" : " of " + Formats.visible(leader, 20))
                 + span.termAfter(", term ");
     }

@@ -6,10 +6,12 @@ import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.data.Violation;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
+import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.ModeStatus;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,21 +35,21 @@ public final class WhySection {
 
     public WhySection(Run run) {
         this.run = run;
-        operations = find(run);
+        operations = find();
     }
 
     /** The first violation of each name, then the earliest others. */
-    private static List<Violation> drawn(ModeResult mode) {
+    private List<Violation> drawn(ModeResult mode) {
         Map<String, Violation> firstOfName = new LinkedHashMap<>();
-        Violation.of(mode).forEach(violation -> firstOfName.putIfAbsent(violation.name(), violation));
-        return Stream.concat(firstOfName.values().stream(), Violation.of(mode).stream())
+        violations(mode).forEach(violation -> firstOfName.putIfAbsent(violation.name(), violation));
+        return Stream.concat(firstOfName.values().stream(), violations(mode).stream())
                 .distinct()
                 .limit(Math.min(MAX_PICTURES, Math.max(PICTURES, firstOfName.size())))
                 .toList();
     }
 
     /** The operations that any drawn violation names, by the index of their invocation. */
-    private static Map<Integer, Operation> find(Run run) {
+    private Map<Integer, Operation> find() {
         Set<Integer> wanted = new HashSet<>();
         run.verdicts().forEach(mode -> drawn(mode).forEach(violation -> wanted.addAll(violation.operations())));
         Map<Integer, Operation> found = new HashMap<>();
@@ -64,7 +66,7 @@ public final class WhySection {
     /** The operations of the drawn violations, whose messages and log lines a page keeps before others. */
     public List<Operation> cited() {
         return run.verdicts().stream()
-                .sorted(Comparator.comparing(this::status))
+                .sorted(Comparator.comparing(mode -> status(run, mode)))
                 .flatMap(mode -> drawn(mode).stream())
                 .flatMap(violation -> violation.operations().stream().limit(OperationTable.MAX_ROWS))
                 .distinct()
@@ -77,7 +79,7 @@ public final class WhySection {
         List<Markup> parts = new ArrayList<>();
         run.verdicts().stream()
                 .filter(mode -> mode.verdict() == ModeResult.Word.VIOLATED)
-                .sorted(Comparator.comparing(this::status))
+                .sorted(Comparator.comparing(mode -> status(run, mode)))
                 .forEach(mode -> parts.add(mode(mode)));
         return parts.isEmpty()
                 ? Markup.NONE
@@ -95,8 +97,25 @@ public final class WhySection {
                         .orElseThrow());
     }
 
-    private ModeStatus.Kind status(ModeResult mode) {
-        return run.judgement().status(mode).kind();
+    /** Lost writes fail a mode that allows anything, but do not make its stale reads unexpected. */
+    public static ModeStatus.Kind status(Run run, ModeResult mode) {
+        boolean isAllowed = ModeStatus.Kind.ofViolation(mode) == ModeStatus.Kind.ALLOWED;
+        return isAllowed && losses(run, mode).isEmpty()
+                ? ModeStatus.Kind.ALLOWED
+                : run.judgement().status(mode).kind();
+    }
+
+    private List<Violation> violations(ModeResult mode) {
+        List<Violation> losses = losses(run, mode);
+        boolean isAllowed = ModeStatus.Kind.ofViolation(mode) == ModeStatus.Kind.ALLOWED;
+        return isAllowed && !losses.isEmpty() ? losses : Violation.of(mode);
+    }
+
+    private static List<Violation> losses(Run run, ModeResult mode) {
+        List<LostWrites.Key> lost = run.judgement().recorded().lostWrites().keys();
+        return Violation.of(mode).stream()
+                .filter(one -> lost.stream().anyMatch(key -> !Collections.disjoint(key.operations(), one.operations())))
+                .toList();
     }
 
     private Markup mode(ModeResult mode) {
@@ -111,7 +130,7 @@ public final class WhySection {
                 "<code>{}</code>{}",
                 Formats.visible(mode.mode(), 40),
                 mode.subject().linearizability() ? " reads" : "");
-        return switch (status(mode)) {
+        return switch (status(run, mode)) {
             case ALLOWED ->
                 Markup.of(
                         "<details class=\"allowed benign\"><summary>{}: allowed violations</summary>{}</details>",
@@ -123,15 +142,15 @@ public final class WhySection {
     }
 
     /** The verdict may count more violated keys than it explains. */
-    private static Markup others(ModeResult mode, List<Violation> drawn) {
-        List<Markup> listed = Violation.of(mode).stream()
+    private Markup others(ModeResult mode, List<Violation> drawn) {
+        List<Markup> listed = violations(mode).stream()
                 .filter(violation -> !drawn.contains(violation))
                 .limit(MAX_LISTED)
                 .map(violation -> Markup.of("<li>{}</li>", ViolationFigure.caption(violation)))
                 .toList();
         long found = Math.max(
                 AnomalyText.total(mode.anomalies(), mode.details()),
-                Violation.of(mode).size());
+                violations(mode).size());
         long more = Math.max(mode.size().violatedKeys(), found) - drawn.size();
         return Markup.when(
                 !listed.isEmpty(),

@@ -14,6 +14,8 @@ import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.status.NodeSpan;
+import dev.minos.scenario.internal.status.NodeTrack;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -27,7 +27,7 @@ public final class TopCounterexample {
     public void offer(Run run) {
         for (ModeResult mode : run.verdicts()) {
             if (!Violation.of(mode).isEmpty()) {
-                ModeStatus.Kind status = run.judgement().status(mode).kind();
+                ModeStatus.Kind status = WhySection.status(run, mode);
                 Rank rank = new Rank(
                         status, run.judgement().lostWrites(), run.info().rank(mode.mode()));
                 if (best == null || ORDER.compare(rank, best) < 0) {

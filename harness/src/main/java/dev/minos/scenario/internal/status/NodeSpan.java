@@ -1,4 +1,4 @@
-package dev.minos.report.internal.data;
+package dev.minos.scenario.internal.status;
 
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +11,8 @@ public record NodeSpan(
         long term,
         @Nullable String leader) {
     public static final String DOWN = "down";
+    /** The role between two samples that disagree, of which either may hold. */
+    public static final String CHANGING = "changing";
 
     boolean covers(long nanos) {
         return fromNanos <= nanos && nanos < toNanos;
@@ -18,6 +20,12 @@ public record NodeSpan(
 
     public boolean leads() {
         return role.equals("leader");
+    }
+
+    /** Such as {@code a follower in term 7}. */
+    String text() {
+        String what = role.equals(DOWN) ? "unresponsive" : role.equals("unknown") ? "running" : "a " + role;
+        return (leads() ? "the leader" : what) + termAfter(" in term ");
     }
 
     /** Its term behind these words; nothing where the store tells none. */

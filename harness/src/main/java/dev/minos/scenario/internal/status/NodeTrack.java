@@ -1,11 +1,13 @@
-package dev.minos.report.internal.data;
+package dev.minos.scenario.internal.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.minos.history.Operation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What one node said of itself during the run: its roles as spans, its commit index as samples. */
@@ -20,7 +22,7 @@ public record NodeTrack(String node, List<NodeSpan> spans, List<Commit> commits)
 
     public record Commit(long nanos, long index) {}
 
-    static List<NodeTrack> of(List<String> nodes, List<JsonNode> samples) {
+    public static List<NodeTrack> of(List<String> nodes, List<JsonNode> samples) {
         Map<String, List<JsonNode>> byNode = new LinkedHashMap<>();
         nodes.forEach(node -> byNode.put(node, new ArrayList<>()));
         samples.forEach(sample -> byNode.computeIfAbsent(sample.path("node").asText(), n -> new ArrayList<>())
@@ -43,9 +45,14 @@ public record NodeTrack(String node, List<NodeSpan> spans, List<Commit> commits)
                 open = now;
             } else {
                 long until = Math.min(now.fromNanos(), open.toNanos() + SILENCE_NANOS);
-                open = new NodeSpan(node, open.fromNanos(), until, open.role(), open.term(), open.leader());
-                if (!sameState(open, now) || until < now.fromNanos()) {
+                boolean agree = open.role().equals(now.role()) && open.term() == now.term();
+                long sure = agree ? until : open.toNanos();
+                open = new NodeSpan(node, open.fromNanos(), sure, open.role(), open.term(), open.leader());
+                if (!agree || !Objects.equals(open.leader(), now.leader()) || until < now.fromNanos()) {
                     spans.add(open);
+                    if (!agree) {
+                        spans.add(new NodeSpan(node, sure, now.fromNanos(), NodeSpan.CHANGING, -1, null));
+                    }
                     open = now;
                 }
             }
@@ -71,8 +78,35 @@ public record NodeTrack(String node, List<NodeSpan> spans, List<Commit> commits)
                 sample.path("leader").textValue());
     }
 
-    private static boolean sameState(NodeSpan a, NodeSpan b) {
-        return a.role().equals(b.role()) && a.term() == b.term() && Objects.equals(a.leader(), b.leader());
+    /**
+     * A sentence about the role of an operation's node: one role if the samples around it agree, or else each that they
+     * show. Empty if it is not between two samples, or they show no role.
+     */
+    public static String during(List<NodeTrack> tracks, Operation operation) {
+        return tracks.stream()
+                .filter(track -> track.node.equals(operation.node()))
+                .map(track -> track.during(operation.invokedNanos(), operation.completedNanos()))
+                .collect(Collectors.joining());
+    }
+
+    String during(long fromNanos, long toNanos) {
+        NodeSpan first = at(fromNanos);
+        NodeSpan last = at(Math.max(fromNanos, toNanos));
+        if (first == null || last == null) {
+            return "";
+        }
+        int from = spans.indexOf(first) - (first.role().equals(NodeSpan.CHANGING) ? 1 : 0);
+        int to = spans.indexOf(last) + (last.role().equals(NodeSpan.CHANGING) ? 1 : 0);
+        List<String> roles = spans.subList(from, to + 1).stream()
+                .filter(span -> !span.role().equals(NodeSpan.CHANGING))
+                .map(NodeSpan::text)
+                .distinct()
+                .toList();
+        if (roles.size() > 1) {
+            return "Around that time, " + node + " was " + String.join(", then ", roles) + ".";
+        }
+        boolean hasRole = !first.role().equals(NodeSpan.DOWN) && !first.role().equals("unknown");
+        return hasRole ? node + " was " + roles.get(0) + "." : "";
     }
 
     public @Nullable NodeSpan at(long nanos) {
