@@ -18,6 +18,10 @@ import java.util.stream.IntStream;
  *     the triggers use it up, and zero means that the run ends with the last step
  */
 record Candidate(Plan plan, Duration tail) {
+    static final Candidate NO_FAULT = new Candidate(Plan.of(), Duration.ofSeconds(5));
+    /** A longer plan is too long to read, and to try fault by fault. */
+    static final int FEW = 6;
+
     private static final Duration LEAD_IN = Duration.ofSeconds(1);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
     private static final long GRAIN_MILLIS = 100;
@@ -64,21 +68,34 @@ record Candidate(Plan plan, Duration tail) {
 
     /** Without long times in which no fault is active. Faults that overlap still do. */
     Candidate compact() {
-        if (plan.isAdaptive()) {
-            // Only the time before the first step is known to be idle.
-            Duration idle = plan.steps().get(0).at().minus(LEAD_IN);
-            return new Candidate(idle.isNegative() ? plan : plan.after(idle.negated()), Duration.ZERO);
-        }
         List<Plan.Step> steps = new ArrayList<>();
         Duration latestStart = LEAD_IN;
         Duration saved = Duration.ZERO;
+        Duration hold = Duration.ZERO;
+        Duration end = Duration.ZERO;
         for (Plan.Step step : plan.steps()) {
-            saved = Collections.max(List.of(saved, step.at().minus(latestStart)));
-            Plan.Step moved = step.withTimes(step.at().minus(saved), step.hold());
+            // The end of the step before, counted like this one's start.
+            Duration busy = step.start() == Plan.Start.WITH ? hold : Duration.ZERO;
+            Duration at = Collections.min(List.of(step.at(), busy.plus(LONGEST_PAUSE)));
+            if (step.start() == Plan.Start.AT) {
+                saved = Collections.max(List.of(saved, step.at().minus(latestStart)));
+                at = step.at().minus(saved);
+                end = Duration.ZERO;
+            }
+            Plan.Step moved = step.withTimes(at, step.hold());
             steps.add(moved);
-            latestStart = Collections.max(List.of(latestStart, moved.end().plus(LONGEST_PAUSE)));
+            hold = step.hold();
+            end = end.minus(busy).plus(moved.end());
+            latestStart = Collections.max(List.of(latestStart, end.plus(LONGEST_PAUSE)));
         }
-        return new Candidate(new Plan(steps), Collections.min(List.of(tail, LONGEST_PAUSE)));
+        return new Candidate(
+                new Plan(steps), plan.isAdaptive() ? Duration.ZERO : Collections.min(List.of(tail, LONGEST_PAUSE)));
+    }
+
+    /** Three rounds of these faults, which fail more often than one if a failure takes luck. */
+    Candidate repeated() {
+        Duration round = plan.length().plus(LONGEST_PAUSE);
+        return new Candidate(plan.and(plan.after(round)).and(plan.after(round.multipliedBy(2))), tail);
     }
 
     /** With recorded times rounded. Written ones stay, since a few milliseconds may matter. */

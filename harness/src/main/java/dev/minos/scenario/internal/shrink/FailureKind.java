@@ -56,6 +56,13 @@ public record FailureKind(
         return mode == null && (key.startsWith(StoreFailures.CRASH_KEY) || key.startsWith(StoreFailures.EXIT_KEY));
     }
 
+    /** Whether the anomaly shows this failure. Lost writes show as anomalies of the modes that forbid them. */
+    boolean covers(ModeResult result, Anomaly anomaly) {
+        return equals(LOST_WRITES)
+                ? result.expectation().isStrict()
+                : family(result, anomaly.name()).key.equals(key);
+    }
+
     /** The kind by which a run is grouped: the first of {@link #findings}, or null. */
     public static @Nullable FailureKind of(Path run) throws IOException {
         return findings(run).stream().findFirst().orElse(null);

@@ -18,31 +18,52 @@ import java.util.stream.Stream;
 /**
  * A failed run, ready to be run again.
  *
- * @param forms its faults by role, as recorded, and after those of earlier episodes; without repetitions
+ * @param forms its faults up to the violation: by role, as recorded, and after those of earlier episodes; without
+ *     repetitions
+ * @param suspects see {@link Reduction#guess}
+ * @param nearest see {@link Onset#nearest}
  */
-record Originals(Scenario scenario, long seed, List<Candidate> forms) {
+record Originals(Scenario scenario, long seed, List<Candidate> forms, int suspects, List<String> nearest) {
     /** Older episodes are left out, or one replay would use up any budget. */
     private static final Duration LONGEST_PRELUDE = Duration.ofSeconds(40);
+
+    /** The violation may come later the next time. */
+    private static final Duration MARGIN = Duration.ofSeconds(2);
 
     private static final Duration SHORTEST = Duration.ofSeconds(1);
     /** Stands for the final checks between two episodes. */
     private static final Duration RECOVERY = Duration.ofSeconds(2);
 
     static Originals of(Scenario replay, long seed) {
-        return new Originals(replay, seed, List.of(faults(replay).readable()));
+        return new Originals(
+                replay,
+                seed,
+                List.of(faults(replay).readable()),
+                replay.plan().steps().size(),
+                List.of());
     }
 
-    static Originals of(RunDirectory run, boolean hasLeader, List<Scenario> earlier) throws IOException {
+    static Originals of(RunDirectory run, FailureKind kind, boolean hasLeader, List<Scenario> earlier)
+            throws IOException {
         Replay recorded = Replay.of(run);
-        Candidate alone = faults(recorded.scenario());
+        Roles roles = Roles.read(run, recorded.scenario().timing().warmUp());
+        Onset onset = Onset.of(run, kind);
+        List<Long> starts = onset.starts(recorded.scenario().plan());
+        Candidate all = faults(recorded.scenario());
+        Candidate alone = all.keeping(position -> onset.follows(starts.get(position)));
+        if (alone.size() < all.size() && !alone.endsWithPlan() && onset.nanos() != Onset.NEVER) {
+            long idleNanos =
+                    onset.nanos() - roles.phaseNanos() - alone.plan().length().toNanos();
+            alone = new Candidate(alone.plan(), MARGIN.plusNanos(Math.max(0, idleNanos)));
+        }
         Set<Candidate> forms = new LinkedHashSet<>();
         if (hasLeader) {
-            Plan byRole = Roles.read(run, recorded.scenario().timing().warmUp()).in(alone.plan());
-            forms.add(new Candidate(byRole, alone.tail()).readable());
+            forms.add(new Candidate(roles.in(alone.plan()), alone.tail()).readable());
         }
         forms.add(alone.readable());
         forms.add(after(earlier, alone).readable());
-        return new Originals(recorded.scenario(), recorded.seed(), List.copyOf(forms));
+        int suspects = (int) starts.stream().filter(onset::isUpToWrite).count();
+        return new Originals(recorded.scenario(), recorded.seed(), List.copyOf(forms), suspects, onset.nearest());
     }
 
     private static Candidate faults(Scenario scenario) {

@@ -13,12 +13,12 @@ import java.util.function.UnaryOperator;
  * Makes a failing candidate smaller: fewer faults, less idle time, shorter faults. Belongs to one thread.
  *
  * <p>A failure costs a cluster and a pass does not, so it first works upwards from the smallest candidates, where the
- * first failure is usually the answer. A run stops at its violation, which makes the last faults the prime suspects.
+ * first failure is usually the answer. The plan ends at its violation, which makes the last faults the prime suspects.
  * Then it removes ever smaller blocks, as ddmin does (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing
  * Input", 2002, section 3), until no single fault can be removed.
  */
 public final class Reduction {
-    private static final int MOST_SINGLES = 6;
+    private static final int MOST_SUSPECTS = 20;
     private static final Duration SHORT = Duration.ofMillis(500);
 
     private final Oracle oracle;
@@ -51,7 +51,7 @@ public final class Reduction {
             return fails;
         });
         try {
-            reduction.guess();
+            reduction.guess(failing.steps().size());
             reduction.remove();
             reduction.shorten(0);
         } catch (Trials.Stopped e) {
@@ -68,23 +68,43 @@ public final class Reduction {
         return chain.get(chain.size() - 1);
     }
 
-    /** Tries single faults, the latest first, and then the last two, four and so on. Returns whether one failed. */
-    boolean guess() throws IOException, InterruptedException, Trials.Stopped {
+    /**
+     * Tries single faults, the latest first, and then ever longer ends of the plan. Returns whether one failed.
+     *
+     * @param suspects after how many steps the cause is most likely complete
+     */
+    boolean guess(int suspects) throws IOException, InterruptedException, Trials.Stopped {
         Candidate all = current();
         int size = all.size();
-        for (int i = size - 1; i >= Math.max(0, size - MOST_SINGLES); i--) {
-            int only = i;
-            if (accept(all.keeping(position -> position == only).compact())) {
+        boolean isShort = size <= Candidate.FEW;
+        for (int end = size; isShort && end > 0; end--) {
+            if (acceptEnd(all, end, 1)) {
                 return true;
             }
         }
-        for (int count = 2; count < size; count *= 2) {
-            int first = size - count;
-            if (accept(all.keeping(position -> position >= first).compact())) {
+        return (!isShort && suspects < size && acceptEnd(all, suspects, Math.min(suspects, MOST_SUSPECTS)))
+                || acceptEnd(all, size, size);
+    }
+
+    /** Each length is a second chance for the one before, which may have passed by luck. */
+    private boolean acceptEnd(Candidate all, int end, int longest)
+            throws IOException, InterruptedException, Trials.Stopped {
+        int count = all.size() > Candidate.FEW ? 2 : 0;
+        while (count < longest) {
+            count = Math.min(longest, count + Math.max(1, count / 2));
+            int first = end - count;
+            if (accept(
+                    all.keeping(position -> first <= position && position < end).compact())) {
                 return true;
             }
         }
-        return size > 0 && accept(all.compact());
+        return false;
+    }
+
+    /** Removes faults again as if no candidate had passed, since a run may pass by luck. */
+    void removeAgain() throws IOException, InterruptedException, Trials.Stopped {
+        passed.removeIf(candidate -> candidate.size() > 0);
+        remove();
     }
 
     /** Tries each fault only once, or else all of them, without idle time. */
@@ -100,7 +120,9 @@ public final class Reduction {
     void remove() throws IOException, InterruptedException, Trials.Stopped {
         boolean needsTime = !current().equals(current().compact());
         UnaryOperator<Candidate> tidy = needsTime ? UnaryOperator.identity() : Candidate::compact;
-        for (int block = current().size() / 2; block > 1; block /= 2) {
+        for (int block = current().size() / 2;
+                block > 1;
+                block = Math.min(block, current().size()) / 2) {
             removeBlocks(block, tidy);
         }
         int before;
@@ -155,7 +177,8 @@ public final class Reduction {
         }
     }
 
-    private boolean accept(Candidate candidate) throws IOException, InterruptedException, Trials.Stopped {
+    /** Runs the candidate unless its outcome is known, and goes on from it if it fails. */
+    boolean accept(Candidate candidate) throws IOException, InterruptedException, Trials.Stopped {
         if (candidate.equals(current())
                 || passed.contains(candidate)
                 || (candidate.waitsInVain() && !current().waitsInVain())) {

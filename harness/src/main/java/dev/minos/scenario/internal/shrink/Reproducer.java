@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Reproducer {
     /** The rest of the time is for the replays. */
-    private static final double SHARE_OF_TRIALS = 0.6;
+    static final double SHARE_OF_TRIALS = 0.75;
 
     private final Originals originals;
     private final Sought sought;
@@ -89,7 +89,17 @@ public final class Reproducer {
     public static Reproducer of(Path run, FailureKind kind, List<Scenario> earlier, Workplace place)
             throws IOException {
         boolean hasLeader = place.setup().systems().reportsLeader();
-        return new Reproducer(Originals.of(new RunDirectory(run), hasLeader, earlier), Sought.of(kind), place);
+        return new Reproducer(Originals.of(new RunDirectory(run), kind, hasLeader, earlier), Sought.of(kind), place);
+    }
+
+    /** The run up to its violation, not yet replayed. */
+    public Scenario original() {
+        return scenario(originals.scenario().name(), originals.forms().get(0));
+    }
+
+    /** The faults that were active at or just before the violation, a line each; empty if only a few came before it. */
+    public List<String> nearest() {
+        return originals.forms().get(0).size() > Candidate.FEW ? originals.nearest() : List.of();
     }
 
     public void interrupt() {
@@ -101,7 +111,7 @@ public final class Reproducer {
     }
 
     /**
-     * Replays the run without shrinking it.
+     * Replays the run without any fault, and if that passes, with those that began before its violation.
      *
      * @throws IOException if not even one run could be made
      */
@@ -115,7 +125,10 @@ public final class Reproducer {
      * @throws IOException if not even one run could be made
      */
     public Reproduction shrink(Budget budget) throws IOException, InterruptedException {
-        return within(budget, originals.scenario().name() + "-shrunk", Shrinking::shrink);
+        return within(
+                budget,
+                originals.scenario().name() + "-shrunk",
+                (shrinking, forms) -> shrinking.shrink(forms, originals.suspects()));
     }
 
     private Reproduction within(Budget budget, String name, Work work) throws IOException, InterruptedException {
@@ -132,10 +145,14 @@ public final class Reproducer {
                 trials.stop();
             }
             Future<?> ignored = timer.schedule(trials::stop, budget.time().toNanos(), TimeUnit.NANOSECONDS);
-            Shrinking.Result result =
-                    work.on(new Shrinking(trials, budget.replays(), budget.candidates()), originals.forms());
+            Shrinking shrinking = new Shrinking(trials, budget.replays(), budget.candidates());
+            Shrinking.Result result = work.on(shrinking, originals.forms());
             return new Reproduction(
-                    scenario(name, result.candidate()), result.rate(), result.minimal(), result.isReproduced());
+                    scenario(name, result.candidate()),
+                    result.rate(),
+                    result.minimal(),
+                    result.isReproduced(),
+                    shrinking.failsWithoutFaults());
         } finally {
             timer.shutdownNow();
             current = null;

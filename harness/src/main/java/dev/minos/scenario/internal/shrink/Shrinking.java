@@ -11,10 +11,12 @@ import java.util.Map;
  *
  * <p>The quick reduction believes a single failure on a warm cluster. If its result fails in every replay, that is all.
  * Otherwise the failure depends on chance, or on the warm cluster. The last candidate that does reproduce is then
- * reduced again, and a fault is dropped only if the rest fails as often in twice as many replays on fresh clusters:
+ * reduced again, and a fault is dropped only if the rest fails as often, up to half of twice as many fresh replays:
  * the runs of one cluster are not independent, since it keeps its leader.
  */
 final class Shrinking {
+    private static final int MOST_RETRIES = 3;
+
     private final Trials trials;
     private final int replays;
     private final int mostCandidates;
@@ -24,6 +26,7 @@ final class Shrinking {
 
     private int candidates;
     private boolean isCutShort;
+    private boolean failsWithoutFaults;
 
     /** @param minimal whether every smaller candidate was tried */
     record Result(Candidate candidate, Rate rate, boolean minimal, boolean isReproduced) {}
@@ -34,10 +37,19 @@ final class Shrinking {
         this.mostCandidates = mostCandidates;
     }
 
-    /** @param originals forms of the failed run, the preferred one first */
-    Result confirm(List<Candidate> originals) throws IOException, InterruptedException {
+    /** Whether a run without any fault has shown the failure. */
+    boolean failsWithoutFaults() {
+        return failsWithoutFaults;
+    }
+
+    /** @param forms those of the failed run, the preferred one first */
+    Result confirm(List<Candidate> forms) throws IOException, InterruptedException {
+        List<Candidate> originals = new ArrayList<>(forms);
         Candidate best = originals.get(0);
         try {
+            if (fails(Candidate.NO_FAULT, 1, 1)) {
+                originals.add(0, Candidate.NO_FAULT);
+            }
             best = reproducing(originals);
         } catch (Trials.Stopped e) {
             best = originals.stream()
@@ -48,11 +60,16 @@ final class Shrinking {
         return new Result(best, rate(best), false, rate(best).failed() > 0);
     }
 
-    Result shrink(List<Candidate> originals) throws IOException, InterruptedException {
-        failing.add(originals.get(0));
+    /** @param suspects see {@link Reduction#guess} */
+    Result shrink(List<Candidate> originals, int suspects) throws IOException, InterruptedException {
+        Candidate original = originals.get(0);
+        failing.add(original);
         try {
-            Candidate smallest = quickly(originals.get(0));
-            if (!fails(smallest, replays, replays) && !(replays > 1 && fails(smallest, 2 * replays - 1, 2 * replays))) {
+            Candidate smallest = quickly(original, suspects);
+            if (original.size() > Candidate.FEW && !smallest.equals(original)) {
+                smallest = steadied(smallest);
+            } else if (!fails(smallest, replays, replays)
+                    && !(replays > 1 && fails(smallest, 2 * replays - 1, 2 * replays))) {
                 smallest = carefully(fallback(originals));
             }
             replay(smallest, replays);
@@ -65,13 +82,18 @@ final class Shrinking {
         }
     }
 
-    private Candidate quickly(Candidate original) throws IOException, InterruptedException, Trials.Stopped {
-        Reduction.Oracle once = candidate -> mayTry() && trials.warm(candidate) == Trials.Outcome.SAME_FAILURE;
+    private Candidate quickly(Candidate original, int suspects)
+            throws IOException, InterruptedException, Trials.Stopped {
+        Reduction.Oracle once =
+                candidate -> mayTry() && noted(candidate, trials.warm(candidate)) == Trials.Outcome.SAME_FAILURE;
         Reduction reduction = new Reduction(original, once);
         try {
             // Removing faults one by one from a plan that does not fail would only cost time.
-            if (reduction.guess() || once.fails(original)) {
+            if (!reduction.accept(Candidate.NO_FAULT) && (reduction.guess(suspects) || once.fails(original))) {
                 reduction.remove();
+                for (int size = 1; size <= MOST_RETRIES && reduction.current().size() > size; size++) {
+                    reduction.removeAgain();
+                }
                 reduction.shorten(1);
             }
         } finally {
@@ -81,7 +103,20 @@ final class Shrinking {
         return reduction.current();
     }
 
-    /** The last candidate that always fails; else the smallest if it fails as often as the original; else that. */
+    /** For a long plan, whose replays cost too much: the smallest, its repetition or a larger one that fails often. */
+    private Candidate steadied(Candidate smallest) throws IOException, InterruptedException, Trials.Stopped {
+        if (smallest.size() > 0) {
+            failing.add(failing.size() - 1, smallest.repeated());
+        }
+        for (int i = failing.size() - 1; i > 0; i--) {
+            if (failsOften(failing.get(i))) {
+                return failing.get(i);
+            }
+        }
+        return bestSoFar();
+    }
+
+    /** The last candidate that always fails; else the smallest if it fails often, or as the original does; else that. */
     private Candidate fallback(List<Candidate> originals) throws IOException, InterruptedException, Trials.Stopped {
         for (int i = failing.size() - 2; i > 0; i--) {
             if (fails(failing.get(i), replays, replays)) {
@@ -95,7 +130,8 @@ final class Shrinking {
             return original;
         }
         replay(original, 2 * replays);
-        return fails(smallest, Math.max(1, rate(original).failed()), 2 * replays) ? smallest : original;
+        int needed = Math.max(1, Math.min(replays, rate(original).failed()));
+        return fails(smallest, needed, 2 * replays) ? smallest : original;
     }
 
     /** The form that fails most often. One with more faults is tried only if the others never fail. */
@@ -118,7 +154,9 @@ final class Shrinking {
         if (known.failed() == 0) {
             return start;
         }
-        int needed = 2 * replays * known.failed() / known.replays();
+        int needed = known.missed() == 0
+                ? 2 * replays - replays / 3
+                : Math.min(replays, 2 * replays * known.failed() / known.replays());
         Reduction reduction = new Reduction(
                 start,
                 candidate -> (rates.containsKey(candidate) || mayTry()) && fails(candidate, needed, 2 * replays));
@@ -137,6 +175,16 @@ final class Shrinking {
         return !isCutShort;
     }
 
+    private Trials.Outcome noted(Candidate candidate, Trials.Outcome outcome) {
+        failsWithoutFaults |= candidate.size() == 0 && outcome == Trials.Outcome.SAME_FAILURE;
+        return outcome;
+    }
+
+    /** In at least half of its replays. */
+    private boolean failsOften(Candidate candidate) throws IOException, InterruptedException, Trials.Stopped {
+        return fails(candidate, replays, 2 * replays);
+    }
+
     /** Whether it fails in so many of so many replays. Makes only as many as decide that, and counts earlier ones. */
     private boolean fails(Candidate candidate, int needed, int of)
             throws IOException, InterruptedException, Trials.Stopped {
@@ -148,21 +196,22 @@ final class Shrinking {
 
     private void replay(Candidate candidate, int total) throws IOException, InterruptedException, Trials.Stopped {
         while (rate(candidate).replays() < total) {
-            rates.put(candidate, rate(candidate).and(trials.fresh(candidate)));
+            rates.put(candidate, rate(candidate).and(noted(candidate, trials.fresh(candidate))));
         }
     }
 
-    /** The smallest that failed in most of its replays; else in any; else the smallest that no replay has refuted. */
+    /** The smallest that failed in half of its replays; else in any; else the smallest that no replay has refuted. */
     private Candidate bestSoFar() {
         Candidate best = failing.get(0);
         for (Candidate candidate : failing) {
-            best = merit(rate(candidate)) >= merit(rate(best)) ? candidate : best;
+            int order = Integer.compare(merit(rate(candidate)), merit(rate(best)));
+            best = order > 0 || (order == 0 && candidate.size() <= best.size()) ? candidate : best;
         }
         return best;
     }
 
     private static int merit(Rate rate) {
-        return rate.failed() > rate.missed() ? 3 : rate.failed() > 0 ? 2 : rate.replays() == 0 ? 1 : 0;
+        return rate.failed() > 0 ? (rate.failed() >= rate.missed() ? 3 : 2) : rate.replays() == 0 ? 1 : 0;
     }
 
     private Rate rate(Candidate candidate) {

@@ -31,7 +31,7 @@ final class CandidateTest {
             assertEquals(scenario, ScenarioFile.parse("s.yaml", ScenarioYaml.text(scenario)));
             return String.join("\n", candidate.plan().lines()).contains(KILL + "\n" + AGAIN);
         });
-        reduction.guess();
+        reduction.guess(4);
         reduction.remove();
         reduction.shorten(1);
         Scenario smallest = originals.with("smallest", reduction.current());

@@ -10,8 +10,10 @@ import dev.minos.scenario.RunDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
@@ -81,6 +83,22 @@ final class ShrinkingTest {
     }
 
     @Test
+    void aFailureWithoutFaultsIsTriedFirstAndReported() throws Exception {
+        List<Integer> sizes = new ArrayList<>();
+        Clusters always = new Clusters(1, (candidate, leader) -> sizes.add(candidate.size()));
+        Shrinking confirming = new Shrinking(always, 3, 1000);
+        assertEquals(
+                Candidate.NO_FAULT, confirming.confirm(List.of(isolations(3))).candidate());
+        assertTrue(confirming.failsWithoutFaults());
+        assertEquals(Candidate.NO_FAULT, shrink(3, always).candidate());
+        assertEquals(Set.of(0), Set.copyOf(sizes));
+
+        Shrinking needingOne = new Shrinking(new Clusters(1, (candidate, leader) -> candidate.size() > 0), 3, 1000);
+        assertEquals(isolations(3), needingOne.confirm(List.of(isolations(3))).candidate());
+        assertFalse(needingOne.failsWithoutFaults());
+    }
+
+    @Test
     void repeatedFaultsGoInOneStep() throws Exception {
         Plan plan = Plan.parse(List.of("1s +1s isolate n0", "3s +1s isolate n1", "9s +1s isolate n0"));
         Reduction reduction = new Reduction(new Candidate(plan, Duration.ZERO), candidate -> true);
@@ -125,7 +143,7 @@ final class ShrinkingTest {
     }
 
     private static Shrinking.Result shrink(int size, Trials trials) throws Exception {
-        return new Shrinking(trials, 3, 1000).shrink(List.of(isolations(size)));
+        return new Shrinking(trials, 3, 1000).shrink(List.of(isolations(size)), size);
     }
 
     private static Candidate isolations(int size) {

@@ -1,0 +1,131 @@
+package dev.minos.scenario.internal.shrink;
+
+import dev.minos.checker.Anomaly;
+import dev.minos.fault.Plan;
+import dev.minos.history.History;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
+import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.result.AnomalyText;
+import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.scenario.internal.result.RunVerdict;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * When a run first failed, on its own clock. A fault that began later cannot be the cause.
+ *
+ * @param nanos when the first anomaly was complete; {@link #NEVER} if no operation dates the failure
+ * @param writeNanos when the operation that it contradicts completed. A final read finds a write missing long after
+ *     the faults that lost it
+ */
+record Onset(long nanos, long writeNanos, List<FaultWindow> faults) {
+    static final long NEVER = Long.MAX_VALUE;
+
+    private static final long NEAR_NANOS = 1_000_000_000;
+    private static final int MOST_SHOWN = 10;
+
+    static Onset of(RunDirectory run, FailureKind kind) throws IOException {
+        RecordedRun recorded = new RecordedRun(run.path());
+        RunVerdict verdict = recorded.verdict();
+        History history =
+                kind.isWrongData() ? recorded.history() : History.builder().build();
+        List<FaultWindow> faults = FaultWindow.read(run.faults(), NEVER);
+        List<Integer> lost = verdict.recorded().lostWrites().keys().stream()
+                .flatMap(key -> key.operations().stream())
+                .toList();
+        Onset first = new Onset(
+                NEVER,
+                inOrder(history, lost).stream().mapToLong(Onset::end).min().orElse(NEVER),
+                faults);
+        for (ModeResult mode : verdict.modes()) {
+            for (Anomaly anomaly : mode.anomalies()) {
+                List<Operation> cited = kind.covers(mode, anomaly) ? inOrder(history, anomaly.operations()) : List.of();
+                Operation last = cited.isEmpty() ? null : cited.get(cited.size() - 1);
+                // Other evidence than a counterexample may cite a lost write without the read that missed it.
+                if (last != null
+                        && (last.result() != null || !mode.violations().isEmpty())
+                        && end(last) < first.nanos) {
+                    first = new Onset(end(last), end(cited.get(Math.max(0, cited.size() - 2))), faults);
+                }
+            }
+        }
+        return first;
+    }
+
+    private static List<Operation> inOrder(History history, List<Integer> indexes) {
+        return AnomalyText.cited(history, indexes).stream()
+                .sorted(Comparator.comparingLong(Onset::end))
+                .toList();
+    }
+
+    private static long end(Operation operation) {
+        return operation.outcome() == Outcome.INFO ? operation.invokedNanos() : operation.completedNanos();
+    }
+
+    /**
+     * When each step began; {@link #NEVER} for one that did not. The log does not name steps, but equal steps strike in
+     * their order. If it has a fault that fits no step, all count as begun at zero.
+     */
+    List<Long> starts(Plan plan) {
+        List<FaultWindow> struck = faults.stream().filter(Onset::struck).toList();
+        // A plan that was made from the log has no step for a skipped fault.
+        List<FaultWindow> left = new ArrayList<>(plan.steps().size() > struck.size() ? faults : struck);
+        left.sort(Comparator.comparingLong(FaultWindow::fromNanos));
+        List<Long> starts = new ArrayList<>();
+        for (Plan.Step step : plan.steps()) {
+            FaultWindow its =
+                    left.stream().filter(fault -> fits(fault, step)).findFirst().orElse(null);
+            left.remove(its);
+            starts.add(its != null && struck(its) ? its.fromNanos() : NEVER);
+        }
+        return left.stream().anyMatch(FaultWindow::inForce)
+                ? starts.stream().map(start -> 0L).toList()
+                : starts;
+    }
+
+    private static boolean struck(FaultWindow fault) {
+        return !fault.phase().equals("skipped");
+    }
+
+    private static boolean fits(FaultWindow fault, Plan.Step step) {
+        String line = step.fault().line();
+        String trigger = fault.trigger();
+        return (line.equals(fault.intent()) || line.equals(fault.fault()))
+                && (trigger == null
+                        ? step.trigger() == null || !struck(fault)
+                        : step.trigger() != null
+                                && trigger.startsWith(step.trigger().text()));
+    }
+
+    boolean follows(long startNanos) {
+        return startNanos != NEVER && startNanos <= nanos;
+    }
+
+    boolean isUpToWrite(long startNanos) {
+        return follows(startNanos) && startNanos - NEAR_NANOS <= writeNanos;
+    }
+
+    /** The faults that were active at or just before the violation, or around the write that it contradicts. */
+    List<String> nearest() {
+        List<FaultWindow> before = faults.stream()
+                .filter(fault -> fault.inForce() && follows(fault.fromNanos()))
+                .toList();
+        List<String> near = before.stream()
+                .filter(fault -> fault.toNanos() >= nanos - NEAR_NANOS
+                        || (isUpToWrite(fault.fromNanos()) && fault.toNanos() >= writeNanos - NEAR_NANOS))
+                .map(Onset::text)
+                .toList();
+        List<String> shown = near.isEmpty() ? before.stream().map(Onset::text).toList() : near;
+        return shown.subList(Math.max(0, shown.size() - MOST_SHOWN), shown.size());
+    }
+
+    private static String text(FaultWindow fault) {
+        return String.format(Locale.ROOT, "at %.1f s: %s", fault.fromNanos() / 1e9, fault.fault());
+    }
+}

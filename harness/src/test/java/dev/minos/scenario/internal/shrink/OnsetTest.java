@@ -1,0 +1,115 @@
+package dev.minos.scenario.internal.shrink;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.minos.scenario.RunDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Times are in seconds of the run, whose fault phase begins at 0. */
+final class OnsetTest {
+    private static final long SECOND = 1_000_000_000;
+
+    @TempDir
+    private Path run = Path.of("");
+
+    private int faults;
+
+    @Test
+    void aViolationBeforeTheFirstFaultLeavesNone() throws IOException {
+        fault("pause n1", 5);
+        Originals originals = read(1, 2, 2, "5s +1s pause n1");
+        assertEquals(List.of(), lines(originals));
+        assertEquals(List.of(), originals.nearest());
+    }
+
+    @Test
+    void faultsAfterTheViolationAreCut() throws IOException {
+        List.of(1, 3, 5, 7).forEach(second -> fault("pause n1", second));
+        assertEquals(List.of("1s +1s pause n1", "3s +1s pause n1"), lines(read(3, 4, 2, "1s +1s pause n1")));
+    }
+
+    @Test
+    void aChainLosesWhatWasSkippedAndWhatCameLater() throws IOException {
+        log("skipped", ++faults, "kill n2", 1);
+        fault("pause n1", 2);
+        fault("kill n2", 4);
+        fault("pause n1", 9);
+        Originals originals =
+                read(3, 6, 2, "1s +5s kill n2", "then 1s +1s pause n1", "then 1s +1s kill n2", "then 4s +1s pause n1");
+        assertEquals(List.of("2s +1s pause n1", "then 1s +1s kill n2"), lines(originals));
+    }
+
+    @Test
+    void aLateReadPointsAtTheFaultsAroundTheWriteThatItMissed() throws IOException {
+        List.of(1, 10, 20, 30).forEach(second -> fault("pause n1", second));
+        Originals originals = read(10, 40, 2, "1s +1s pause n1");
+        assertEquals(4, lines(originals).size());
+        assertEquals(2, originals.suspects());
+        assertEquals(List.of("at 10.0 s: pause n1"), originals.nearest());
+    }
+
+    @Test
+    void evidenceWithoutAReadDatesNothing() throws IOException {
+        fault("pause n1", 5);
+        assertEquals(List.of("5s +1s pause n1"), lines(read(1, 2, 0, "5s +1s pause n1")));
+    }
+
+    private static List<String> lines(Originals originals) {
+        return originals.forms().get(0).plan().lines();
+    }
+
+    private void fault(String line, int second) {
+        log("installed", ++faults, line, second);
+        log("healed", faults, line, second + 1);
+    }
+
+    private void log(String phase, int id, String line, int second) {
+        try {
+            Files.writeString(
+                    run.resolve("faults.jsonl"),
+                    "{\"time\":%d,\"id\":%d,\"phase\":\"%s\",\"fault\":\"%s\",\"intent\":\"%4$s\"}%n"
+                            .formatted(second * SECOND, id, phase, line),
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** @param cited the index of an operation that the anomaly cites beside the write, which has 0 */
+    private Originals read(int written, int read, int cited, String... plan) throws IOException {
+        Files.writeString(run.resolve("history.jsonl"), """
+                {"index":0,"time":%d,"process":0,"type":"invoke","f":"write","key":"a","value":2}
+                {"index":1,"time":%1$d,"process":0,"type":"ok","f":"write","key":"a","value":2}
+                {"index":2,"time":%d,"process":0,"type":"invoke","f":"read","key":"a"}
+                {"index":3,"time":%2$d,"process":0,"type":"ok","f":"read","key":"a","value":1}
+                """.formatted(written * SECOND, read * SECOND));
+        Files.writeString(run.resolve("verdict.json"), """
+                {"outcome":"violated","cause":"anomaly","modes":{"consistent":{"verdict":"violated","expectation":"kept",
+                 "anomalies":[{"name":"lost","description":"Lost.","evidence":[{"text":"these","operations":[0,%d]}]}]}}}
+                """.formatted(cited));
+        Files.writeString(run.resolve("run.json"), "{\"seed\":1}");
+        Files.writeString(run.resolve("scenario.yaml"), """
+                name: episode
+                description: Has failed.
+                nodes: 3
+                workload:
+                  keys: 1
+                  clients:
+                    - {count: 3, rate: 1, mix: {write: 1, consistent-read: 1}}
+                warm-up: 0s
+                plan: [%s]
+                expect: {consistent: linearizable}
+                """.formatted(
+                        Stream.of(plan).collect(Collectors.joining("', '", "'", "'"))));
+        return Originals.of(new RunDirectory(run), FailureKind.shownBy(run).get(0), false, List.of());
+    }
+}
