@@ -12,7 +12,11 @@ import dev.minos.scenario.internal.reuse.WarmCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -25,13 +29,19 @@ final class ClusterTrials implements Trials, AutoCloseable {
     /** So many runs in a row that the testbed cannot make are no accident. */
     private static final int MOST_ERRORS = 3;
 
+    /** For faults that take long to heal, and for the proof that writes are lost. */
+    private static final Duration PATIENCE = Duration.ofSeconds(15);
+
     private static final String TRIAL = "trial";
 
     private final Function<Candidate, Scenario> scenarios;
     private final Sought sought;
     private final Reproducer.Workplace place;
     private final BooleanSupplier isLate;
-    private final WarmCluster cluster;
+
+    private volatile WarmCluster cluster;
+    /** What the first trial took beyond its plan, with the start of its cluster. */
+    private @Nullable Duration overhead;
 
     private int runs;
     private int errors;
@@ -88,7 +98,8 @@ final class ClusterTrials implements Trials, AutoCloseable {
             try {
                 Scenario scenario = scenarios.apply(candidate);
                 boolean isTrial = what.equals(TRIAL);
-                Outcome outcome = outcome(isTrial ? cluster.run(scenario, directory) : perform(scenario, directory));
+                Outcome outcome =
+                        outcome(isTrial ? trial(candidate, scenario, directory) : perform(scenario, directory));
                 if (outcome == Outcome.NO_FAILURE || isTrial) {
                     Trees.remove(directory);
                 }
@@ -121,6 +132,35 @@ final class ClusterTrials implements Trials, AutoCloseable {
             directory = place.directory().resolve(what + "-" + ++runs);
         } while (Files.exists(directory));
         return Files.createDirectories(directory);
+    }
+
+    /** Ends a trial that takes far longer than the first: the final checks of a stuck cluster would use up the budget. */
+    private RunResult trial(Candidate candidate, Scenario scenario, Path directory)
+            throws IOException, InterruptedException, CannotInjectException {
+        WarmCluster used = cluster;
+        Duration planned = candidate.time().plus(Originals.waits(candidate.plan()));
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        if (overhead != null && sought.isWrongData()) {
+            long limitNanos =
+                    planned.plus(overhead.multipliedBy(2)).plus(PATIENCE).toNanos();
+            Future<?> ignored = ended.orTimeout(limitNanos, TimeUnit.NANOSECONDS)
+                    .exceptionally(late -> {
+                        used.interrupt();
+                        return null;
+                    });
+        }
+        long startNanos = System.nanoTime();
+        try {
+            return used.run(scenario, directory);
+        } finally {
+            overhead = overhead != null
+                    ? overhead
+                    : Duration.ofNanos(Math.max(0, System.nanoTime() - startNanos - planned.toNanos()));
+            if (!ended.complete(null)) {
+                cluster = new WarmCluster(place.setup(), place.directory());
+                used.close();
+            }
+        }
     }
 
     private RunResult perform(Scenario scenario, Path directory)

@@ -89,7 +89,7 @@ record Originals(Scenario scenario, long seed, List<Candidate> forms, int suspec
     }
 
     /** How much longer than its least length a plan may take. */
-    private static Duration waits(Plan plan) {
+    static Duration waits(Plan plan) {
         return plan.steps().stream()
                 .flatMap(step -> Stream.of(
                         step.trigger() == null ? null : step.trigger().limit(),

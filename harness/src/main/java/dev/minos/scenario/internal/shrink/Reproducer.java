@@ -93,13 +93,14 @@ public final class Reproducer {
     }
 
     /** The run up to its violation, not yet replayed. */
-    public Scenario original() {
-        return scenario(originals.scenario().name(), originals.forms().get(0));
+    public Reproduction original() {
+        return new Reproduction(
+                scenario(originals.scenario().name(), originals.forms().get(0)), Rate.NONE, false, false, false);
     }
 
-    /** The faults that were active at or just before the violation, a line each; empty if only a few came before it. */
+    /** The faults that were active at or just before the violation, a line each. */
     public List<String> nearest() {
-        return originals.forms().get(0).size() > Candidate.FEW ? originals.nearest() : List.of();
+        return originals.nearest();
     }
 
     public void interrupt() {

@@ -15,8 +15,13 @@ import java.util.TreeSet;
  * The failure to reproduce.
  *
  * @param modes those whose violation it is; empty for another failure
+ * @param isWrongData whether clients see it, so that a run need not wait for a cluster that does not recover
  */
-public record Sought(Set<String> modes, Criterion criterion) {
+public record Sought(Set<String> modes, boolean isWrongData, Criterion criterion) {
+    public Sought(Set<String> modes, Criterion criterion) {
+        this(modes, !modes.isEmpty(), criterion);
+    }
+
     /** Whether a run shows it. */
     public interface Criterion {
         boolean isMetBy(RunResult result) throws IOException;
@@ -28,6 +33,7 @@ public record Sought(Set<String> modes, Criterion criterion) {
         String mode = kind.isOfStalenessBound() ? null : kind.mode();
         return new Sought(
                 mode == null ? Set.of() : Set.of(mode),
+                kind.isWrongData(),
                 result -> FailureKind.shownBy(result.directory()).contains(kind));
     }
 
