@@ -91,6 +91,9 @@ final class SearchIT {
         minos(2, search + "--nodes 1 --time 200ms --shard 2/2 --out " + second, "Too little was tested");
         assertEquals(List.of("journals", "report.html"), names(second.resolve("search-map.py")));
 
+        minos(2, "report --exit-code " + second, "Too little was tested");
+        minos(1, "report --exit-code " + second + " " + first, "1 finding in 3 episodes");
+        minos(64, "report --exit-code " + directory.resolve("replay"), "--exit-code is for searches");
         minos(0, "report " + second + " " + first + " " + home, "1 finding in 3 episodes");
         String page = Files.readString(second.resolve("merged.html"));
         assertTrue(page.contains("href=\"../first/search-map.py/episode-1-"), page);

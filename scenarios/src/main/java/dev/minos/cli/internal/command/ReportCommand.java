@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -44,6 +45,12 @@ final class ReportCommand implements Callable<Integer> {
             description = "A second run, to compare with the first; or more directories of searches.")
     private List<Path> more = new ArrayList<>();
 
+    @Option(
+            names = "--exit-code",
+            description = "For searches: exit as 'minos search' would, with 1 for a finding, 2 if too little was tested"
+                    + " and 3 if the testbed failed.")
+    private boolean exitsWithVerdict;
+
     @Override
     public Integer call() throws IOException {
         if (!SearchDirectory.searchesIn(run).isEmpty()) {
@@ -52,6 +59,10 @@ final class ReportCommand implements Callable<Integer> {
             } catch (Journal.Damaged e) {
                 throw new UnreadableInputException(String.valueOf(e.getMessage()));
             }
+        }
+        if (exitsWithVerdict) {
+            throw new UsageException(
+                    "--exit-code is for searches, and there is none in " + run + ". For a run, use 'minos check'.");
         }
         if (more.size() > 1) {
             throw new UsageException("Only two runs can be compared, and " + run + " is not a search.");
@@ -85,7 +96,7 @@ final class ReportCommand implements Callable<Integer> {
         Path page = searches.size() == 1 ? searches.get(0).resolve("report.html") : run.resolve("merged.html");
         spec.commandLine().getErr().println(all.sentence());
         spec.commandLine().getOut().println(SearchPage.write(all, page));
-        return ExitCode.AS_EXPECTED;
+        return exitsWithVerdict ? all.conclusion().exitCode() : ExitCode.AS_EXPECTED;
     }
 
     private static void check(Path run) {
