@@ -79,6 +79,8 @@ final class ArchitectureTest {
             // Packages that exist as seams: for systems, and for the verdict of a run.
             "system.internal.spi",
             "scenario.internal.result",
+            // The roles of nodes, for the terminal and the pages.
+            "scenario.internal.status",
             // Reproducing and shrinking, for the commands.
             "scenario.internal.shrink",
             // The search has no public API, and its page looks like a report.

@@ -1,5 +1,7 @@
 package dev.minos.search.internal;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -72,8 +74,34 @@ public record Entry(
      * @param scenario the file, relative to the search's directory
      * @param plan its faults
      * @param failed in how many of the replays on fresh clusters it failed in the same way
+     * @param withoutFaults whether a run without any fault failed too
+     * @param nearest the faults of the episode around its violation, if the plan is too long to show
      */
-    public record Reproduction(String scenario, List<String> plan, String command, int replays, int failed) {
+    public record Reproduction(
+            String scenario,
+            List<String> plan,
+            String command,
+            int replays,
+            int failed,
+            boolean withoutFaults,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> nearest) {
+        /** The faults to show, a line each. */
+        public List<String> shown() {
+            return nearest.isEmpty() ? plan : nearest;
+        }
+
+        /** What the reader must know about {@link #shown}; empty if they are simply the plan. */
+        public String remark() {
+            if (plan.isEmpty()) {
+                return withoutFaults || failed > 0
+                        ? "none: it fails without any fault"
+                        : "none: it failed before any fault";
+            }
+            return withoutFaults
+                    ? "not needed: it also failed without any fault"
+                    : nearest.isEmpty() ? "" : plan.size() + " in the scenario; these were nearest to the violation";
+        }
+
         public String text() {
             if (replays == 0) {
                 return "not replayed";

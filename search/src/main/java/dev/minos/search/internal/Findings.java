@@ -3,12 +3,10 @@ package dev.minos.search.internal;
 import dev.minos.fault.Trees;
 import dev.minos.report.ReportPage;
 import dev.minos.scenario.Reason;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.ScenarioYaml;
-import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.result.ViolationText;
 import dev.minos.scenario.internal.shrink.FailureKind;
 import dev.minos.scenario.internal.shrink.ReplayLine;
@@ -18,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -30,7 +27,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Findings {
     private static final String SCENARIO = "finding.yaml";
-    private static final int MAX_CANDIDATES = 30;
+    private static final String REPLAYS = "replays";
+    /** Of the faults of a plan that is worth printing, and replaying as it is. */
+    private static final int MAX_FAULTS = 10;
+
+    private static final int MAX_CANDIDATES = 50;
     /** Of groups, which bounds the disk that a store with many symptoms fills. */
     private static final int MAX_KEPT = 50;
 
@@ -83,14 +84,14 @@ final class Findings {
     /** Moves the episode out of the work directory, and records it as a finding that has not been replayed. */
     Entry.Finding keep(RunResult episode, long number, FailureKind kind, List<FailureKind> symptoms, Duration after)
             throws IOException {
-        List<String> counterexample = new ArrayList<>(ViolationText.lines(episode.modes(), episode.directory()));
-        counterexample.addAll(skipped(episode.directory()));
+        List<String> counterexample = ViolationText.lines(episode.modes(), episode.directory());
         Path run = Files.move(episode.directory(), directory.kept(number));
         try {
             ReportPage.write(run);
         } catch (IOException e) {
             told.accept("report   none for episode " + number + ": " + Reason.of(e));
         }
+        Reproducer unreplayed = reproducer(run, kind, List.of());
         Entry.Finding finding = new Entry.Finding(
                 kind.key(),
                 kind.description(),
@@ -98,17 +99,8 @@ final class Findings {
                 counterexample,
                 run.getFileName().toString(),
                 after.toMillis(),
-                write(episode.scenario(), run, 0, 0));
+                write(unreplayed.original(), run, unreplayed.nearest()));
         return record(finding, kind, symptoms);
-    }
-
-    /** A plan that has not been shrunk lists these too, although they cannot be the cause. */
-    static List<String> skipped(Path run) throws IOException {
-        return RunFiles.lines(new RunDirectory(run).faults()).stream()
-                .filter(entry -> entry.path("phase").asText().equals("skipped"))
-                .map(entry -> "  not injected in this episode: "
-                        + entry.path("intent").asText())
-                .toList();
     }
 
     private Entry.Finding record(Entry.Finding finding, FailureKind kind, List<FailureKind> symptoms)
@@ -133,8 +125,7 @@ final class Findings {
             boolean shrinks)
             throws IOException, InterruptedException {
         Path run = directory.path().resolve(finding.run());
-        Path trials = directory.work().resolve("replays");
-        Reproducer current = Reproducer.of(run, kind, earlier, new Reproducer.Workplace(setup, trials, line -> {}));
+        Reproducer current = reproducer(run, kind, earlier);
         reproducer = current;
         if (interrupted) {
             return;
@@ -142,24 +133,39 @@ final class Findings {
         Reproducer.Budget budget = new Reproducer.Budget(time, replays, MAX_CANDIDATES);
         Reproduction result;
         try {
-            result = shrinks ? current.shrink(budget) : current.confirm(budget);
+            result = shrinks || finding.reproduction().plan().size() > MAX_FAULTS
+                    ? current.shrink(budget)
+                    : current.confirm(budget);
         } catch (IOException | RuntimeException e) {
             if (!interrupted) {
                 told.accept("replay   impossible: " + Reason.of(e));
             }
             return;
         } finally {
-            Trees.remove(trials);
+            Trees.remove(directory.work().resolve(REPLAYS));
         }
-        Entry.Finding reproduced = finding.with(write(
-                result.scenario(), run, result.rate().replays(), result.rate().failed()));
-        directory.add(Entry.of(reproduced));
+        directory.add(Entry.of(finding.with(write(result, run, current.nearest()))));
     }
 
-    private Entry.Reproduction write(Scenario scenario, Path run, int replays, int failed) throws IOException {
-        Path file = Files.writeString(run.resolve(SCENARIO), ScenarioYaml.text(scenario));
+    private Reproducer reproducer(Path run, FailureKind kind, List<Scenario> earlier) throws IOException {
+        return Reproducer.of(
+                run,
+                kind,
+                earlier,
+                new Reproducer.Workplace(setup, directory.work().resolve(REPLAYS), line -> {}));
+    }
+
+    private Entry.Reproduction write(Reproduction result, Path run, List<String> nearest) throws IOException {
+        Path file = Files.writeString(run.resolve(SCENARIO), ScenarioYaml.text(result.scenario()));
+        List<String> plan = result.scenario().plan().lines();
         return new Entry.Reproduction(
-                run.getFileName() + "/" + SCENARIO, scenario.plan().lines(), ReplayLine.of(file, run), replays, failed);
+                run.getFileName() + "/" + SCENARIO,
+                plan,
+                ReplayLine.of(file, run),
+                result.rate().replays(),
+                result.rate().failed(),
+                result.failsWithoutFaults(),
+                plan.size() > MAX_FAULTS ? nearest : List.of());
     }
 
     void interrupt() {

@@ -75,7 +75,7 @@ public final class SearchPage {
                 <p>{}</p>{}
                 <p>Seen in {}, first after {}. <a href="{}">The report of that episode</a> has its charts and logs.{}</p>
                 <h3>Reproduction: {}</h3>
-                <p>The faults of <a href="{}">the scenario</a>, and the command that runs it:</p>{}{}</section>
+                <p>The faults of <a href="{}">the scenario</a>, and the command that runs it:</p>{}{}{}</section>
                 """,
                 number,
                 number,
@@ -88,7 +88,8 @@ public final class SearchPage {
                 search.isOutdated(located) ? " The latest search did not see it again." : "",
                 reproduction.text(),
                 link(located.directory(), reproduction.scenario()),
-                block(reproduction.plan().isEmpty() ? List.of("no fault") : reproduction.plan()),
+                Markup.when(!reproduction.remark().isEmpty(), Markup.of("<p>Faults: {}.</p>", reproduction.remark())),
+                block(reproduction.shown()),
                 block(List.of(reproduction.command())));
     }
 

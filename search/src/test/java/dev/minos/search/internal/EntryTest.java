@@ -9,13 +9,48 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class FindingsTest {
+final class EntryTest {
+    @TempDir
+    private Path search = Path.of("");
+
     @Test
-    void faultsThatWereSkippedAreNamed(@TempDir Path run) throws IOException {
-        Files.writeString(run.resolve("faults.jsonl"), """
-                {"id":1,"phase":"installed","fault":"pause n3","intent":"pause first-leader"}
-                {"id":2,"phase":"skipped","fault":"kill leader","intent":"kill leader"}
-                """);
-        assertEquals(List.of("  not injected in this episode: kill leader"), Findings.skipped(run));
+    void anOlderJournalShowsItsPlan() throws IOException {
+        Entry.Reproduction old = read("\"plan\":[\"a\"],\"failed\":1");
+        assertEquals(List.of("a"), old.shown());
+        assertEquals("", old.remark());
+    }
+
+    @Test
+    void aLongPlanShowsTheNearestFaults() throws IOException {
+        Entry.Reproduction many = read("\"plan\":[\"a\",\"b\"],\"failed\":1,\"nearest\":[\"b\"]");
+        assertEquals(List.of("b"), many.shown());
+        assertEquals("2 in the scenario; these were nearest to the violation", many.remark());
+    }
+
+    @Test
+    void aFailureThatNeedsNoFaultSaysSo() throws IOException {
+        assertEquals(
+                "none: it failed before any fault",
+                read("\"plan\":[],\"failed\":0").remark());
+        assertEquals(
+                "none: it fails without any fault",
+                read("\"plan\":[],\"failed\":1").remark());
+        assertEquals(
+                "not needed: it also failed without any fault",
+                read("\"plan\":[\"a\"],\"failed\":1,\"withoutFaults\":true").remark());
+    }
+
+    private Entry.Reproduction read(String fields) throws IOException {
+        Files.writeString(
+                Files.createDirectories(search.resolve("journals")).resolve("a.jsonl"), """
+                {"finding":{"key":"k","description":"d","sentence":"s","counterexample":[],"run":"r","afterMillis":1,\
+                "reproduction":{"scenario":"r/finding.yaml","command":"c","replays":1,%s}}}
+                """.formatted(fields));
+        return SearchRecord.read(List.of(search))
+                .findings()
+                .iterator()
+                .next()
+                .finding()
+                .reproduction();
     }
 }

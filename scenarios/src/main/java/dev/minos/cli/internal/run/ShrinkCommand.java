@@ -130,6 +130,9 @@ public final class ShrinkCommand implements Callable<Integer> {
         }
         terminal.println("scenario " + ReplayLine.of(result.write(directory.path()), original.path()));
         terminal.println("rate     " + result.rate().text());
+        if (result.failsWithoutFaults()) {
+            terminal.println("faults   not needed: it also failed without any fault");
+        }
         if (!result.minimal()) {
             terminal.println("stopped before all smaller candidates were tried; the result may not be minimal.");
         }

@@ -89,10 +89,10 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
                     + (times == 1 ? " episode)" : " episodes)"));
             line("  " + finding.sentence());
             finding.counterexample().forEach(this::line);
-            if (finding.reproduction().plan().isEmpty()) {
-                line("  faults   none");
+            if (!finding.reproduction().remark().isEmpty()) {
+                line("  faults   " + finding.reproduction().remark());
             }
-            finding.reproduction().plan().forEach(step -> line("  fault    " + step));
+            finding.reproduction().shown().forEach(step -> line("  fault    " + step));
             line("  replay   " + finding.reproduction().command());
             line("  rate     " + finding.reproduction().text());
         }
