@@ -1,6 +1,7 @@
 name: zookeeper-truncated-commits
 seed: 506
 description: 'Random faults, clients and settings.'
+generated: true
 nodes: 3
 workload:
   kind: pages

@@ -7,6 +7,7 @@ import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger;
 import dev.minos.scenario.internal.file.FaultLineCheck;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.result.EarlierReleases;
 import dev.minos.scenario.internal.verdict.TrafficKinds;
 import dev.minos.system.SystemFactory;
 import java.time.Duration;
@@ -34,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param seed the random seed, unless overridden; null for any
  * @param reach what must arise in the run as a whole; steps have conditions of their own
  * @param reachWithin how long the run waits for each condition
+ * @param generated whether a search drew it: its warm-up waits for writes, its clients add write-once keys, and its faults
+ *     may be too brief for a failover
  */
 public record Scenario(
         String name,
@@ -50,7 +53,8 @@ public record Scenario(
         List<String> evidence,
         @Nullable Long seed,
         List<Condition> reach,
-        Duration reachWithin) {
+        Duration reachWithin,
+        boolean generated) {
     /** After the last fault of a plan. */
     static final Duration SHORTEST_END = Duration.ofSeconds(1);
 
@@ -67,6 +71,42 @@ public record Scenario(
         stopAt = Collections.unmodifiableSet(new TreeSet<>(stopAt));
         expectations = Collections.unmodifiableMap(new LinkedHashMap<>(expectations));
         nodeOptions = Collections.unmodifiableMap(new LinkedHashMap<>(nodeOptions));
+    }
+
+    /** As in a file without the key {@code generated}. */
+    public Scenario(
+            String name,
+            String description,
+            int nodes,
+            Workload workload,
+            Timing timing,
+            List<Step> schedule,
+            Plan plan,
+            @Nullable String until,
+            Set<String> stopAt,
+            Map<String, Expectation> expectations,
+            Map<String, String> nodeOptions,
+            List<String> evidence,
+            @Nullable Long seed,
+            List<Condition> reach,
+            Duration reachWithin) {
+        this(
+                name,
+                description,
+                nodes,
+                workload,
+                timing,
+                schedule,
+                plan,
+                until,
+                stopAt,
+                expectations,
+                nodeOptions,
+                evidence,
+                seed,
+                reach,
+                reachWithin,
+                EarlierReleases.wasGenerated(description));
     }
 
     /** A scenario without conditions for the whole run. */

@@ -33,7 +33,6 @@ import dev.minos.system.internal.spi.MaelstromTasks;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -247,14 +246,15 @@ public final class ScenarioRun {
         Traffic traffic = TrafficCount.of(
                         observed.history(), observed.voters(), observed.faults(), workload, observed.endNanos())
                 .until(observed.online().stop());
-        List<String> untested =
-                new ArrayList<>(WorkloadCheck.untested(workload.kind(), observed.history(), modes, traffic.windows()));
-        Stream.ofNullable(traffic.detour(observed.faults(), observed.linkBytes()))
-                .forEach(untested::add);
+        List<String> untested = WorkloadCheck.untested(workload.kind(), observed.history(), modes, traffic.windows());
+        List<Clause> detour = Stream.ofNullable(traffic.detour(observed.faults(), observed.linkBytes()))
+                .map(Clause.Kind.FAULT_NOT_VERIFIED::saying)
+                .toList();
         String remark = WorkloadCheck.remark(workload.kind(), observed.history());
         Observations seen = observed.found()
                 .and(stalls(observed))
-                .and(new Observations(List.of(), List.of(), untested, state.interrupted(), remark));
+                .and(new Observations(List.of(), List.of(), untested, state.interrupted(), remark))
+                .and(Observations.of(List.of(), detour));
         return Verdicts.of(modes, recorded(observed, traffic, seen.and(limits(modes, seen))));
     }
 
@@ -278,8 +278,8 @@ public final class ScenarioRun {
         Observations found = observed.found();
         // A signal is its normal end, and may keep faults from being healed.
         List<String> testbedFailures = state.interrupted() ? List.of() : found.testbedFailures();
-        Observations seen =
-                new Observations(found.storeFailures(), testbedFailures, found.untested(), false, tally.text() + ".");
+        Observations seen = new Observations(
+                found.storeFailures(), testbedFailures, found.untested(), false, tally.text() + ".", found.reasons());
         Traffic traffic = tally.traffic().until(observed.online().stop());
         return Verdicts.of(modes, recorded(observed, traffic, seen.and(tally.stalls())));
     }
@@ -294,8 +294,8 @@ public final class ScenarioRun {
                         (stop.nanos() - observed.begunNanos()) / 1e9,
                         stop.mode());
         return new RunRecord(
-                seen.and(new Observations(
-                        List.of(), List.of(), traffic.gaps(facts.scenario(), failsOver), false, stopped)),
+                seen.and(Observations.of(List.of(), traffic.gaps(facts.scenario(), failsOver)))
+                        .and(new Observations(List.of(), List.of(), List.of(), false, stopped)),
                 observed.lostWrites(),
                 observed.online(),
                 traffic.whole().values().stream()

@@ -63,4 +63,14 @@ public interface WorkloadRun {
      * @return the liveness failures
      */
     List<String> compareReplicas() throws InterruptedException;
+
+    /**
+     * The liveness failure, for {@link WorkloadClients#finish}, of a request that still fails although every fault is
+     * healed. A search groups all such failures as one finding.
+     *
+     * @param what a clause such as "no node serves a read"
+     */
+    default String notRecovered(String what) {
+        return "after all faults were healed, " + what;
+    }
 }

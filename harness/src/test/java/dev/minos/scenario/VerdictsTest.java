@@ -1,6 +1,8 @@
 package dev.minos.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.KeyResult.Decision;
 import dev.minos.checker.online.OnlineVerdict;
@@ -10,7 +12,6 @@ import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.result.Verdicts;
 import dev.minos.scenario.internal.verdict.Traffic;
-import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -219,21 +220,36 @@ final class VerdictsTest {
     void aGeneratedFaultMayEndBeforeTheFailoverUnlessItWaitsForWrites() {
         Window.Counts refused = new Window.Counts(50, 0, 50, 0);
         Traffic traffic = traffic(window(Map.of("consistent", refused, "write", refused)));
-        List<String> gap = List.of("only stale reads succeeded while faults were active");
+        List<Clause> gap =
+                List.of(Clause.Kind.IDLE_DURING_FAULTS.saying("only stale reads succeeded while faults were active"));
 
-        assertEquals(List.of(), traffic.gaps(planned(WriteOnceKeys.GENERATED, "0s +3s pause n1")));
-        assertEquals(gap, traffic.gaps(planned(WriteOnceKeys.GENERATED, "0s +1s until 5 writes within 3s: pause n1")));
-        assertEquals(gap, traffic.gaps(planned("Written by hand.", "0s +3s pause n1")));
+        assertEquals(List.of(), traffic.gaps(planned(true, "0s +3s pause n1")));
+        assertEquals(gap, traffic.gaps(planned(true, "0s +1s until 5 writes within 3s: pause n1")));
+        assertEquals(gap, traffic.gaps(planned(false, "0s +3s pause n1")));
     }
 
-    private static Scenario planned(String description, String step) {
+    @Test
+    void theDescriptionDecidesOnlyInAFileWithoutTheKey() {
+        String old = ScenarioYaml.text(planned(false, "0s +3s pause n1"))
+                .replace("Any words.", "Random faults, clients and settings.");
+        Scenario drawn = ScenarioFile.parse("s.yaml", old);
+        assertTrue(drawn.generated());
+        String reworded = ScenarioYaml.text(drawn.withNodes(3)).replace("Random faults", "My faults");
+        assertTrue(ScenarioFile.parse("s.yaml", reworded).generated());
+
+        Scenario written = ScenarioFile.parse("s.yaml", old + "generated: false\n");
+        assertFalse(ScenarioFile.parse("s.yaml", ScenarioYaml.text(written)).generated());
+    }
+
+    private static Scenario planned(boolean generated, String step) {
         return ScenarioFile.parse("s.yaml", """
                 name: s
-                description: %s
+                description: Any words.
+                generated: %s
                 workload: {keys: 1, clients: [{count: 1, mix: {write: 1, consistent-read: 1}}]}
                 plan: ['%s']
                 expect: {consistent: linearizable}
-                """.formatted(description, step));
+                """.formatted(generated, step));
     }
 
     private static Window window(Map<String, Window.Counts> traffic) {
@@ -297,7 +313,8 @@ final class VerdictsTest {
                 modes,
                 RunRecord.NONE
                         .with(seen)
-                        .with(new Observations(List.of(), List.of(), traffic.gaps(scenario), interrupted, "")));
+                        .with(Observations.of(List.of(), traffic.gaps(scenario)))
+                        .with(new Observations(List.of(), List.of(), List.of(), interrupted, "")));
     }
 
     private static RunRecord recorded(LostWrites lost, OnlineResult online) {

@@ -9,6 +9,7 @@ import dev.minos.system.internal.minos.MinosLogRules;
 import dev.minos.system.internal.minos.MinosRaft;
 import dev.minos.system.internal.minos.NodeCommandLine;
 import dev.minos.system.internal.minos.StatusProbe;
+import dev.minos.system.internal.spi.ExactWorkloads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,7 +23,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Minos' own nodes, each a JVM of its own. */
-public final class MinosSystem extends ProcessSystem {
+public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
     private static final int FAILPOINT_PORT = 7091;
     private static final Duration FAILPOINT_TIMEOUT = Duration.ofSeconds(15);
 

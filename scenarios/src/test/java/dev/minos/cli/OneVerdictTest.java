@@ -246,7 +246,9 @@ final class OneVerdictTest {
         run(scenario("stale", "1s", "violation", ""));
         JsonNode verdict = JSON.readTree(directory.resolve("verdict.json").toFile());
 
-        assertEquals("storeFailures testbedFailures untested interrupted remark", names(verdict.path("observations")));
+        assertEquals(
+                "storeFailures testbedFailures untested interrupted remark reasons",
+                names(verdict.path("observations")));
         assertEquals(
                 "reads stale p50Millis p99Millis maxMillis maxVersions", names(verdict.at("/modes/stale/staleness")));
         assertEquals("invocations oks fails infos", names(RunFiles.fields(new Window.Counts(0, 0, 0, 0))));

@@ -5,6 +5,7 @@ import dev.minos.fault.Network;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.ProcessGuard;
 import dev.minos.fault.Waiting;
+import dev.minos.scenario.Clause;
 import dev.minos.system.Capability;
 import dev.minos.system.LogRules;
 import dev.minos.system.NodeStatus;
@@ -171,8 +172,8 @@ public final class MaelstromSystem
     }
 
     @Override
-    public List<String> failures() {
-        return Stream.ofNullable(failure.get()).map(Node.Failure::sentence).toList();
+    public List<Clause> failures() {
+        return Stream.ofNullable(failure.get()).map(Node.Failure::reason).toList();
     }
 
     @Override

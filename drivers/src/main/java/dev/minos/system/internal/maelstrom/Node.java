@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.fault.LocalProcess;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.ProcessGuard;
+import dev.minos.scenario.Clause;
 import dev.minos.system.internal.message.Json;
 import dev.minos.system.internal.message.Lines;
 import dev.minos.system.internal.preflight.Excerpt;
@@ -28,10 +29,10 @@ final class Node {
     /** The first exists before its process, so that no message is lost while the cluster starts. */
     private volatile Life life;
 
-    /** @param sentence without a full stop */
-    record Failure(String sentence, String stderr) {
+    /** @param reason its sentence has no full stop */
+    record Failure(Clause reason, String stderr) {
         String text() {
-            return sentence + "." + stderr;
+            return reason.sentence() + "." + stderr;
         }
     }
 
@@ -133,7 +134,10 @@ final class Node {
 
     private void exited(NodeProcess.Exit exit) {
         if (!exit.asked()) {
-            fail("exited with code " + exit.code() + (life.isInitialized ? "" : " before it responded to init"));
+            String sentence = "Node " + name + " exited with code " + exit.code()
+                    + (life.isInitialized ? "" : " before it responded to init");
+            Clause reason = new Clause(Clause.Kind.EXIT, sentence, name, exit.code(), "");
+            onFailure.accept(new Failure(reason, NodeLog.end(process.log())));
         }
     }
 
@@ -149,6 +153,6 @@ final class Node {
 
     /** @param what completes "Node n0" */
     Failure failure(String what) {
-        return new Failure("Node " + name + " " + what, NodeLog.end(process.log()));
+        return new Failure(Clause.Kind.OTHER.saying("Node " + name + " " + what), NodeLog.end(process.log()));
     }
 }

@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.client;
 
 import dev.minos.fault.Need;
 import dev.minos.history.Recorder;
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.internal.verdict.LeaderOnlyReads;
@@ -15,7 +16,9 @@ import dev.minos.system.internal.spi.ForwardingSystem;
 import dev.minos.system.internal.spi.FromSystemFile;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -35,6 +38,8 @@ public final class ClientContext implements WorkloadRun {
     private final int writeOnceInterval;
     private final ClientLog closingLog;
     private final OtherReads otherReads;
+    /** Workloads hand their failures back as sentences, so the meaning of each is kept here. */
+    private final Map<String, Clause.Kind> meanings = new ConcurrentHashMap<>();
     /** Whether a {@linkplain #require required} check has run out of time. */
     private volatile boolean isOverdue;
 
@@ -209,7 +214,24 @@ public final class ClientContext implements WorkloadRun {
     }
 
     public String replicasDiffer(String where) {
-        return "the replicas still differ " + settleWithin.toSeconds() + " s after the last write: " + where;
+        return meaning(
+                Clause.Kind.DIVERGED,
+                "the replicas still differ " + settleWithin.toSeconds() + " s after the last write: " + where);
+    }
+
+    @Override
+    public String notRecovered(String what) {
+        return meaning(Clause.Kind.NO_RECOVERY, WorkloadRun.super.notRecovered(what));
+    }
+
+    private String meaning(Clause.Kind kind, String sentence) {
+        meanings.put(sentence, kind);
+        return sentence;
+    }
+
+    /** What a failure of the final checks means. */
+    public Clause reason(String sentence) {
+        return meanings.getOrDefault(sentence, Clause.Kind.OTHER).saying(sentence);
     }
 
     @Override

@@ -65,8 +65,8 @@ final class FinalReads {
                 Reply reply = entry.getValue();
                 if (reply.outcome() != Outcome.OK
                         && (!byDesign.contains(LeaderOnlyReads.kindOf(reply.error())) || ++rejecting == nodes.size())) {
-                    return "after all faults were healed, the " + mode + " read of " + entry.getKey() + " at " + node
-                            + " still fails: " + reply.error();
+                    return shift.notRecovered("the " + mode + " read of " + entry.getKey() + " at " + node
+                            + " still fails: " + reply.error());
                 }
             }
         }

@@ -34,6 +34,7 @@ public final class ScenarioBuilder {
     public @Nullable Long seed;
     public List<Condition> reach;
     public Duration reachWithin;
+    public boolean generated;
 
     private ScenarioBuilder(Scenario scenario) {
         name = scenario.name();
@@ -51,6 +52,7 @@ public final class ScenarioBuilder {
         seed = scenario.seed();
         reach = scenario.reach();
         reachWithin = scenario.reachWithin();
+        generated = scenario.generated();
     }
 
     /** The same scenario but for what is changed. */
@@ -72,6 +74,7 @@ public final class ScenarioBuilder {
                 draft.evidence,
                 draft.seed,
                 draft.reach,
-                draft.reachWithin);
+                draft.reachWithin,
+                draft.generated);
     }
 }

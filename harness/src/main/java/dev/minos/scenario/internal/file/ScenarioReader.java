@@ -7,6 +7,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Step;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.result.EarlierReleases;
 import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
 import dev.minos.yaml.YamlMap;
@@ -22,6 +23,7 @@ public final class ScenarioReader {
     public static final List<String> KEYS = List.of(
             "name",
             "description",
+            "generated",
             "nodes",
             "workload",
             "warm-up",
@@ -98,7 +100,10 @@ public final class ScenarioReader {
                 yaml.has("evidence") ? yaml.texts("evidence") : List.of(),
                 seed(yaml),
                 ScheduleReader.conditions(yaml),
-                yaml.has("reach-within") ? Fields.positive(yaml, "reach-within") : Condition.WITHIN);
+                yaml.has("reach-within") ? Fields.positive(yaml, "reach-within") : Condition.WITHIN,
+                yaml.has("generated")
+                        ? yaml.truth("generated")
+                        : EarlierReleases.wasGenerated(yaml.text("description")));
     }
 
     private static Timing timing(YamlMap yaml) {

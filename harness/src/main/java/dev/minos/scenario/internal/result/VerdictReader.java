@@ -36,13 +36,6 @@ import java.util.function.Function;
  * @param nodeLocal the run's node-local modes
  */
 record VerdictReader(Set<String> nodeLocal) {
-    /** Release 0.1.0 wrote no {@code roleTypes}, only these fixed phrases. */
-    private static final Map<String, Role> FIRST_ROLES = Map.of(
-            "stale read", Role.STALE_OBSERVATION,
-            "saw a deleted value", Role.STALE_OBSERVATION,
-            "saw nothing where a value was", Role.STALE_OBSERVATION,
-            "the newer state, acknowledged", Role.NEWER_STATE,
-            "proves the newer state", Role.NEWER_STATE);
 
     /** @throws IllegalArgumentException if a field has a value that no release writes */
     RunVerdict read(JsonNode json) {
@@ -53,7 +46,7 @@ record VerdictReader(Set<String> nodeLocal) {
         Cause cause = RunFiles.named(json.path("cause"), impliedCause(json, conclusion, modes));
         JsonNode load = json.path("saturation");
         RunRecord recorded = new RunRecord(
-                RunFiles.record(json.path("observations"), Observations.class),
+                observations(json.path("observations")),
                 new LostWrites(
                         lostKeys(json.path("lostWrites")),
                         json.path("writeModes").properties().stream()
@@ -77,6 +70,21 @@ record VerdictReader(Set<String> nodeLocal) {
                         Map.of(),
                         RunFiles.record(json.path("reached"), Reached.class)));
         return new RunVerdict(conclusion, cause, json.path("sentence").asText(""), modes, recorded);
+    }
+
+    private static Observations observations(JsonNode json) {
+        Observations read = RunFiles.record(json, Observations.class);
+        return json.has("reasons")
+                ? read
+                : new Observations(
+                        read.storeFailures(),
+                        read.testbedFailures(),
+                        read.untested(),
+                        read.interrupted(),
+                        read.remark(),
+                        read.storeFailures().stream()
+                                .map(EarlierReleases::failure)
+                                .toList());
     }
 
     private static List<LostWrites.Key> lostKeys(JsonNode json) {
@@ -110,7 +118,8 @@ record VerdictReader(Set<String> nodeLocal) {
             case VIOLATED ->
                 modes.stream().anyMatch(mode -> !mode.met() && mode.verdict() == ModeResult.Word.VIOLATED)
                         ? Cause.ANOMALY
-                        : json.path("sentence").asText().startsWith("This scenario is to show a violation by ")
+                        : EarlierReleases.missedItsViolation(
+                                        json.path("sentence").asText())
                                 ? Cause.VIOLATION_NOT_SHOWN
                                 : Cause.SYSTEM_FAILURE;
         };
@@ -179,10 +188,7 @@ record VerdictReader(Set<String> nodeLocal) {
                     Arrays.stream(Role.values())
                             .filter(each -> each.label().equals(type))
                             .findFirst()
-                            .orElse(
-                                    json.has("roleTypes")
-                                            ? Role.CONTEXT
-                                            : FIRST_ROLES.getOrDefault(role, Role.CONTEXT)));
+                            .orElse(json.has("roleTypes") ? Role.CONTEXT : EarlierReleases.role(role)));
         }
         return new ModeResult.Violation(
                 json.path("key").asText(), json.path("sentence").asText(""), operations(json), roles, null, types);

@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.run;
 
 import dev.minos.history.Outcome;
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.Clients;
 import dev.minos.scenario.internal.verdict.LivenessViolation;
@@ -27,13 +28,14 @@ record FinalChecks(ClientContext shift, Supervisor supervisor, LongSupplier cloc
     /** What is wrong; not to be believed when somebody has stopped the run meanwhile. Nothing where a node is lost for good. */
     List<LivenessViolation> ask(Clients clients) throws IOException, InterruptedException {
         long fromNanos = clock.getAsLong();
-        List<String> wrong = recovered() ? reads(clients) : notRecovered();
+        List<Clause> wrong =
+                recovered() ? reads(clients).stream().map(shift::reason).toList() : List.of(notRecovered());
         if (!wereComplete()) {
             return List.of();
         }
         long toNanos = clock.getAsLong();
         return wrong.stream()
-                .map(sentence -> new LivenessViolation(sentence, fromNanos, toNanos))
+                .map(reason -> new LivenessViolation(reason, fromNanos, toNanos))
                 .toList();
     }
 
@@ -63,8 +65,8 @@ record FinalChecks(ClientContext shift, Supervisor supervisor, LongSupplier cloc
         return true;
     }
 
-    private List<String> notRecovered() {
-        return List.of(
+    private Clause notRecovered() {
+        return Clause.Kind.NO_RECOVERY.saying(
                 "the cluster did not recover within " + shift.settleWithin().toSeconds() + " s"
                         + (shift.system().isExternal() ? ": " : " after all faults were healed: ")
                         + shift.system().states());
@@ -100,7 +102,7 @@ record FinalChecks(ClientContext shift, Supervisor supervisor, LongSupplier cloc
                 error = String.valueOf(reply.error());
             }
         }
-        return (shift.system().isExternal() ? "" : "after all faults were healed, ") + "no node accepts a write of "
-                + key + ": " + error;
+        String what = "no node accepts a write of " + key + ": " + error;
+        return shift.system().isExternal() ? what : shift.notRecovered(what);
     }
 }

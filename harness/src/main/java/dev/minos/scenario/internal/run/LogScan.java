@@ -1,5 +1,7 @@
 package dev.minos.scenario.internal.run;
 
+import dev.minos.fault.internal.support.Services;
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.internal.verdict.FaultVerbs;
 import dev.minos.system.LogRules;
 import dev.minos.system.NodeOutput;
@@ -40,16 +42,16 @@ final class LogScan {
     private record Harmless(long bytes, int lines) {}
 
     /**
-     * A sentence for each node with such lines, in the order of the names.
+     * A reason for each node with such lines, in the order of the names.
      *
      * @param faults those of the run so far; none of an earlier look may be missing
      */
-    Map<Place, String> crashes(List<String> names, FaultVerbs faults) throws IOException {
-        Map<Place, String> sentences = new LinkedHashMap<>();
+    Map<Place, Clause> crashes(List<String> names, FaultVerbs faults) throws IOException {
+        Map<Place, Clause> reasons = new LinkedHashMap<>();
         for (String node : rules.crashes().isEmpty() ? List.<String>of() : names) {
-            scan(node, faults, sentences);
+            scan(node, faults, reasons);
         }
-        return sentences;
+        return reasons;
     }
 
     /** Whether any of these nodes has a line with these words. */
@@ -64,13 +66,15 @@ final class LogScan {
         return false;
     }
 
-    /** The sentence for a node that nobody has ended. */
-    static String ended(Path nodes, String node, int code) {
-        return "node " + node + " crashed with exit code " + code + " (the end of its log: "
-                + shown(new NodeOutput(nodes.resolve(node)).lastWords()) + ")";
+    /** For a node that nobody has ended. A service beside the nodes is not grouped with them. */
+    static Clause ended(Path nodes, String node, int code) {
+        String last = shown(new NodeOutput(nodes.resolve(node)).lastWords());
+        String sentence = "node " + node + " crashed with exit code " + code + " (the end of its log: " + last + ")";
+        return new Clause(
+                node.startsWith(Services.PREFIX) ? Clause.Kind.OTHER : Clause.Kind.EXIT, sentence, node, code, last);
     }
 
-    private void scan(String node, FaultVerbs faults, Map<Place, String> sentences) throws IOException {
+    private void scan(String node, FaultVerbs faults, Map<Place, Clause> reasons) throws IOException {
         NodeOutput log = new NodeOutput(nodes.resolve(node));
         Harmless known = harmless.get(node);
         if (known == null || known.bytes() > log.size()) {
@@ -105,9 +109,10 @@ final class LogScan {
         harmless.put(node, known);
         if (count > 0) {
             String more = count == 1 ? "" : " (and " + (count - 1) + " more such lines)";
-            sentences.put(
-                    new Place(node, firstNumber),
-                    "the log of " + node + " reports a crash, line " + firstNumber + ": " + first + more);
+            String sentence = "the log of " + node + " reports a crash, line " + firstNumber + ": " + first + more;
+            // The keys of findings that searches have stored lack the full stop of a single line.
+            String logged = count == 1 ? first.replaceFirst("[.]$", "") : first;
+            reasons.put(new Place(node, firstNumber), new Clause(Clause.Kind.CRASH_LINE, sentence, node, 0, logged));
         }
     }
 

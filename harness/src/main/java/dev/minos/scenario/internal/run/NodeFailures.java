@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.run;
 
 import dev.minos.fault.NodeProcess;
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.verdict.FaultVerbs;
@@ -75,7 +76,7 @@ final class NodeFailures {
         return !reported().isEmpty();
     }
 
-    private List<String> reported() {
+    private List<Clause> reported() {
         return FailureSource.failuresOf(system);
     }
 
@@ -100,21 +101,21 @@ final class NodeFailures {
         return shortage;
     }
 
-    /** A sentence for each, from logs that have been fetched; of a run that somebody has stopped, what was seen before. */
-    List<String> atTheEnd(FaultVerbs faults) throws IOException, InterruptedException {
+    /** A reason for each, from logs that have been fetched; of a run that somebody has stopped, what was seen before. */
+    List<Clause> atTheEnd(FaultVerbs faults) throws IOException, InterruptedException {
         List<NodeProcess.Exit> exits = system.crashes();
-        Map<LogScan.Place, String> lines = logged(faults);
+        Map<LogScan.Place, Clause> lines = logged(faults);
         if (!(exits.isEmpty() && lines.isEmpty()) && state.interruptedSoon()) {
             exits = ended;
             lines.keySet().retainAll(seenNanos.keySet());
         }
-        List<String> wrong = new ArrayList<>(state.unlessInterrupted(reported()));
+        List<Clause> wrong = new ArrayList<>(state.unlessInterrupted(reported()));
         exits.forEach(exit -> wrong.add(LogScan.ended(run.directory().nodes(), exit.node(), exit.code())));
         wrong.addAll(lines.values());
         return wrong;
     }
 
-    private Map<LogScan.Place, String> logged(FaultVerbs faults) throws IOException {
+    private Map<LogScan.Place, Clause> logged(FaultVerbs faults) throws IOException {
         return logs.crashes(system.nodes(), faults);
     }
 

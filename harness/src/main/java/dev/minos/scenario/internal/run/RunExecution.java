@@ -5,6 +5,7 @@ import dev.minos.fault.Injector;
 import dev.minos.fault.Network;
 import dev.minos.history.History;
 import dev.minos.history.Recorder;
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.OnlineResult;
@@ -36,6 +37,7 @@ import dev.minos.scenario.internal.verdict.TrafficKinds;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.BoundedLag;
+import dev.minos.system.internal.spi.ExactWorkloads;
 import dev.minos.system.internal.spi.FailureSource;
 import dev.minos.system.internal.spi.ForwardingSystem;
 import dev.minos.system.internal.spi.MessageSource;
@@ -355,20 +357,26 @@ public final class RunExecution {
         lagging.addAll(rereads.lagging());
         // A crash meanwhile has cut the replicas' time short.
         for (String replica : last.wereComplete() ? lagging : List.<String>of()) {
-            late.add(new LivenessViolation(replica, rereadFromNanos, run.clock().getAsLong()));
+            late.add(new LivenessViolation(
+                    Clause.Kind.DIVERGED.saying(replica),
+                    rereadFromNanos,
+                    run.clock().getAsLong()));
         }
-        Observations readBack =
-                new Observations(rereads.violations(), List.of(), rereads.unread(), false, "").and(doubts);
+        Observations readBack = Observations.of(
+                        rereads.violations().stream()
+                                .map(Clause.Kind.CHANGED_KEY::saying)
+                                .toList(),
+                        rereads.unread().stream().map(Clause.Kind.OTHER::saying).toList())
+                .and(doubts);
         return new End(troubles, readBack, late, new LostWrites(lost.keys(), modes), endNanos, allStopped);
     }
 
-    /** On Minos' own nodes, written scenarios keep the exact workloads with which the planted bugs are found. */
     private int writeOnceInterval() {
         boolean canShowLoss = (scenario.breaks() || !system.isExternal())
                 && tally == null
                 && (run.setup().drawn()
-                        || scenario.description().equals(WriteOnceKeys.GENERATED)
-                        || !system.name().equals("minos"));
+                        || scenario.generated()
+                        || ForwardingSystem.find(system, ExactWorkloads.class).isEmpty());
         return canShowLoss ? WriteOnceKeys.USUAL_INTERVAL : WriteOnceKeys.NEVER;
     }
 
@@ -377,7 +385,7 @@ public final class RunExecution {
         state.enter("warm-up");
         LongSupplier acknowledged = writes.fromNow();
         pause(scenario.timing().warmUp(), () -> true);
-        if (scenario.description().equals(WriteOnceKeys.GENERATED)) {
+        if (scenario.generated()) {
             // An episode can be over before its clients have started, if they are processes or the machine is busy.
             pause(LONGEST_WARM_UP, () -> acknowledged.getAsLong() < WARM_UP_WRITES);
         }
@@ -434,12 +442,13 @@ public final class RunExecution {
         // What could not be shown when a signal ended a run without end is nobody's fault: to be stopped is its natural
         // end.
         boolean isStopped = tally != null && state.interrupted();
-        List<String> untested = new ArrayList<>(isStopped ? List.of() : timeline.unshown());
+        List<String> unverified = new ArrayList<>(isStopped ? List.of() : timeline.unshown());
         if (!run.setup().drawn() && tally == null) {
-            timeline.skipped().stream().distinct().forEach(untested::add);
+            timeline.skipped().stream().distinct().forEach(unverified::add);
         } else if (timeline.metNothing()) {
-            untested.add("none of the faults took effect");
+            unverified.add("none of the faults took effect");
         }
+        List<String> untested = new ArrayList<>();
         for (String node : isStopped ? List.<String>of() : supervisor.lost()) {
             untested.add("node " + node + " cannot run with its damaged files, so it is unknown whether the other nodes"
                     + " should have been available without it");
@@ -460,7 +469,12 @@ public final class RunExecution {
                     untested.add("the final checks of the external cluster did not pass: " + check.sentence()));
             late = List.of();
         }
-        return new Observations(complaints.atTheEnd(timeline.verbs()), troubles, untested, false, "")
+        return Observations.of(
+                        complaints.atTheEnd(timeline.verbs()),
+                        unverified.stream()
+                                .map(Clause.Kind.FAULT_NOT_VERIFIED::saying)
+                                .toList())
+                .and(new Observations(List.of(), troubles, untested, false, ""))
                 .and(end.readBack())
                 .and(LivenessViolation.observations(late, machine));
     }

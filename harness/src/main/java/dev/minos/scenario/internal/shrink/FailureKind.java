@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.checker.Anomaly;
 import dev.minos.fault.internal.kind.Remains;
 import dev.minos.scenario.Cause;
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.file.RecordedWorkload;
+import dev.minos.scenario.internal.result.EarlierReleases;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.result.RunVerdict;
@@ -101,12 +103,9 @@ public record FailureKind(
             kinds.add(LOST_WRITES);
         }
         kinds.addAll(anomalies(run, verdict, Set.of(Expectation.LINEARIZABLE, Expectation.KEPT)));
-        List<String> failures = verdict.recorded().observations().storeFailures();
-        // Releases before 0.3.0 have their observations only as one sentence.
+        List<Clause> failures = verdict.recorded().observations().storeFailureReasons();
         kinds.addAll(StoreFailures.kinds(
-                failures.isEmpty() && kinds.isEmpty()
-                        ? List.of(verdict.sentence().split("; "))
-                        : failures,
+                failures.isEmpty() && kinds.isEmpty() ? EarlierReleases.failures(verdict.sentence()) : failures,
                 run.nodes()));
         return kinds.stream().distinct().toList();
     }

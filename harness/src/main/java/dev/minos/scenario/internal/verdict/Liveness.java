@@ -5,6 +5,7 @@ import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.kind.Impact;
 import dev.minos.fault.internal.kind.Targets;
 import dev.minos.history.History;
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
@@ -164,6 +165,6 @@ public final class Liveness {
                         ? ", although a majority was up and connected all the time (allowed: "
                                 + rule.bound().toMillis() / 1e3 + " s)"
                         : "");
-        return new LivenessViolation(sentence, fromNanos, toNanos);
+        return new LivenessViolation(Clause.Kind.STALL.saying(sentence), fromNanos, toNanos);
     }
 }

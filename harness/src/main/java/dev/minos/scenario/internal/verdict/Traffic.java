@@ -1,5 +1,7 @@
 package dev.minos.scenario.internal.verdict;
 
+import dev.minos.scenario.Clause;
+import dev.minos.scenario.Clause.Kind;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Scenario;
@@ -58,43 +60,46 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
                 window.nodeLocalModes());
     }
 
-    /** What keeps the run from showing anything, a sentence each. */
-    public List<String> gaps(Scenario scenario) {
+    /** What keeps the run from showing anything. */
+    public List<Clause> gaps(Scenario scenario) {
         return gaps(scenario, true);
     }
 
     /** The same for a store that may have no failover, and then need not serve during faults. */
-    public List<String> gaps(Scenario scenario, boolean failsOver) {
-        List<String> gaps = new ArrayList<>();
+    public List<Clause> gaps(Scenario scenario, boolean failsOver) {
+        List<Clause> gaps = new ArrayList<>();
         whole.forEach((kind, counts) -> {
             if (matters(kind, scenario) && counts.oks() < LEAST_OKS) {
-                gaps.add("only " + counts.oks() + " " + name(kind, scenario) + "s succeeded in the whole run");
+                Kind few = kind.equals(Workload.WRITE) ? Kind.TOO_FEW_WRITES : Kind.TOO_FEW_READS;
+                gaps.add(few.saying(
+                        "only " + counts.oks() + " " + name(kind, scenario) + "s succeeded in the whole run"));
             }
         });
         if (scenario.breaks() && windows.isEmpty()) {
-            gaps.add("no fault took effect");
+            gaps.add(Kind.FAULT_NOT_VERIFIED.saying("no fault took effect"));
         }
         WorkloadKind workload = scenario.workload().kind();
         if (MaelstromTasks.hasOwnMessages(workload.word(), workload.settings())) {
             if (!windows.isEmpty() && untried(windows).size() == whole.size()) {
-                gaps.add("while faults were active, no client sent a request");
+                gaps.add(Kind.IDLE_DURING_FAULTS.saying("while faults were active, no client sent a request"));
             }
             return gaps;
         }
         if (scenario.plan().steps().isEmpty() && scenario.triggers().isEmpty()) {
             for (Window window : windows) {
                 untried(List.of(window))
-                        .forEach(kind -> gaps.add("while '" + window.fault() + "' was active, no client attempted a "
-                                + name(kind, scenario)));
+                        .forEach(kind -> gaps.add(Kind.IDLE_DURING_FAULTS.saying("while '" + window.fault()
+                                + "' was active, no client attempted a " + name(kind, scenario))));
             }
         } else if (!windows.isEmpty()) {
             // Faults overlap: whoever waited for an answer all the time, because of others, had no turn for each kind.
             windows.stream()
                     .filter(window -> window.traffic().values().stream().allMatch(counts -> counts.invocations() == 0))
-                    .forEach(window -> gaps.add("while '" + window.fault() + "' was active, no client sent a request"));
+                    .forEach(window -> gaps.add(Kind.IDLE_DURING_FAULTS.saying(
+                            "while '" + window.fault() + "' was active, no client sent a request")));
             untried(windows)
-                    .forEach(kind ->
-                            gaps.add("while faults were active, no client attempted a " + name(kind, scenario)));
+                    .forEach(kind -> gaps.add(Kind.IDLE_DURING_FAULTS.saying(
+                            "while faults were active, no client attempted a " + name(kind, scenario))));
         }
         if (!failsOver || isMeantToBeBrief(scenario)) {
             return gaps;
@@ -115,11 +120,12 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
                 whole.keySet().stream().filter(kind -> !local.contains(kind)).toList();
         if (wasTime && !telling.isEmpty() && telling.stream().noneMatch(kind -> succeeded(kind, answerable))) {
             String what = local.isEmpty() ? "no request" : "only " + String.join(" and ", local) + " reads";
-            gaps.add(what + " succeeded while faults were active");
+            gaps.add(Kind.IDLE_DURING_FAULTS.saying(what + " succeeded while faults were active"));
         } else if (!serving.isEmpty()) {
             telling.stream()
                     .filter(kind -> matters(kind, scenario) && !succeeded(kind, answerable))
-                    .forEach(kind -> gaps.add("no " + name(kind, scenario) + " succeeded while faults were active"));
+                    .forEach(kind -> gaps.add(Kind.IDLE_DURING_FAULTS.saying(
+                            "no " + name(kind, scenario) + " succeeded while faults were active")));
         }
         return gaps;
     }
@@ -142,7 +148,7 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
 
     /** A search also draws faults that end before the failover does. Those that must outlast it wait for writes. */
     private static boolean isMeantToBeBrief(Scenario scenario) {
-        return scenario.description().equals(WriteOnceKeys.GENERATED)
+        return scenario.generated()
                 && !scenario.plan().steps().isEmpty()
                 && scenario.plan().steps().stream().allMatch(step -> step.until() == null);
     }

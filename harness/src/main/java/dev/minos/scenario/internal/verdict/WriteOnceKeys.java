@@ -17,9 +17,6 @@ public final class WriteOnceKeys {
     /** Every fifth write. */
     public static final int USUAL_INTERVAL = 5;
 
-    /** The description of generated scenarios, which have these keys also when they are replayed from a file. */
-    public static final String GENERATED = "Random faults, clients and settings.";
-
     private static final String PREFIX = "once-";
 
     private final int interval;

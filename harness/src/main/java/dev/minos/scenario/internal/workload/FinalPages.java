@@ -63,8 +63,8 @@ record FinalPages(
                     if (byDesign.contains(LeaderOnlyReads.kindOf(reply.error())) && ++rejecting < nodes.size()) {
                         break;
                     }
-                    return "after all faults were healed, the " + mode + " range scan of " + prefix + " at " + node
-                            + " still fails: " + reply.error();
+                    return run.notRecovered("the " + mode + " range scan of " + prefix + " at " + node
+                            + " still fails: " + reply.error());
                 }
             }
         }

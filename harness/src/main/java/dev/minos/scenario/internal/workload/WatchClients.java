@@ -55,14 +55,14 @@ final class WatchClients implements WorkloadClients {
         List<String> wrong = new ArrayList<>();
         String last = writeLastKey(session);
         if (last == null) {
-            return List.of("after all faults were healed, no write is acknowledged");
+            return List.of(run.notRecovered("no write is acknowledged"));
         }
         for (Watcher watcher : watchers) {
             long deadline = System.nanoTime() + run.settleWithin().toNanos();
             if (wrong.isEmpty() && !watcher.goOnUntil(last, deadline)) {
-                wrong.add("after all faults were healed, watcher " + watcher.number()
+                wrong.add(run.notRecovered("watcher " + watcher.number()
                         + " did not receive the last write within "
-                        + run.settleWithin().toSeconds() + " s; its cursor is " + watcher.cursor());
+                        + run.settleWithin().toSeconds() + " s; its cursor is " + watcher.cursor()));
             }
             String early = watcher.forgottenTooSoon();
             if (early != null) {

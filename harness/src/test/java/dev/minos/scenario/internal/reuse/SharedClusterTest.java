@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.FakeSystem;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
@@ -90,14 +91,14 @@ final class SharedClusterTest {
 
     @Test
     void aFailureThatTheSystemFindsItselfShowsThroughALeaseAndEndsTheSharing() throws IOException {
-        List<String> failures = new ArrayList<>();
+        List<Clause> failures = new ArrayList<>();
         final class Reporting extends ForwardingSystem implements FailureSource {
             Reporting() {
                 super(new FakeSystem(SharedClusterTest.this::record, SharedClusterTest.this::record));
             }
 
             @Override
-            public List<String> failures() {
+            public List<Clause> failures() {
                 return failures;
             }
         }
@@ -107,7 +108,7 @@ final class SharedClusterTest {
         shared.passed(true);
         assertTrue(shared.isClean());
 
-        failures.add("n1 sent a malformed message");
+        failures.add(Clause.Kind.OTHER.saying("n1 sent a malformed message"));
 
         assertEquals(failures, FailureSource.failuresOf(lease));
         assertFalse(shared.isClean());

@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.scenario.Clause;
+import dev.minos.scenario.internal.result.EarlierReleases;
 import dev.minos.scenario.internal.verdict.FaultVerbs;
 import dev.minos.system.LogRules;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -35,21 +38,22 @@ final class LogScanTest {
         Files.writeString(log, "café\n  the id is empty\n\n", StandardCharsets.ISO_8859_1);
         assertEquals(
                 "node n1 crashed with exit code 1 (the end of its log: the id is empty)",
-                LogScan.ended(nodes, "n1", 1));
-        assertTrue(LogScan.ended(nodes, "n2", 137).endsWith("it printed nothing)"));
+                LogScan.ended(nodes, "n1", 1).sentence());
+        assertTrue(LogScan.ended(nodes, "n2", 137).sentence().endsWith("it printed nothing)"));
     }
 
     @Test
     void whatBreaksDownIsNamedByNodeAndLine() throws IOException {
         log("n1", "ready", "level=warn msg=slow", "level=info msg=\"a panic: nothing of the kind\"");
         log("n2", "ready", "Exception in thread \"main\" java.lang.IllegalStateException", "level=error msg=bad");
-        List<String> found = List.copyOf(new LogScan(nodes, RULES)
+        List<Clause> found = List.copyOf(new LogScan(nodes, RULES)
                 .crashes(List.of("n1", "n2", "n3"), faults("n1", "kill"))
                 .values());
         assertEquals(1, found.size(), found::toString);
         assertTrue(
-                found.get(0).startsWith("the log of n2 reports a crash, line 2: Exception in thread"), found::toString);
-        assertTrue(found.get(0).endsWith("(and 1 more such lines)"), found::toString);
+                found.get(0).sentence().startsWith("the log of n2 reports a crash, line 2: Exception in thread"),
+                found::toString);
+        assertTrue(found.get(0).sentence().endsWith("(and 1 more such lines)"), found::toString);
     }
 
     @Test
@@ -106,10 +110,24 @@ final class LogScanTest {
                 Files.write(log, all);
                 assertEquals(
                         List.of("the log of n1 reports a crash, line 5: panic: né (and 1 more such lines)"),
-                        List.copyOf(scan.crashes(List.of("n1"), full).values()),
+                        scan.crashes(List.of("n1"), full).values().stream()
+                                .map(Clause::sentence)
+                                .toList(),
                         "after " + written + " bytes");
             }
         }
+    }
+
+    @Test
+    void aCrashMeansWhatEarlierReleasesReadFromItsSentence() throws IOException {
+        log("n1", "panic: no index.");
+        log("n2", "panic: no index.", "panic: again");
+        List<Clause> found = new ArrayList<>(new LogScan(nodes, RULES)
+                .crashes(List.of("n1", "n2"), faults("n1"))
+                .values());
+        found.add(LogScan.ended(nodes, "n2", 2));
+        assertEquals(3, found.size());
+        found.forEach(reason -> assertEquals(EarlierReleases.failure(reason.sentence()), reason));
     }
 
     private static FaultVerbs faults(String node, String... verbs) {

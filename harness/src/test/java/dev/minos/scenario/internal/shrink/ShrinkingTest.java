@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Plan;
 import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.result.EarlierReleases;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -139,7 +141,8 @@ final class ShrinkingTest {
     }
 
     private static List<FailureKind> kinds(String... sentences) {
-        return StoreFailures.kinds(List.of(sentences), Path.of("nodes"));
+        return StoreFailures.kinds(
+                Stream.of(sentences).map(EarlierReleases::failure).toList(), Path.of("nodes"));
     }
 
     private static Shrinking.Result shrink(int size, Trials trials) throws Exception {

@@ -4,6 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.minos.scenario.Clause;
+import dev.minos.scenario.Observations;
+import dev.minos.scenario.internal.result.EarlierReleases;
+import dev.minos.scenario.internal.result.RunFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class StoreFailuresTest {
     private static FailureKind exit(String lastLine) {
         String sentence = "node n1 crashed with exit code 1 (the end of its log: " + lastLine + ")";
-        return StoreFailures.kinds(List.of(sentence), Path.of("nodes")).get(0);
+        return StoreFailures.kinds(List.of(EarlierReleases.failure(sentence)), Path.of("nodes"))
+                .get(0);
     }
 
     @Test
@@ -31,7 +37,7 @@ final class StoreFailuresTest {
 
     private static String titleAfter(String log, Path nodes) throws IOException {
         Files.writeString(Files.createDirectories(nodes.resolve("n1")).resolve("node.log"), log);
-        return StoreFailures.kinds(List.of("node n1 exited with code 1"), nodes)
+        return StoreFailures.kinds(List.of(new Clause(Clause.Kind.EXIT, "reworded", "n1", 1, "")), nodes)
                 .get(0)
                 .description();
     }
@@ -51,5 +57,62 @@ final class StoreFailuresTest {
         assertEquals(title + "java.io.IOException: No snapshot found", titleAfter(trace, nodes));
         assertEquals(title + "java.io.IOException: No snapshot found", titleAfter(trace + farewell, nodes));
         assertEquals(title + "ERROR Exiting", titleAfter(trace + "serving\n".repeat(5) + farewell, nodes));
+    }
+
+    /** Journals store these keys, so they must stay as release 0.3.0 made them. */
+    @Test
+    void theKeysOfFindings() {
+        assertKey(
+                "crash/# panic: index # is missing",
+                Clause.Kind.CRASH_LINE,
+                "the log of n1 reports a crash, line 7: 12:00:01 panic: index 17 is missing (and 2 more such lines)");
+        assertKey(
+                "exit/1: bad format",
+                Clause.Kind.EXIT,
+                "node n1 crashed with exit code 1 (the end of its log: bad format)");
+        assertKey("exit/3", Clause.Kind.EXIT, "Node n0 exited with code 3 before it responded to init");
+        assertKey("diverged", Clause.Kind.DIVERGED, "the replicas still differ 30 s after the last write: k0");
+        assertKey("diverged", Clause.Kind.DIVERGED, "a key of an earlier episode changed: k0, even after 30 s");
+        assertKey("lost-writes", Clause.Kind.CHANGED_KEY, "a key of an earlier episode was lost: k0");
+        assertKey("no-recovery", Clause.Kind.NO_RECOVERY, "the cluster did not recover within 30 s: n1 is down");
+        assertKey("no-recovery", Clause.Kind.NO_RECOVERY, "after all faults were healed, no write is acknowledged");
+        assertKey("stall", Clause.Kind.STALL, "no default read succeeded for 17.0 s between 1.0 s and 18.0 s");
+        assertEquals(
+                "failure/Node # wrote a line that is not JSON",
+                key(EarlierReleases.failure("Node n0 wrote a line that is not JSON: hello")));
+    }
+
+    private static void assertKey(String key, Clause.Kind kind, String sentence) {
+        Clause read = EarlierReleases.failure(sentence);
+        assertEquals(kind, read.kind());
+        assertEquals(key, key(read));
+        assertEquals(key, key(new Clause(kind, "in other words", read.node(), read.exitCode(), read.logged())));
+    }
+
+    private static String key(Clause failure) {
+        return StoreFailures.kinds(List.of(failure), Path.of("nodes")).get(0).key();
+    }
+
+    @Test
+    void theStoredReasonDecidesAndTheSentenceOnlyInAnOldFile(@TempDir Path run) throws IOException {
+        String sentence = "the replicas still differ 30 s after the last write";
+        ObjectNode observations = (ObjectNode)
+                RunFiles.fields(Observations.of(List.of(Clause.Kind.NO_RECOVERY.saying(sentence)), List.of()));
+        assertEquals("no-recovery", observations.at("/reasons/0/kind").asText());
+        assertEquals("no-recovery", storedKey(run, observations));
+
+        observations.withObject("/reasons/0").put("kind", "of-a-later-release");
+        assertEquals("failure/the replicas still differ # s after the last write", storedKey(run, observations));
+
+        observations.remove("reasons");
+        assertEquals("diverged", storedKey(run, observations));
+    }
+
+    private static String storedKey(Path run, ObjectNode observations) throws IOException {
+        Files.writeString(run.resolve("run.json"), "{\"scenario\": \"s\", \"seed\": 1, \"nodes\": [\"n1\"]}");
+        Files.writeString(
+                run.resolve("verdict.json"),
+                "{\"outcome\": \"violated\", \"cause\": \"system-failure\", \"observations\": " + observations + "}");
+        return FailureKind.findings(run).get(0).key();
     }
 }

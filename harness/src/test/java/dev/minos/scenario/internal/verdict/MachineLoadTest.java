@@ -3,13 +3,15 @@ package dev.minos.scenario.internal.verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.Observations;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Who is late on a machine that is too busy for anybody is not to blame, and not in order either. */
 final class MachineLoadTest {
-    private static final LivenessViolation LATE = new LivenessViolation("no write was acknowledged for 17 s", 100, 200);
+    private static final LivenessViolation LATE =
+            new LivenessViolation(Clause.Kind.STALL.saying("no write was acknowledged for 17 s"), 100, 200);
 
     @Test
     void onlyTheTimeInWhichItWasWaitedForCounts() {

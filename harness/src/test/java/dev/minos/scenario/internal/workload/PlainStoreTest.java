@@ -13,7 +13,6 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.WorkloadKind;
-import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import dev.minos.system.InProcessSystem;
@@ -174,14 +173,15 @@ final class PlainStoreTest {
     void theWarmUpOfAnEpisodeLastsUntilWritesSucceed() throws Exception {
         String episode = """
                 name: episode
-                description: %s
+                description: An episode.
+                generated: true
                 nodes: 1
                 workload: {kind: counter, keys: 1, clients: [{count: 1, rate: 40, mix: {add: 1}}, {count: 1, rate: 100, mix: {strong-read: 1}}]}
                 warm-up: 0s
                 time: 10ms
                 quiet: 0s
                 expect: {strong: linearizable}
-                """.formatted(WriteOnceKeys.GENERATED);
+                """;
         Store store = new Store(Set.of(Capability.CAS), false);
         run(episode, store);
         assertTrue(store.writes >= 10, store.writes + " writes");

@@ -109,7 +109,7 @@ final class KvClients implements WorkloadClients {
             Request read = new Request.Read("k" + number, run.workload().strongestMode());
             String error = run.settle(() -> atAnyNode(session, nodes, read));
             if (error != null) {
-                return List.of("after all faults were healed, no node serves a read: " + error);
+                return List.of(run.notRecovered("no node serves a read: " + error));
             }
             since = since == 0 ? System.nanoTime() : since;
             if (System.nanoTime() - since > FINAL_READS.toNanos()) {

@@ -6,6 +6,7 @@ import dev.minos.system.LogRules;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.SystemClient;
 import dev.minos.system.internal.compose.ComposeSystem;
+import dev.minos.system.internal.spi.ExactWorkloads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -13,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Minos' own nodes as the containers of a Compose project. The file decides their options, so no fault asks for their help. */
-public final class ComposedMinos extends ComposeSystem {
+public final class ComposedMinos extends ComposeSystem implements ExactWorkloads {
     public static final Set<Capability> CAPABILITIES = Set.of(
             Capability.CAS,
             Capability.DELETE,

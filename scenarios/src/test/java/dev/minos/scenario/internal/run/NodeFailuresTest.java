@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.NodeProcess;
 import dev.minos.scenario.Catalogue;
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.Progress;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
@@ -131,6 +132,6 @@ final class NodeFailuresTest {
     private List<String> stopped() throws IOException, InterruptedException {
         state.interrupt();
         system.fetchLogs();
-        return complaints.atTheEnd(faults);
+        return complaints.atTheEnd(faults).stream().map(Clause::sentence).toList();
     }
 }

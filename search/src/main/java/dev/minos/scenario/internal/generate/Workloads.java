@@ -8,7 +8,6 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
-import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Capability;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +20,7 @@ import java.util.TreeMap;
 /** Random variations of the built-in workloads. */
 public final class Workloads {
     /** Marks a scenario whose read modes stand for roles, as those of built-in scenarios do. */
-    public static final String DESCRIPTION = WriteOnceKeys.GENERATED;
+    public static final String DESCRIPTION = "Random faults, clients and settings.";
 
     private static final OperationKind READ = OperationKind.of("read");
 

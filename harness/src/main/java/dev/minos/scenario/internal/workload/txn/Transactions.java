@@ -44,7 +44,7 @@ final class Transactions {
             WorkloadRun run, ClientSession session, String mode, Function<ClientSession, Reply> read)
             throws InterruptedException {
         String error = atAnyNode(run, session, read);
-        return error == null ? null : "after all faults were healed, a " + mode + " transaction still fails: " + error;
+        return error == null ? null : run.notRecovered("a " + mode + " transaction still fails: " + error);
     }
 
     /** Tries the nodes in turn, as some stores serve at one only; returns the last error, or null after a success. */
