@@ -1,13 +1,12 @@
 package dev.minos.scenario;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
 import dev.minos.fault.internal.kind.Targets;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.result.RecordedRun;
-import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunVerdict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,8 +46,8 @@ public record Replay(
 
     public static Replay of(RunDirectory run) throws IOException {
         Scenario scenario = withFailoverOfSteps(ScenarioFile.readRecorded(run.scenario()), run);
-        JsonNode facts = RunFiles.object(run.run());
-        Duration begun = Duration.ofNanos(facts.path("begun").asLong());
+        RunInfo facts = RunInfo.read(run.path());
+        Duration begun = Duration.ofNanos(facts.begunNanos());
         RunVerdict verdict = new RecordedRun(run.path()).verdict();
         OnlineResult.Stop stop = verdict.recorded().online().stop();
         long stoppedNanos = stop == null ? Long.MAX_VALUE : stop.nanos();
@@ -61,10 +60,11 @@ public record Replay(
                 // The recorded times of steps that follow events would miss those events the next time.
                 scenario.plan().isAdaptive()
                         ? scenario.following(scenario.name(), scenario.plan())
-                        : scenario.following(scenario.name(), plan, after(scenario, plan, ended(facts, begun))),
+                        : scenario.following(
+                                scenario.name(), plan, after(scenario, plan, ended(facts.endedNanos(), begun))),
                 scenario.breaks() && plan.steps().isEmpty(),
-                facts.path("seed").asLong(),
-                facts.path("network").asText().equals("namespace"),
+                facts.seedNumber(),
+                facts.isInNamespaces(),
                 verdicts,
                 Files.exists(run.verdict()) || verdict.conclusion() == Conclusion.VIOLATED
                         ? verdict.conclusion().text()
@@ -87,8 +87,7 @@ public record Replay(
     }
 
     /** How long its clients were at work; zero when the run never came to its end. */
-    private static Duration ended(JsonNode facts, Duration begun) {
-        long endedNanos = facts.path("ended").asLong();
+    private static Duration ended(long endedNanos, Duration begun) {
         return endedNanos == 0 ? Duration.ZERO : Duration.ofNanos(endedNanos).minus(begun);
     }
 

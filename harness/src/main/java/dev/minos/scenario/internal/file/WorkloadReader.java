@@ -65,7 +65,7 @@ public final class WorkloadReader {
     }
 
     /** The workload with the settings that this map gives. */
-    static WorkloadKind configured(WorkloadKind kind, YamlMap yaml) {
+    public static WorkloadKind configured(WorkloadKind kind, YamlMap yaml) {
         WorkloadKind configured;
         Set<String> reported;
         try {

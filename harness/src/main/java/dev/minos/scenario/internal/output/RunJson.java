@@ -6,27 +6,23 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.checker.online.OnlineVerdict;
-import dev.minos.fault.Durations;
 import dev.minos.scenario.AnomaliesJson;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.MeasuresJson;
-import dev.minos.scenario.MinosVersion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.RunConditions;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Saturation;
-import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Suite;
 import dev.minos.scenario.Window;
-import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.file.AtomicFiles;
 import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.Figures;
 import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunVerdict;
-import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -51,49 +47,8 @@ public final class RunJson {
      */
     public static void describe(RunFacts run, SystemUnderTest system, long begunNanos, long endedNanos, long millis)
             throws IOException {
-        Scenario scenario = run.scenario();
-        ObjectNode root = JSON.createObjectNode();
-        root.put("scenario", scenario.name())
-                .put("description", scenario.description())
-                .put("suite", run.setup().suite())
-                .put("seed", run.setup().seed())
-                .put("system", system.name())
-                .put("workload", scenario.workload().kind().word())
-                .put("clients", scenario.workload().clients())
-                .put("network", system.networkKind())
-                .put("started", run.started().toString())
-                .put("begun", begunNanos)
-                .put("ended", endedNanos)
-                .put("millis", millis);
-        system.nodes().forEach(root.putArray("nodes")::add);
-        scenario.workload().modes().forEach(root.putArray("modes")::add);
-        ObjectNode expectations = root.putObject("expectations");
-        scenario.expectations().forEach((mode, expectation) -> expectations.put(mode, expectation.text()));
-        workload(root, scenario.workload());
-        root.put("java", Runtime.version().toString())
-                .put("version", MinosVersion.current())
-                .put("command", run.setup().command());
-        AtomicFiles.write(run.directory().run(), pretty(root));
-    }
-
-    /** What a later check needs to ask the workload's checker the same questions. */
-    private static void workload(ObjectNode root, Workload workload) {
-        root.put("keys", workload.keys());
-        new TreeMap<>(workload.kind().settings()).forEach(root.putObject("settings")::put);
-        workload.levels().forEach(root.putObject("levels")::put);
-        workload.maxStaleness()
-                .forEach(
-                        (mode, bound) -> root.withObjectProperty("maxStaleness").put(mode, Durations.text(bound)));
-        ArrayNode modes = root.putArray("readModes");
-        for (ReadMode mode : workload.systemModes()) {
-            ObjectNode json = modes.addObject()
-                    .put("name", mode.name())
-                    .put("guarantee", mode.guarantee().text())
-                    .put("role", mode.role().text());
-            if (mode.maxStaleness() != null) {
-                json.put("maxStaleness", Durations.text(mode.maxStaleness()));
-            }
-        }
+        RunInfo.Times times = new RunInfo.Times(run.started(), begunNanos, endedNanos, millis);
+        AtomicFiles.write(run.directory().run(), pretty(RunInfo.toJson(run.scenario(), run.setup(), system, times)));
     }
 
     /** {@code verdict.json}. */

@@ -41,8 +41,7 @@ public record FaultWindow(
     /** The faults of a {@code faults.jsonl} in their order; {@code endNanos} closes those that were never healed. */
     public static List<FaultWindow> read(Path file, long endNanos) throws IOException {
         Map<Integer, FaultWindow> faults = new LinkedHashMap<>();
-        for (JsonNode line : RunFiles.lines(file)) {
-            FaultWindow step = of(line, endNanos);
+        for (FaultWindow step : steps(file, endNanos)) {
             if (faults.containsKey(step.id) || !step.phase.equals("healed")) {
                 faults.merge(step.id, step, FaultWindow::endedBy);
             }
@@ -50,10 +49,24 @@ public record FaultWindow(
         return List.copyOf(faults.values());
     }
 
+    /**
+     * The lines of a {@code faults.jsonl}, each by itself: an installation lasts from when it was begun, and a healing
+     * as long as it took.
+     */
+    public static List<FaultWindow> steps(Path file) throws IOException {
+        return steps(file, Long.MAX_VALUE);
+    }
+
+    private static List<FaultWindow> steps(Path file, long endNanos) throws IOException {
+        return RunFiles.lines(file).stream().map(line -> of(line, endNanos)).toList();
+    }
+
     private static FaultWindow of(JsonNode line, long endNanos) {
         String phase = line.path("phase").asText();
         long time = line.path("time").asLong();
-        long from = phase.equals("installed") ? line.path("begun").asLong(time) : time;
+        long from = phase.equals("installed") || phase.equals("healed")
+                ? line.path("begun").asLong(time)
+                : time;
         Map<String, String> evidence = new HashMap<>();
         line.path("evidence").forEachEntry((node, text) -> evidence.put(node, text.asText()));
         return new FaultWindow(
@@ -62,7 +75,7 @@ public record FaultWindow(
                 line.path("intent").textValue(),
                 phase,
                 from,
-                phase.equals("installed") ? Math.max(endNanos, from) : from,
+                phase.equals("installed") ? Math.max(endNanos, from) : time,
                 RunFiles.texts(line.path("links")),
                 RunFiles.texts(line.path("nodes")),
                 evidence,

@@ -13,13 +13,10 @@ import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Workload;
-import dev.minos.scenario.internal.file.RecordedWorkload;
 import dev.minos.system.ReadMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,24 +29,22 @@ public final class RecordedRun {
     public static final String WARNINGS = "warnings.txt";
 
     private final RunDirectory directory;
-    private final JsonNode run;
+    private final RunInfo run;
     /** Missing if the run was killed. */
     private final JsonNode verdict;
 
-    private final Map<String, Expectation> expectations = new LinkedHashMap<>();
+    private final Map<String, Expectation> expectations;
     private final RunVerdict stored;
 
     /** @throws HistoryFormatException if a file is malformed */
     public RecordedRun(Path path) throws IOException {
         directory = new RunDirectory(path);
-        run = RunFiles.object(directory.run());
+        run = RunInfo.read(path);
         verdict = Files.exists(directory.verdict()) ? RunFiles.object(directory.verdict()) : listed(path);
         Path reading = directory.run();
         try {
-            run.path("expectations")
-                    .properties()
-                    .forEach(one -> expectations.put(one.getKey(), RunFiles.named(one.getValue(), Expectation.ANY)));
-            Set<String> nodeLocal = RecordedWorkload.readModes(run).stream()
+            expectations = run.expectations();
+            Set<String> nodeLocal = run.systemModes().stream()
                     .filter(mode -> mode.role() == ReadMode.Role.NODE_LOCAL)
                     .map(ReadMode::name)
                     .collect(Collectors.toSet());
@@ -71,13 +66,7 @@ public final class RecordedRun {
             return Files.isRegularFile(files.run());
         }
         try {
-            JsonNode run = RunFiles.object(files.run());
-            JsonNode expected = run.path("expectations");
-            if (run.path("modes").isArray()) {
-                return expected.isObject();
-            }
-            expected.forEach(word -> RunFiles.named(word, Expectation.ANY));
-            return expected.isObject() && !expected.isEmpty();
+            return RunInfo.read(path).isOurs();
         } catch (HistoryFormatException | IllegalArgumentException foreign) {
             return Files.exists(files.verdict()) && hasVerdict(path);
         }
@@ -133,15 +122,13 @@ public final class RecordedRun {
 
     /** The modes that the run checks, in its order. */
     public List<String> modes() {
-        Set<String> modes = new LinkedHashSet<>(RunFiles.texts(run.path("modes")));
-        modes.addAll(expectations.keySet());
-        return List.copyOf(modes);
+        return run.modes();
     }
 
     /** @throws HistoryFormatException if the workload is not on the class path, or rejects the recorded settings */
     public Workload workload() throws HistoryFormatException {
         try {
-            return RecordedWorkload.of(run, modes());
+            return run.recordedWorkload();
         } catch (IllegalStateException | IllegalArgumentException e) {
             throw new HistoryFormatException(directory.run().toString(), 1, String.valueOf(e.getMessage()));
         }

@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.result;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,16 +42,15 @@ public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> te
     public static RunEvents read(Path run) throws IOException {
         List<Event> events = events(run.resolve(FILE));
         List<Strike> strikes = new ArrayList<>();
-        for (JsonNode fault : RunFiles.lines(run.resolve("faults.jsonl"))) {
-            if (fault.path("phase").asText().equals("installed")) {
-                long nanos = fault.path("begun").asLong();
+        for (FaultWindow fault : FaultWindow.steps(new RunDirectory(run).faults())) {
+            if (fault.phase().equals("installed")) {
+                long nanos = fault.fromNanos();
                 Set<String> during = new TreeSet<>();
                 events.stream()
                         .filter(event -> event.fromNanos() <= nanos
                                 && nanos < Math.max(event.toNanos(), event.fromNanos() + SHORTEST_NANOS))
                         .forEach(event -> during.add(event.kind()));
-                strikes.add(
-                        new Strike(fault.path("id").asInt(), fault.path("fault").asText(), during));
+                strikes.add(new Strike(fault.id(), fault.fault(), during));
             }
         }
         Set<String> templates = new TreeSet<>();

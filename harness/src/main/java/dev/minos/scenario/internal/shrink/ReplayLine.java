@@ -2,7 +2,7 @@ package dev.minos.scenario.internal.shrink;
 
 import dev.minos.fault.ssh.SshConnection;
 import dev.minos.scenario.RunDirectory;
-import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.scenario.internal.result.RunInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ public final class ReplayLine {
             words.addAll(Files.readAllLines(run.compose()));
         } else if (Files.exists(run.hosts())) {
             words.addAll(List.of("--hosts", path(run.hosts())));
-        } else if (RunFiles.object(run.run()).path("network").asText().equals("namespace")) {
+        } else if (RunInfo.read(run.path()).isInNamespaces()) {
             words.addAll(List.of("--network", "namespace"));
         }
         String environment = classPath == null || classPath.isEmpty() ? "" : CLASS_PATH + "=" + quoted(classPath) + " ";

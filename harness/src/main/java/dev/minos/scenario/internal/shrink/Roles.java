@@ -6,6 +6,7 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.scenario.internal.result.RunInfo;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,11 +31,8 @@ record Roles(List<String> nodes, List<JsonNode> samples, long phaseNanos) {
     private static final Pattern FIXED = Pattern.compile("\\b(leader|transfer)\\b|,");
 
     static Roles read(RunDirectory run, Duration warmUp) throws IOException {
-        JsonNode facts = RunFiles.object(run.run());
-        return new Roles(
-                RunFiles.texts(facts.path("nodes")),
-                RunFiles.lines(run.status()),
-                facts.path("begun").asLong() + warmUp.toNanos());
+        RunInfo facts = RunInfo.read(run.path());
+        return new Roles(facts.nodes(), RunFiles.lines(run.status()), facts.begunNanos() + warmUp.toNanos());
     }
 
     /**

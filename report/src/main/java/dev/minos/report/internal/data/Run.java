@@ -13,6 +13,7 @@ import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.status.NodeSpan;
 import dev.minos.scenario.internal.status.NodeTrack;
@@ -130,7 +131,7 @@ public record Run(
                 .orElse(0);
         return new Run(
                 anchor,
-                RunInfo.of(MissingNode.getInstance(), anchor),
+                RunInfo.named(anchor),
                 judgement,
                 mode -> MissingNode.getInstance(),
                 List.of(),

@@ -1,10 +1,10 @@
 package dev.minos.report.internal.overview;
 
-import dev.minos.report.internal.data.RunInfo;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.section.RunOverview;
 import dev.minos.report.internal.section.VerdictMarkup;
+import dev.minos.scenario.internal.result.RunInfo;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +62,7 @@ record SystemSection(List<RunOverview> runs) {
 
     private String explanation(String mode) {
         RunInfo info = RunOverview.declaring(runs);
-        RunInfo.ReadMode declared = info.readMode(mode);
+        RunInfo.DeclaredMode declared = info.readMode(mode);
         if (declared != null) {
             String guarantee = VerdictMarkup.guarantee(info, mode);
             boolean isBounded = runs.stream()

@@ -1,11 +1,11 @@
 package dev.minos.report.internal.section;
 
-import dev.minos.report.internal.data.RunInfo;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.result.ModeStatus;
+import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunVerdict;
 import java.util.List;
 import java.util.Map;

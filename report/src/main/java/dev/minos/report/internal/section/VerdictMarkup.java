@@ -1,7 +1,6 @@
 package dev.minos.report.internal.section;
 
 import dev.minos.checker.Anomaly;
-import dev.minos.report.internal.data.RunInfo;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.scenario.CheckContext;
@@ -9,6 +8,7 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.ModeStatus;
+import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunVerdict;
 import java.util.List;
 import java.util.Locale;
@@ -100,7 +100,7 @@ public final class VerdictMarkup {
 
     /** The guarantee that the system claims for a read mode; empty if the run does not say. */
     public static String guarantee(RunInfo info, String mode) {
-        RunInfo.ReadMode declared = info.readMode(mode);
+        RunInfo.DeclaredMode declared = info.readMode(mode);
         if (declared == null) {
             return "";
         }

@@ -2,12 +2,12 @@ package dev.minos.report.internal.server;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.report.internal.data.RunDirectories;
-import dev.minos.report.internal.data.RunInfo;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.result.ModeStatus;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunVerdict;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,12 +1,11 @@
 package dev.minos.cli.bench.internal.targets;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.scenario.internal.result.FaultWindow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +25,6 @@ import java.util.stream.Stream;
  */
 record RunFigures(List<Double> writeMillis, List<Double> readMillis, List<Double> restartSeconds) {
     private static final Set<String> WRITES = Set.of(Operation.WRITE, Operation.DELETE, Operation.CAS);
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Of all run directories below a directory. */
     static RunFigures below(Path directory) throws IOException {
@@ -54,12 +52,9 @@ record RunFigures(List<Double> writeMillis, List<Double> readMillis, List<Double
     }
 
     private void addRestarts(History history, Path faults) throws IOException {
-        for (String line : Files.exists(faults) ? Files.readAllLines(faults) : List.<String>of()) {
-            JsonNode step = JSON.readTree(line);
-            if (step.path("phase").asText().equals("healed")
-                    && FaultKind.find(step.path("fault").asText()).orElse(null) == FaultKind.KILL) {
-                long begun = step.path("begun").asLong();
-                step.path("nodes").forEach(node -> restartSeconds.add(secondsUntilRead(history, node.asText(), begun)));
+        for (FaultWindow step : FaultWindow.steps(faults)) {
+            if (step.phase().equals("healed") && FaultKind.find(step.fault()).orElse(null) == FaultKind.KILL) {
+                step.nodes().forEach(node -> restartSeconds.add(secondsUntilRead(history, node, step.fromNanos())));
             }
         }
     }
