@@ -14,12 +14,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.WeakHashMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,8 +39,11 @@ public final class Availability {
     /** Of no run: it has no modes. */
     public static final Availability NONE = new Availability(List.of(), List.of(), 0, 0);
 
-    /** Of the run that ended last, whose verdict, table and pages all ask for it. */
-    private static volatile @Nullable Kept latest;
+    /**
+     * Lives as long as the result whose directory is its key, since the verdict, the table, the pages and the JSON of
+     * a suite all ask for it. It is no component of {@link RunResult}, because a page is written from a directory alone.
+     */
+    private static final Map<Path, Kept> KEPT = Collections.synchronizedMap(new WeakHashMap<>());
 
     private final List<String> nodes;
     private final List<FaultPhase> faults;
@@ -109,16 +114,18 @@ public final class Availability {
     /** Of a run directory of any release. A file that is absent counts as empty. */
     public static Availability read(Path directory) throws IOException {
         RunDirectory files = new RunDirectory(directory);
-        Kept kept = latest;
-        if (kept != null && kept.stamp.equals(stamp(files))) {
-            return kept.availability;
+        List<String> stamp = stamp(files);
+        synchronized (KEPT) {
+            for (Kept kept : KEPT.values()) {
+                if (kept.stamp.equals(stamp)) {
+                    return kept.availability;
+                }
+            }
         }
-        JsonNode run = RunFiles.object(files.run());
-        List<String> nodes = RunFiles.texts(run.path("nodes"));
-        List<FaultPhase> phases = FaultPhase.of(FaultWindow.read(files.faults(), Long.MAX_VALUE), nodes);
-        long ended = run.path("ended").asLong();
-        Availability read =
-                new Availability(nodes, phases, run.path("begun").asLong(), ended > 0 ? ended : Long.MAX_VALUE);
+        RunInfo run = RunInfo.read(directory);
+        List<FaultPhase> phases = FaultPhase.of(FaultWindow.read(files.faults(), Long.MAX_VALUE), run.nodes());
+        long ended = run.endedNanos() > 0 ? run.endedNanos() : Long.MAX_VALUE;
+        Availability read = new Availability(run.nodes(), phases, run.begunNanos(), ended);
         RunEvents.events(directory.resolve(RunEvents.FILE)).stream()
                 .filter(event -> event.kind().equals(Trigger.Event.NEW_LEADER.text()))
                 .forEach(event -> read.electedNanos.add(event.fromNanos()));
@@ -138,7 +145,7 @@ public final class Availability {
         }
         try {
             Kept kept = new Kept(stamp(new RunDirectory(result.directory())), read(result.directory()));
-            latest = kept;
+            KEPT.put(result.directory(), kept);
             return kept.availability;
         } catch (IOException e) {
             return NONE;

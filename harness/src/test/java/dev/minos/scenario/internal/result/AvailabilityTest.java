@@ -1,6 +1,8 @@
 package dev.minos.scenario.internal.result;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,11 +10,21 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
+import dev.minos.scenario.Cause;
+import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.Observations;
+import dev.minos.scenario.OnlineResult;
+import dev.minos.scenario.RunConditions;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.result.Availability.Scope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -123,6 +135,48 @@ final class AvailabilityTest {
 
         assertEquals(
                 new Availability.Share(1_100 * MS, 4_000 * MS, 4_000 * MS), availability.share("write", Scope.OVERALL));
+    }
+
+    @Test
+    void eachRunOfASuiteIsReadOnceWhileItsFilesStayTheSame() throws IOException {
+        RunResult first = result("first");
+        RunResult second = result("second");
+        Availability ofFirst = Availability.of(first);
+
+        assertNotSame(ofFirst, Availability.of(second));
+        assertSame(ofFirst, Availability.read(first.directory()));
+        assertSame(ofFirst, Availability.of(first));
+
+        Files.writeString(first.directory().resolve("history.jsonl"), "");
+        assertEquals(0, Availability.of(first).modes().size());
+    }
+
+    private RunResult result(String name) throws IOException {
+        RunFilesFixture files = new RunFilesFixture(1, 1_000 * MS);
+        files.invoke(0, 0, "stale", "n0");
+        Scenario scenario = ScenarioFile.parse("f.yaml", """
+                name: short
+                description: A test.
+                nodes: 1
+                workload: {keys: 1, clients: [{count: 1, mix: {write: 1, consistent-read: 1}}]}
+                time: 1s
+                expect: {consistent: linearizable}
+                """);
+        return new RunResult(
+                scenario,
+                files.write(Files.createDirectory(directory.resolve(name))),
+                Conclusion.EXPECTED,
+                "",
+                1,
+                List.of(),
+                List.of(),
+                OnlineResult.NONE,
+                Duration.ZERO,
+                LostWrites.NONE,
+                List.of(),
+                RunConditions.NONE,
+                Cause.NONE,
+                Observations.NONE);
     }
 
     @Test
