@@ -215,16 +215,18 @@ public final class LocalProcess implements NodeProcess {
             endStrobe();
         }
         signal("STOP", List.of(running.pid()));
-        await(() -> Proc.isStopped(running.pid()), "stop");
-        signal("STOP", children(running));
+        await(() -> !running.isAlive() || Proc.isStopped(running.pid()), "stop");
+        signal("STOP", children(running()));
         paused = true;
     }
 
     @Override
     public synchronized void resume() throws IOException {
         Process running = running();
-        signal("CONT", children(running));
-        signal("CONT", List.of(running.pid()));
+        signal(
+                "CONT",
+                Stream.concat(children(running).stream(), Stream.of(running.pid()))
+                        .toList());
         await(() -> Proc.state(running.pid()) != 'T', "resume");
         paused = false;
     }
@@ -361,6 +363,9 @@ public final class LocalProcess implements NodeProcess {
 
     /** A child may be gone by the time of the signal; the process itself is watched by the caller. */
     private static void signal(String name, List<Long> pids) throws IOException {
+        if (pids.isEmpty()) {
+            return;
+        }
         StringBuilder command = new StringBuilder(":");
         pids.forEach(pid -> command.append("; kill -").append(name).append(' ').append(pid));
         Tools.run(List.of("/bin/sh", "-c", command + "; :"));

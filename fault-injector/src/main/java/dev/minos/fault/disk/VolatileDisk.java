@@ -172,7 +172,10 @@ public final class VolatileDisk implements Disk {
 
     @Override
     public synchronized Look look() throws IOException {
-        return DiskObserver.look(directory.resolve(Operations.PROBE_NAME));
+        Look seen = DiskObserver.look(directory.resolve(Operations.PROBE_NAME));
+        // The observer's own time includes the start of a process, which can exceed a short delay.
+        Duration took = operations.takeProbeTime();
+        return took == null ? seen : new Look(seen.write(), seen.read(), seen.fsync(), took);
     }
 
     @Override
@@ -312,7 +315,7 @@ public final class VolatileDisk implements Disk {
     }
 
     @Override
-    public boolean showsOnlyWhatIsDurable() throws IOException {
+    public synchronized boolean showsOnlyWhatIsDurable() throws IOException {
         SortedMap<String, String> durable = new TreeMap<>();
         lock.lock();
         try {
@@ -326,7 +329,13 @@ public final class VolatileDisk implements Disk {
         } finally {
             lock.unlock();
         }
-        return durable.equals(DiskObserver.sums(directory));
+        // Read errors are meant for the node, which is down.
+        troubles.suspend();
+        try {
+            return durable.equals(DiskObserver.sums(directory));
+        } finally {
+            troubles.resume();
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.minos.fault.Disk;
 import dev.minos.fault.DiskTrouble;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,6 +42,8 @@ public final class Operations {
     private final Inode probe;
     private final Map<Long, List<Map.Entry<String, Long>>> listings = new HashMap<>();
     private long handles;
+    private long probeArrivedNanos;
+    private volatile @Nullable Duration probeTook;
     private volatile Disk.@Nullable Observer observer;
 
     public Operations(Tree tree, Troubles troubles, Inode probe) {
@@ -285,6 +288,9 @@ public final class Operations {
 
     /** Everything that an fsync of this inode makes durable. */
     void makeDurable(Inode inode) throws IOException {
+        if (inode == probe) {
+            probeTook = Duration.ofNanos(System.nanoTime() - probeArrivedNanos);
+        }
         if (inode.content != null) {
             inode.content.sync();
         }
@@ -293,10 +299,20 @@ public final class Operations {
         }
     }
 
+    /** How long the disk kept the latest fsync of the probe waiting; null if none has succeeded since the last call. */
+    public @Nullable Duration takeProbeTime() {
+        Duration took = probeTook;
+        probeTook = null;
+        return took;
+    }
+
     /** An fsync; {@link #makeDurable} is still to be done. */
     Inode fsync(Request q) throws Refusal {
         troubles.fsyncs++;
         Inode inode = inode(q.node());
+        if (inode == probe) {
+            probeArrivedNanos = System.nanoTime();
+        }
         if (fails(inode, DiskTrouble.Operation.FSYNC)) {
             if (inode.content != null) {
                 inode.content.forsake();

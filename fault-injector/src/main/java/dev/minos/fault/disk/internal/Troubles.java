@@ -20,6 +20,7 @@ public final class Troubles {
     /** How many requests of others than the testbed's own looks have met each, by its line. */
     private final Map<String, Long> met = new HashMap<>();
 
+    private volatile boolean isSuspended;
     private long errors;
     private long full;
     private long slowed;
@@ -40,8 +41,17 @@ public final class Troubles {
         return List.copyOf(inForce);
     }
 
+    /** No request fails with EIO until {@link #resume}. Any thread may call both. */
+    public void suspend() {
+        isSuspended = true;
+    }
+
+    public void resume() {
+        isSuspended = false;
+    }
+
     boolean any() {
-        return !inForce.isEmpty();
+        return !isSuspended && !inForce.isEmpty();
     }
 
     /**

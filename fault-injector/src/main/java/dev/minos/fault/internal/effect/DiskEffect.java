@@ -33,8 +33,8 @@ public final class DiskEffect extends NodeEffect {
 
     private final DiskFault fault;
     private final KilledNodes killed;
-    private final SortedMap<String, Damage> damages = new TreeMap<>();
-    private final SortedMap<String, SortedMap<String, Long>> expected = new TreeMap<>();
+    private final SortedMap<String, String> seen = new TreeMap<>();
+    private boolean isProven = true;
     private final SortedMap<String, String> notes = new TreeMap<>();
     /** Whose copy holds the damage of an earlier fault. */
     private final Set<String> wereDamaged = new HashSet<>();
@@ -50,10 +50,18 @@ public final class DiskEffect extends NodeEffect {
     @Override
     public void install() throws IOException, CannotInjectException {
         for (String node : aimedAt) {
-            switch (fault.verb()) {
-                case SAVE -> save(node);
-                case RESTORE -> restore(node);
-                default -> damage(node);
+            // Until the files are verified, no other fault may start the node or mount its disk again.
+            synchronized (cluster.process(node)) {
+                String obstacle = Overlaps.againstFiles(cluster, node, fault.verb());
+                if (obstacle != null) {
+                    notes.put(node, "skipped, " + obstacle);
+                    continue;
+                }
+                switch (fault.verb()) {
+                    case SAVE -> save(node);
+                    case RESTORE -> restore(node);
+                    default -> damage(node);
+                }
             }
         }
         if (notes.size() == aimedAt.size()) {
@@ -73,7 +81,7 @@ public final class DiskEffect extends NodeEffect {
         }
         try {
             Trees.copy(cluster.directory(node), saved(node));
-            expected.put(node, Directories.checksums(cluster.directory(node)));
+            compareWithSaved(node);
         } finally {
             if (stopForIt) {
                 process.resume();
@@ -95,7 +103,14 @@ public final class DiskEffect extends NodeEffect {
         cluster.process(node).damaged(true);
         Trees.copy(saved(node), cluster.directory(node));
         sync(node);
-        expected.put(node, Directories.checksums(saved(node)));
+        compareWithSaved(node);
+    }
+
+    private void compareWithSaved(String node) throws IOException {
+        SortedMap<String, Long> sums = Directories.checksums(saved(node));
+        boolean same = Directories.checksums(cluster.directory(node)).equals(sums);
+        isProven &= same;
+        seen.put(node, (same ? "" : "not as expected: ") + sums.size() + " files match the saved copy");
     }
 
     /** What was copied has been there for long: a power failure must not take it. */
@@ -122,7 +137,10 @@ public final class DiskEffect extends NodeEffect {
         List<Path> files = Directories.files(directory, fault.glob());
         Random random = new Random(Damage.seedAt(node, fault.seed()));
         Path file = files.get(random.nextInt(files.size()));
-        damages.put(node + "/" + directory.relativize(file), Damage.to(file, fault.verb(), random));
+        Damage damage = Damage.to(file, fault.verb(), random);
+        boolean there = damage.isThere();
+        isProven &= there;
+        seen.put(node + "/" + directory.relativize(file), damage.description() + (there ? "" : ": not verified"));
     }
 
     private void keep(String node) throws IOException {
@@ -145,23 +163,10 @@ public final class DiskEffect extends NodeEffect {
     }
 
     @Override
-    public Evidence installed() throws IOException {
-        boolean proven = true;
+    public Evidence installed() {
         SortedMap<String, String> facts = new TreeMap<>(notes);
-        for (var entry : damages.entrySet()) {
-            boolean there = entry.getValue().isThere();
-            proven &= there;
-            facts.put(entry.getKey(), entry.getValue().description() + (there ? "" : ": not verified"));
-        }
-        for (var entry : expected.entrySet()) {
-            Path compared =
-                    fault.verb() == DiskFault.Verb.SAVE ? saved(entry.getKey()) : cluster.directory(entry.getKey());
-            boolean same = Directories.checksums(compared).equals(entry.getValue());
-            proven &= same;
-            String what = entry.getValue().size() + " files match the saved copy";
-            facts.put(entry.getKey(), (same ? "" : "not as expected: ") + what);
-        }
-        return new Evidence(proven, facts);
+        facts.putAll(seen);
+        return new Evidence(isProven, facts);
     }
 
     @Override
@@ -193,7 +198,7 @@ public final class DiskEffect extends NodeEffect {
             Trees.copy(beside(node, ".whole"), cluster.directory(node));
             sync(node);
             cluster.process(node).damaged(wereDamaged.contains(node));
-            cluster.process(node).start();
+            KilledNodes.startUnlessAlive(cluster, node);
         }
     }
 }

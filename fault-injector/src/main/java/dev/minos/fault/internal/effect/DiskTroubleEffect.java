@@ -32,6 +32,7 @@ public final class DiskTroubleEffect extends NodeEffect {
 
     private final SortedMap<String, Long> metBefore = new TreeMap<>();
     private long met;
+    private int hidden;
 
     public DiskTroubleEffect(Cluster cluster, DiskTrouble trouble, List<String> nodes) throws CannotInjectException {
         super(cluster, nodes);
@@ -56,7 +57,8 @@ public final class DiskTroubleEffect extends NodeEffect {
     /** A store that cannot write does well to end, and may need a while for it. */
     private void foreseeEnd(String node) {
         NodeProcess process = cluster.process(node);
-        if (process.isAlive() && trouble.endsStores()) {
+        // One that another fault has started meanwhile may have ended already.
+        if (trouble.endsStores() && (process.isAlive() || (process.wasEnded() && !process.isDamaged()))) {
             process.foreseeEnd();
             mayEnd.add(node);
         }
@@ -64,7 +66,22 @@ public final class DiskTroubleEffect extends NodeEffect {
 
     @Override
     public Evidence installed() throws IOException {
-        return look(MOST_LOOKS, this::shows, true);
+        return look(MOST_LOOKS, this::showsUnlessHidden, true);
+    }
+
+    /** A request that fails with EIO shows neither a delay nor a full disk. */
+    private boolean showsUnlessHidden(Disk disk, Disk.Look look) {
+        hidden = isHidden(look) ? hidden + 1 : 0;
+        if (hidden > MOST_LOOKS_AFTERWARDS) {
+            throw new SupersededException("another fault makes the disk's requests fail with EIO");
+        }
+        return hidden == 0 && shows(disk, look);
+    }
+
+    private boolean isHidden(Disk.Look look) {
+        return trouble instanceof DiskTrouble.SlowFsync
+                ? look.fsync() == EIO
+                : trouble instanceof DiskTrouble.Full && look.write() == EIO;
     }
 
     @Override

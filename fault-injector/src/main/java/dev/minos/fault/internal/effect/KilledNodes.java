@@ -63,14 +63,16 @@ final class KilledNodes {
     }
 
     void startAgain() throws IOException {
-        ForEach.forEach(killed, node -> startUnlessAlive(cluster.process(node)));
+        ForEach.forEach(killed, node -> startUnlessAlive(cluster, node));
     }
 
     /** Under the process's lock, since the healing of another fault may start it too. */
-    static void startUnlessAlive(NodeProcess process) throws IOException {
+    static void startUnlessAlive(Cluster cluster, String node) throws IOException {
+        NodeProcess process = cluster.process(node);
         synchronized (process) {
             if (!process.isAlive()) {
                 process.start();
+                Overlaps.started(cluster, node);
             }
         }
     }

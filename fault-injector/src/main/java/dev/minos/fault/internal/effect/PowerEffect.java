@@ -9,6 +9,7 @@ import dev.minos.fault.internal.support.ForEach;
 import dev.minos.fault.internal.support.InParallel;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -43,7 +44,25 @@ public final class PowerEffect extends NodeEffect {
 
     @Override
     public void install() throws IOException, CannotInjectException {
-        requireDisksInUse();
+        List<String> claimed = new ArrayList<>();
+        try {
+            for (String node : aimedAt) {
+                Overlaps.beginPowerFailure(cluster.process(node));
+                claimed.add(node);
+            }
+            requireDisksInUse();
+            try {
+                failPower();
+            } finally {
+                // Not at healing, when the held fsyncs may be those of the next power failure.
+                ForEach.forEach(aimedAt, this::releaseFsync);
+            }
+        } finally {
+            claimed.forEach(node -> Overlaps.endPowerFailure(cluster.process(node)));
+        }
+    }
+
+    private void failPower() throws IOException, CannotInjectException {
         holdFsyncs(fault.verb() == PowerFault.Verb.TORN_WRITE);
         killed.killAtOnce(aimedAt);
         for (String node : aimedAt) {
@@ -111,18 +130,16 @@ public final class PowerEffect extends NodeEffect {
         return new Evidence(proven, facts);
     }
 
+    private void releaseFsync(String node) throws IOException {
+        Disk disk = cluster.disk(node);
+        if (disk != null) {
+            disk.releaseFsync();
+        }
+    }
+
     @Override
     public void undo() throws IOException {
-        try {
-            ForEach.forEach(aimedAt, node -> {
-                Disk disk = cluster.disk(node);
-                if (disk != null) {
-                    disk.releaseFsync();
-                }
-            });
-        } finally {
-            killed.startAgain();
-        }
+        killed.startAgain();
     }
 
     @Override

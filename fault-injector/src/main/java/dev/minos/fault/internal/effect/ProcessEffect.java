@@ -56,13 +56,13 @@ public final class ProcessEffect extends NodeEffect {
     public void install() throws IOException, CannotInjectException {
         for (String node : aimedAt) {
             NodeProcess process = cluster.process(node);
-            if (!startsItself() && !process.isAlive()) {
-                notes.put(node, "skipped, already down");
-            } else if (startsItself() && !process.isAlive() && Directories.isEmpty(cluster.directory(node))) {
-                notes.put(node, "skipped, was wiped and must rejoin first");
-            } else if (verb == ProcessFault.Verb.PAUSE && (process.isPaused() || process.isStrobed())) {
-                notes.put(node, "skipped, already paused");
-            } else {
+            // Under the process's lock, no other fault changes the node between the check and the hit.
+            synchronized (process) {
+                String obstacle = obstacle(process, node);
+                if (obstacle != null) {
+                    notes.put(node, "skipped, " + obstacle);
+                    continue;
+                }
                 pidBefore.put(node, process.isAlive() ? process.pid() : -1);
                 hit.add(node);
                 hit(process, node);
@@ -71,11 +71,28 @@ public final class ProcessEffect extends NodeEffect {
                     hadData.add(node);
                 }
             }
+            if (startsItself()) {
+                awaitUp(node, UP);
+            }
         }
         if (hit.isEmpty()) {
             throw new CannotInjectException(notes.toString());
         }
         hasHit = true;
+    }
+
+    private @Nullable String obstacle(NodeProcess process, String node) throws IOException {
+        if (!startsItself() && !process.isAlive()) {
+            return "already down";
+        }
+        if (startsItself() && !process.isAlive() && Directories.isEmpty(cluster.directory(node))) {
+            return "was wiped and must rejoin first";
+        }
+        return switch (verb) {
+            case KILL, RESTART -> null;
+            case PAUSE -> Overlaps.againstPause(cluster, node);
+            case STOP, ROLL, WIPE -> Overlaps.isLosingPower(process) ? Overlaps.LOSING_POWER : null;
+        };
     }
 
     private void hit(NodeProcess process, String node) throws IOException {
@@ -86,14 +103,13 @@ public final class ProcessEffect extends NodeEffect {
             case WIPE -> wipe(cluster, node);
             case RESTART -> {
                 process.restart();
-                awaitUp(node, UP);
+                Overlaps.started(cluster, node);
             }
             case ROLL -> {
                 if (process.isAlive()) {
                     notes.put(node, "exited with exit code " + process.stop(GRACE));
                 }
-                process.start();
-                awaitUp(node, UP);
+                KilledNodes.startUnlessAlive(cluster, node);
             }
         }
     }
@@ -105,7 +121,7 @@ public final class ProcessEffect extends NodeEffect {
             if (process.isAlive()) {
                 throw e;
             }
-            // Another fault has killed it since the check.
+            // It has exited by itself since the check.
             hit.remove(node);
             notes.put(node, "skipped, already down");
         }
@@ -127,7 +143,7 @@ public final class ProcessEffect extends NodeEffect {
         return look(node -> {
             NodeProcess process = cluster.process(node);
             return switch (verb) {
-                case KILL, STOP -> !process.isAlive();
+                case KILL, STOP -> !process.isAlive() || isNew(process, node);
                 case PAUSE -> isOvertaken(process, node) || process.isStopped();
                 case WIPE -> !process.isAlive() && Directories.isEmpty(cluster.directory(node));
                 case RESTART, ROLL -> isOvertaken(process, node) && cameUp.contains(node);
@@ -140,10 +156,20 @@ public final class ProcessEffect extends NodeEffect {
         notes.clear();
         ForEach.forEach(hit, node -> {
             NodeProcess process = cluster.process(node);
-            if (verb == ProcessFault.Verb.PAUSE) {
-                resume(process, node);
-            } else if (!startsItself() && !process.isAlive() && !wasEmptiedMeanwhile(node)) {
-                start(process, node);
+            if (verb == ProcessFault.Verb.WIPE && Renewal.isPossible(cluster)) {
+                // Members of a Raft group that have lost everything are no members any more, whatever the others think.
+                if (!process.isAlive()) {
+                    Renewal.of(cluster, node);
+                }
+                return;
+            }
+            // A directory looks empty while a power failure, which holds this lock, mounts it again.
+            synchronized (process) {
+                if (verb == ProcessFault.Verb.PAUSE) {
+                    resume(process, node);
+                } else if (!startsItself() && !process.isAlive() && !wasEmptiedMeanwhile(node)) {
+                    KilledNodes.startUnlessAlive(cluster, node);
+                }
             }
         });
         if (verb == ProcessFault.Verb.WIPE && cluster.raft() != null) {
@@ -155,15 +181,6 @@ public final class ProcessEffect extends NodeEffect {
     /** It is another fault's to bring back who has lost everything. */
     private boolean wasEmptiedMeanwhile(String node) throws IOException {
         return hadData.contains(node) && Directories.isEmpty(cluster.directory(node));
-    }
-
-    /** Members of a Raft group that have lost everything are no members any more, whatever the others think. */
-    private void start(NodeProcess process, String node) throws IOException {
-        if (verb == ProcessFault.Verb.WIPE && Renewal.isPossible(cluster)) {
-            Renewal.of(cluster, node);
-        } else {
-            process.start();
-        }
     }
 
     private void resume(NodeProcess process, String node) throws IOException {

@@ -148,7 +148,7 @@ public final class RaftEffect extends NodeEffect {
     private void startAgain(String node, NodeProcess process) {
         try {
             raft.beforeJoin(node);
-            KilledNodes.startUnlessAlive(process);
+            KilledNodes.startUnlessAlive(cluster, node);
             raft.afterJoin(node);
         } catch (IOException nobodyLeads) {
             // There may be a leader the next time.

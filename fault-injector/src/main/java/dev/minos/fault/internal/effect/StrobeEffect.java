@@ -31,13 +31,14 @@ public final class StrobeEffect extends NodeEffect {
     public void install() throws IOException, CannotInjectException {
         for (String node : aimedAt) {
             NodeProcess process = cluster.process(node);
-            if (!process.isAlive()) {
-                notes.put(node, "skipped, already down");
-            } else if (process.isPaused() || process.isStrobed()) {
-                notes.put(node, "skipped, already paused");
-            } else {
-                pids.put(node, process.pid());
-                process.strobe(fault.run(), fault.stand());
+            synchronized (process) {
+                String obstacle = process.isAlive() ? Overlaps.againstPause(cluster, node) : "already down";
+                if (obstacle == null) {
+                    pids.put(node, process.pid());
+                    process.strobe(fault.run(), fault.stand());
+                } else {
+                    notes.put(node, "skipped, " + obstacle);
+                }
             }
         }
         if (pids.isEmpty()) {
@@ -86,8 +87,10 @@ public final class StrobeEffect extends NodeEffect {
     public void undo() throws IOException {
         ForEach.forEach(pids.entrySet(), entry -> {
             NodeProcess process = cluster.process(entry.getKey());
-            if (process.isAlive() && process.pid() == entry.getValue()) {
-                process.endStrobe();
+            synchronized (process) {
+                if (process.isAlive() && process.pid() == entry.getValue()) {
+                    process.endStrobe();
+                }
             }
         });
     }
