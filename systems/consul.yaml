@@ -9,6 +9,7 @@ peers: {each: '-retry-join={host}', separator: ' '}
 # By default its elections take 5 to 10 s, longer than the faults of most scenarios.
 # A server that gossip has declared dead may not be retried for 30 s, longer than the final reads wait.
 command: [sh, -c, 'exec consul agent -server -node={id} -data-dir={data} -bind={host} -client={host} -http-port={http-port} -bootstrap-expect={count} {peers} -log-level=warn -hcl="performance = { raft_multiplier = 1 }" -hcl="disable_update_check = true" -hcl="gossip_lan = { suspicion_mult = 60 }" "$@"', consul]
+election-timeout: {default: 1s}
 options:
   snapshot-every: ['-hcl=raft_snapshot_threshold = {value}', '-hcl=raft_trailing_logs = {value}', '-hcl=raft_snapshot_interval = "1s"']
 program: consul

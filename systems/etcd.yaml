@@ -20,7 +20,9 @@ command:
   - --initial-cluster-token=minos
 rejoin: [--initial-cluster-state=existing]
 # etcd requires an election timeout of at least five heartbeats; the defaults are 1000 and 100 ms.
+election-timeout: {default: 1s}
 options:
+  election-timeout: ['--election-timeout={election-min-ms}', '--heartbeat-interval={heartbeat-ms}']
   snapshot-every: ['--snapshot-count={value}']
   election-timeout-ms: ['--election-timeout={value}']
   heartbeat-ms: ['--heartbeat-interval={value}']

@@ -7,6 +7,7 @@ network: namespace
 peers: {each: '{raft}', separator: ' '}
 program: /usr/bin/python3
 requires: [/usr/bin/python3, -c, 'import pysyncobj']
+election-timeout: {default: 400ms..1400ms}
 command:
   - /usr/bin/python3
   - -c
@@ -22,11 +23,13 @@ command:
         def read(self, key):
             return self.get(key)
 
-    http, raft, data, peers = sys.argv[1:]
+    http, raft, data, peers = sys.argv[1:5]
+    least, most = map(float, sys.argv[5:])
     store = Store()
     node = SyncObj(raft, [peer for peer in peers.split() if peer != raft], consumers=[store], conf=SyncObjConf(
         journalFile=data + '/journal', fullDumpFile=data + '/dump', commandsWaitLeader=False,
-        autoTickPeriod=0.01, connectionRetryTime=0.5))
+        autoTickPeriod=0.01, connectionRetryTime=0.5, raftMinTimeout=least, raftMaxTimeout=most,
+        appendEntriesPeriod=min(0.1, least / 4), connectionTimeout=max(3.5, most)))
     THROUGH_THE_LOG = {'sync': True, 'timeout': 5}
     BEFORE_THE_LOG = {FAIL_REASON.QUEUE_FULL, FAIL_REASON.MISSING_LEADER}
 
@@ -75,6 +78,8 @@ command:
   - '{raft}'
   - '{data}'
   - '{peers}'
+  - '{election-min-s}'
+  - '{election-max-s}'
 
 status:
   get: /status

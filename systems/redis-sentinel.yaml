@@ -11,6 +11,7 @@ requires: [redis-sentinel, --version]
 command: [redis-server, '{home}/redis.conf']
 processes:
   sentinel: [redis-sentinel, '{home}/sentinel.conf']
+election-timeout: {default: 1s}
 # Both programs rewrite their files, which is how a restarted node knows its role.
 files:
   redis.conf: |
@@ -28,7 +29,7 @@ files:
     protected-mode no
     sentinel announce-ip {host}
     sentinel monitor minos {first-host} {first-redis-port} 2
-    sentinel down-after-milliseconds minos 1000
+    sentinel down-after-milliseconds minos {election-min-ms}
     sentinel failover-timeout minos 2000
 join: ['REPLICAOF {first-host} {first-redis-port}', CONFIG REWRITE]
 

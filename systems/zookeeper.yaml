@@ -24,6 +24,8 @@ command:
   - /usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar
   - org.apache.zookeeper.server.quorum.QuorumPeerMain
   - '{home}/zoo.cfg'
+# A follower that has not heard from the leader for syncLimit ticks begins an election.
+election-timeout: {default: 1500ms, tick: 250ms}
 options:
   snapshot-every: ['-Dzookeeper.snapCount={value}', '-Dzookeeper.commitLogCount={value}']
 peers: {each: 'server.{number}={host}:{quorum-port}:{election-port}', separator: "\n"}
@@ -35,7 +37,7 @@ files:
     clientPort={client-port}
     tickTime=250
     initLimit=40
-    syncLimit=6
+    syncLimit={election-min-ticks}
     maxSessionTimeout=20000
     maxClientCnxns=0
     preAllocSize=1024

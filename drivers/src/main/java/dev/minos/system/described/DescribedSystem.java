@@ -65,7 +65,7 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
             long seed,
             Rig rig)
             throws IOException {
-        this(description, names(description, number, rig), directory, nodeOptions, seed, rig);
+        this(description, names(description, number, nodeOptions, rig), directory, nodeOptions, seed, rig);
     }
 
     private DescribedSystem(
@@ -108,13 +108,19 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
     }
 
     /** Refuses a cluster that the file does not allow, before anything is opened. */
-    private static List<String> names(SystemDescription description, int number, Rig rig) throws IOException {
+    private static List<String> names(
+            SystemDescription description, int number, Map<String, String> nodeOptions, Rig rig) throws IOException {
         if (description.nodes() != 0 && description.nodes() != number) {
             throw new IOException(
                     description.name() + " has 'nodes: " + description.nodes() + "' and cannot run on " + number + ".");
         }
         if (rig.hosts() != null) {
             description.checks().requireNoFilesOfNodes();
+        }
+        Launch launch = description.launch();
+        if (launch != null) {
+            // A wrong value is refused before the cluster has taken ports and disks.
+            Map<String, String> ignored = launch.electionValues(nodeOptions);
         }
         return IntStream.rangeClosed(1, number).mapToObj(i -> "n" + i).toList();
     }

@@ -18,15 +18,18 @@ import dev.minos.system.described.internal.external.FaultCommands;
 import dev.minos.system.described.internal.http.HttpDriver;
 import dev.minos.system.described.internal.launch.Checks;
 import dev.minos.system.described.internal.launch.ComposeSettings;
+import dev.minos.system.described.internal.launch.ElectionTimeout;
 import dev.minos.system.described.internal.launch.Launch;
 import dev.minos.system.described.internal.launch.Statuses;
 import dev.minos.system.described.internal.launch.Surroundings;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -213,7 +216,15 @@ public final class SystemDescription {
         }
         Set<String> options = new TreeSet<>(launch.arguments().options().keySet());
         options.add(SystemFactory.UPGRADE_OPTION);
+        if (launch.convertsElectionTimeout()) {
+            options.add(ElectionTimeout.KEY);
+        }
         return options;
+    }
+
+    /** The shortest election timeout of a node where the scenario sets none; empty if the file does not declare it. */
+    public Optional<Duration> electionTimeout() {
+        return Optional.ofNullable(launch).map(own -> own.election().usual()).map(ElectionTimeout.Range::min);
     }
 
     /** Null for a cluster that is already running. */

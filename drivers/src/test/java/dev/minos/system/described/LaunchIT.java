@@ -13,6 +13,7 @@ import dev.minos.fault.Tools;
 import dev.minos.system.NodeOutput;
 import dev.minos.system.Rig;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
+import dev.minos.system.internal.spi.SystemFileException;
 import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
@@ -135,6 +136,31 @@ final class LaunchIT {
             String me = Tools.run(List.of("id", "-un"));
             assertEquals("init 15\nstore 15 " + (me.equals("root") ? "nobody" : me) + "\n", read("n1/node.log"));
         }
+    }
+
+    @Test
+    void theElectionTimeoutArrivesInTheFormsThatTheFileNames() throws Exception {
+        SystemDescription description = SystemFile.parse("mine.yaml", LaunchKeysTest.BASE + """
+                command: [sh, -c, 'echo "$@" > arguments; touch data/up; exec sleep 600', sh]
+                ready: [test, -f, '{data}/up']
+                election-timeout: {default: 2s, tick: 1s}
+                options: {election-timeout: ['{value}', '{election-min-ms}', '{election-max-ms}', '{heartbeat-ms}']}
+                files: {conf: '{election-min-s} {election-max-s} {election-min-ticks} {election-max-ticks}'}
+                """);
+        Map<String, String> fast = Map.of("election-timeout", "300ms..600ms");
+        try (DescribedSystem set = new DescribedSystem(description, 1, directory.resolve("set"), fast, 1, Rig.plain());
+                DescribedSystem usual = new DescribedSystem(description, 1, directory, Map.of(), 1, Rig.plain())) {
+            set.start(PATIENCE);
+            usual.start(PATIENCE);
+            assertEquals("300ms..600ms 300 600 30\n", read("set/n1/arguments"));
+            assertEquals("0.3 0.6 1 2", read("set/n1/conf"));
+            assertEquals("\n", read("n1/arguments"));
+            assertEquals("2 4 2 4", read("n1/conf"));
+        }
+        Map<String, String> wrong = Map.of("election-timeout", "fast");
+        assertThrows(
+                SystemFileException.class,
+                () -> new DescribedSystem(description, 1, directory.resolve("wrong"), wrong, 1, Rig.plain()));
     }
 
     @Test

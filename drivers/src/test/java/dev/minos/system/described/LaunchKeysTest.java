@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.system.Capability;
 import dev.minos.system.Port;
 import dev.minos.yaml.FileMistakeException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +76,31 @@ final class LaunchKeysTest {
         FileMistakeException mistake = assertThrows(
                 FileMistakeException.class, () -> SystemFile.parse("mine.yaml", file.formatted("'-x={options}'")));
         assertEquals("mine.yaml:8: '{options}' must be an argument of its own.", mistake.getMessage());
+    }
+
+    @Test
+    void aFormOfTheElectionTimeoutGivesTheOption() {
+        SystemDescription declared = with("election-timeout: {default: 1s..3s}");
+        assertEquals(Optional.of(Duration.ofSeconds(1)), declared.electionTimeout());
+        assertEquals(with("").options(), declared.options());
+        assertEquals(Optional.empty(), with("").electionTimeout());
+        assertTrue(with("election-timeout: {default: 1s}\nfiles: {a: '{election-min-ms}'}")
+                .options()
+                .contains("election-timeout"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            election-timeout: {default: 2s..1s}                   | is not an election timeout
+            election-timeout: {default: 500}                      | is not an election timeout
+            election-timeout: {tick: 0ms}                         | 'tick' is 0
+            others: ['{election-min-ms}']                         | '{election-min-ms}' is not available here
+            options: {election-timeout: ['{election-min-ticks}']} | '{election-min-ticks}' is not available here
+            """)
+    void aWrongElectionTimeoutIsAMistakeWithItsLine(String line, String sentence) {
+        String message = String.valueOf(
+                assertThrows(FileMistakeException.class, () -> with(line)).getMessage());
+        assertTrue(message.startsWith("mine.yaml:8: ") && message.contains(sentence), message);
     }
 
     @Test

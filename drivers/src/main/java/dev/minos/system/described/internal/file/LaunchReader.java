@@ -9,6 +9,7 @@ import static dev.minos.system.described.internal.driver.Fields.words;
 import dev.minos.system.Port;
 import dev.minos.system.described.internal.driver.Template;
 import dev.minos.system.described.internal.launch.Checks;
+import dev.minos.system.described.internal.launch.ElectionTimeout;
 import dev.minos.system.described.internal.launch.Launch;
 import dev.minos.system.described.internal.launch.Placeholders;
 import dev.minos.system.described.internal.launch.Surroundings;
@@ -38,7 +39,8 @@ public final class LaunchReader {
             "first",
             "others",
             "again",
-            "options");
+            "options",
+            ElectionTimeout.KEY);
 
     private static final int MOST_NODES = 15;
 
@@ -48,7 +50,10 @@ public final class LaunchReader {
     public static Launch launch(YamlMap yaml, List<Port> usual) {
         List<Port> ports = yaml.has("ports") ? PortReader.ports(yaml) : usual;
         Launch.Peers peers = peers(yaml, ports);
-        List<String> names = concat(Placeholders.ofNode(ports), List.of("peers"));
+        ElectionTimeout election = ElectionTimeout.read(yaml);
+        List<String> own = concat(Placeholders.ofNode(ports), List.of("peers"));
+        // Without a default, the forms have values only where a scenario sets the option.
+        List<String> names = election.usual() == null ? own : concat(own, election.names());
         List<Template> command = templates(yaml, "command", concat(names, List.of("options")));
         for (int i = 0; i < command.size() && !names.contains("options"); i++) {
             if (command.get(i).names().contains("options")
@@ -66,11 +71,12 @@ public final class LaunchReader {
                 ports,
                 command,
                 yaml.location("command"),
-                arguments(yaml, names),
+                arguments(yaml, names, election),
                 named(yaml, "processes", key -> process(yaml.map("processes"), key, names)),
                 named(yaml, "environment", key -> template(yaml.map("environment"), key, names)),
                 ProvisionReader.provision(yaml, names),
-                peers);
+                peers,
+                election);
     }
 
     private static int nodes(YamlMap yaml) {
@@ -90,14 +96,19 @@ public final class LaunchReader {
         return yaml.has(key) ? new Checks.Check(key, command(yaml, key, names), yaml.location(key)) : null;
     }
 
-    private static Launch.Arguments arguments(YamlMap yaml, List<String> names) {
+    private static Launch.Arguments arguments(YamlMap yaml, List<String> names, ElectionTimeout election) {
         List<String> withValue = concat(names, List.of("value"));
+        List<String> withForms = concat(withValue, election.names());
         return new Launch.Arguments(
                 yaml.has("first") ? templates(yaml, "first", names) : List.of(),
                 yaml.has("others") ? templates(yaml, "others", names) : List.of(),
                 yaml.has("again") ? words(yaml, "again", names) : null,
                 yaml.has("rejoin") ? words(yaml, "rejoin", names) : null,
-                named(yaml, "options", key -> templates(yaml.map("options"), key, withValue)));
+                named(
+                        yaml,
+                        "options",
+                        key -> templates(
+                                yaml.map("options"), key, key.equals(ElectionTimeout.KEY) ? withForms : withValue)));
     }
 
     private static List<Template> process(YamlMap processes, String name, List<String> names) {

@@ -2,8 +2,10 @@ package dev.minos.system.described.internal.launch;
 
 import dev.minos.system.Port;
 import dev.minos.system.described.internal.driver.Template;
+import dev.minos.system.internal.spi.SystemFileException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +33,8 @@ public record Launch(
         Map<String, List<Template>> processes,
         Map<String, Template> environment,
         Provision provision,
-        Peers peers) {
+        Peers peers,
+        ElectionTimeout election) {
     public Launch {
         requires = List.copyOf(requires);
         ports = List.copyOf(ports);
@@ -83,6 +86,23 @@ public record Launch(
                 .map(words -> words.get(0))
                 .filter(program -> program.names().stream().allMatch("here"::equals))
                 .map(program -> program.fill(Map.of("here", Placeholders.HERE)));
+    }
+
+    /** Whether any template takes the election timeout in a converted form. */
+    public boolean convertsElectionTimeout() {
+        Set<String> names = new HashSet<>(election.names());
+        ports.forEach(port -> names.remove(port.name()));
+        return !Collections.disjoint(names, placeholders());
+    }
+
+    /** The forms of the election timeout under a scenario's node options. */
+    public Map<String, String> electionValues(Map<String, String> nodeOptions) throws SystemFileException {
+        try {
+            return convertsElectionTimeout() ? election.values(nodeOptions.get(ElectionTimeout.KEY)) : Map.of();
+        } catch (IllegalArgumentException e) {
+            throw new SystemFileException(
+                    location + " cannot take the node option '" + ElectionTimeout.KEY + "': " + e.getMessage());
+        }
     }
 
     /** Whether any template can tell a node the number of this port. */

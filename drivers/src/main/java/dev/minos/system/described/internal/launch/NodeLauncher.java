@@ -8,6 +8,7 @@ import dev.minos.fault.internal.support.Directories;
 import dev.minos.system.NodeOutput;
 import dev.minos.system.SystemFactory;
 import dev.minos.system.described.internal.driver.Template;
+import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ public final class NodeLauncher implements ProcessGroup.Starter {
     private final Site site;
     private final Map<String, String> values;
     private final Map<String, String> nodeOptions;
+    private final Map<String, String> election;
     private final Map<String, String> environment = new HashMap<>();
 
     private volatile boolean hasServed;
@@ -50,12 +52,20 @@ public final class NodeLauncher implements ProcessGroup.Starter {
             @Nullable Disk disk,
             Processes processes) {}
 
-    public NodeLauncher(Launch launch, Site site, Map<String, String> values, Map<String, String> nodeOptions) {
+    public NodeLauncher(Launch launch, Site site, Map<String, String> values, Map<String, String> nodeOptions)
+            throws SystemFileException {
         this.launch = launch;
         this.site = site;
-        this.values = values;
         this.nodeOptions = nodeOptions;
-        launch.environment().forEach((name, value) -> environment.put(name, value.fill(values)));
+        this.election = launch.electionValues(nodeOptions);
+        this.values = withElection(values);
+        launch.environment().forEach((name, value) -> environment.put(name, value.fill(this.values)));
+    }
+
+    private Map<String, String> withElection(Map<String, String> own) {
+        Map<String, String> all = new HashMap<>(election);
+        all.putAll(own);
+        return all;
     }
 
     /** What the placeholders stand for at the node. */
@@ -70,7 +80,7 @@ public final class NodeLauncher implements ProcessGroup.Starter {
 
     /** Starts on an empty directory are those of a new member, with these placeholders. */
     public void rejoin(Map<String, String> asMember) {
-        rejoining = asMember;
+        rejoining = withElection(asMember);
     }
 
     /** Whether the node was started as a new member and has not been ready yet. */
