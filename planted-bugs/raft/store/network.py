@@ -49,12 +49,16 @@ class Network:
 
         self.listen(address, read)
 
-    def send(self, peer: str, message: Message) -> None:
+    def link(self, peer: str) -> Connection:
         link, opened = self.links.get(peer, (None, 0.0))
         if link is None or (link.closed and time.monotonic() > opened + RECONNECT_SECONDS):
             link = self.adopt(socket.socket(), lambda connection: connection.received.clear())
             link.sock.connect_ex(self.peers[peer])
             self.links[peer] = (link, time.monotonic())
+        return link
+
+    def send(self, peer: str, message: Message) -> None:
+        link = self.link(peer)
         if len(link.unsent) < MAX_UNSENT_BYTES:
             self.write(link, json.dumps(message, separators=(",", ":")).encode() + b"\n")
 
@@ -78,6 +82,9 @@ class Network:
                 self.poll.modify(connection.sock, select.EPOLLIN | (select.EPOLLOUT if connection.blocked else 0))
 
     def receive(self, seconds: float) -> None:
+        # Links stay open while unused: a connection cannot be made once either direction is cut.
+        for peer in self.peers:
+            self.link(peer)
         for descriptor, events in self.poll.poll(max(0.0, seconds)):
             if descriptor in self.listeners:
                 self.accept(*self.listeners[descriptor])

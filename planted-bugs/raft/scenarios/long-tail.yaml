@@ -1,0 +1,27 @@
+name: long-tail
+description: A deposed leader returns with a long uncommitted tail, and its successor fails before it has replaced that.
+nodes: 3
+node-options: {election-timeout: 2s..2300ms}
+workload:
+  keys: 300
+  # Writers give up soon, so that a leader without a majority collects many entries.
+  timeout: 200ms
+  clients:
+    - {count: 21, rate: 5, mix: {write: 1}}
+    - {count: 3, rate: 10, mix: {consistent-read: 1, stale-read: 1}}
+warm-up: 2s
+time: 12s
+plan:
+  # The first fault of a run begins late, which would spoil the timing of those below.
+  - 0s +500ms slow all 1ms
+  # The leader collects entries for two seconds. follower-1 has the longer log of the other two, and takes over.
+  - 1s +3100ms cut first-leader>follower-2
+  - 1400ms +2700ms cut first-leader>follower-1
+  # After a restart, the search for the last common entry begins at the start of the log. It ends after one round.
+  - 2900ms +1300ms kill first-leader
+  - 4100ms +3s slow first-leader>follower-1 300ms
+  - 4100ms +7s cut follower-1<>follower-2
+  - '4100ms +5s on log following after 450ms within 5s: cut follower-1>first-leader'
+  - 7s +4s kill follower-1
+quiet: 1s
+expect: {consistent: linearizable, stale: any}

@@ -1,0 +1,116 @@
+package dev.minos.bugs.search;
+
+import dev.minos.scenario.internal.shrink.FailureKind;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The system of a trial. {@code home} is the trial's directory. */
+sealed interface Subject {
+    String name();
+
+    /** The value of {@code --system}. */
+    String system(Path home) throws IOException;
+
+    /** Whether the failure of this run counts as a finding of the subject's bug. */
+    default boolean explains(Path run, Path home) throws IOException {
+        return true;
+    }
+
+    /** Unmodified nodes. {@code programs} is searched before {@code PATH}; null for none. */
+    record Store(String name, String system, @Nullable Path programs) implements Subject {
+        @Override
+        public String system(Path home) {
+            return system;
+        }
+    }
+
+    /** Our node with a planted bug. Each of them corrupts data, while a crash or a stall can have any cause. */
+    record Planted(String name, String type) implements Subject {
+        @Override
+        public String system(Path home) {
+            return type;
+        }
+
+        @Override
+        public boolean explains(Path run, Path home) throws IOException {
+            return FailureKind.findings(run).stream()
+                    .anyMatch(kind -> kind.isWrongData() || kind.key().equals("diverged"));
+        }
+    }
+
+    /** The store in {@code planted-bugs/raft}, with the mistake of this name. {@code scenario} shows it. */
+    record Raft(String name, String scenario, boolean isSetAside) implements Subject {
+        static final Raft CORRECT = new Raft("none", "", false);
+        static final Raft CORRECT_WITH_LEASE = new Raft("lease-none", "", false);
+
+        private static final Path DIRECTORY = Path.of(System.getProperty("minos.raft", "planted-bugs/raft"));
+        private static final String DECISIONS = "decisions.txt";
+
+        static List<Raft> mistakes() throws IOException {
+            List<Raft> all = new ArrayList<>();
+            for (String line : Files.readAllLines(DIRECTORY.resolve("mistakes.tsv"))) {
+                if (!line.startsWith("#")) {
+                    String[] cells = line.split("\t", -1);
+                    all.add(new Raft(cells[0], cells[1], all.size() % 3 == 2));
+                }
+            }
+            return all;
+        }
+
+        /** The same store without the mistake. */
+        Raft control() {
+            return new Raft((name.startsWith("lease-") ? CORRECT_WITH_LEASE : CORRECT).name, scenario, false);
+        }
+
+        Path scenarioFile() {
+            return DIRECTORY.resolve("scenarios").resolve(scenario + ".yaml");
+        }
+
+        @Override
+        public String system(Path home) throws IOException {
+            String text = Files.readString(DIRECTORY.resolve("system.yaml"))
+                    .replace("{here}/planted-bugs/raft", quoted(DIRECTORY.toAbsolutePath()))
+                    .replace("--mistake=none", "--mistake=" + name)
+                    .replace("--decisions=/dev/null", "'--decisions=" + quoted(home.resolve(DECISIONS)) + "'");
+            return Files.writeString(home.resolve("system.yaml"), text).toString();
+        }
+
+        private static String quoted(Path path) {
+            return path.toString().replace("'", "''");
+        }
+
+        /** A process logs its boot id when it starts, and records it when it first decides wrongly. */
+        @Override
+        public boolean explains(Path run, Path home) throws IOException {
+            if (name.equals(control().name)) {
+                return true;
+            }
+            List<String> boots = recorded(home);
+            try (Stream<Path> files = Files.walk(run.resolve("nodes"), 2)) {
+                for (Path file :
+                        files.filter(path -> path.toString().endsWith(".log")).toList()) {
+                    String log = Files.readString(file, StandardCharsets.ISO_8859_1);
+                    if (boots.stream().anyMatch(boot -> log.contains(", boot " + boot + "\n"))) {
+                        return true;
+                    }
+                }
+            }
+            return false;
+        }
+
+        static int leaderChanges(Path home) throws IOException {
+            return Collections.frequency(recorded(home), "leader-change");
+        }
+
+        private static List<String> recorded(Path home) throws IOException {
+            return Files.exists(home.resolve(DECISIONS)) ? Files.readAllLines(home.resolve(DECISIONS)) : List.of();
+        }
+    }
+}
