@@ -16,13 +16,6 @@ import java.util.stream.Stream;
  */
 @SuppressWarnings("ImmutableEnumChecker") // parsers have no state, and the list is unmodifiable
 public enum FaultKind {
-    KILL(FaultParser::process, Impact.ENDS, Remains.NOTHING, Mechanism.SIGNALS, "n1"),
-    PAUSE(FaultParser::process, Impact.PAUSES, Remains.NOTHING, Mechanism.SIGNALS, "n1"),
-    STOP(FaultParser::process, Impact.ENDS, Remains.NOTHING, Mechanism.SIGNALS, "n1"),
-    RESTART(FaultParser::process, Impact.RESTARTS, Remains.NOTHING, Mechanism.SIGNALS, "n1"),
-    ROLL(FaultParser::process, Impact.RESTARTS, Remains.NOTHING, Mechanism.SIGNALS, "n1"),
-    WIPE(FaultParser::process, Impact.ENDS, Remains.NO_FILES, Mechanism.WIPING, "n1"),
-    STROBE(FaultParser::strobe, Impact.OTHER, Remains.STATE, Mechanism.RAPID_SIGNALS, "n1 20ms 80ms"),
     PARTITION(
             FaultParser::partition,
             Impact.CUTS_LINKS,
@@ -46,6 +39,13 @@ public enum FaultKind {
     DUPLICATE(FaultParser::packets, Impact.DEGRADES_LINKS, Remains.STATE, Mechanism.PACKETS, "n1 20%"),
     REORDER(FaultParser::packets, Impact.DEGRADES_LINKS, Remains.STATE, Mechanism.PACKETS, "n1 20%"),
     CORRUPT(FaultParser::packets, Impact.DEGRADES_LINKS, Remains.STATE, Mechanism.PACKETS, "n1 20%"),
+    KILL(FaultParser::process, Impact.ENDS, Remains.NOTHING, Mechanism.SIGNALS, "n1"),
+    PAUSE(FaultParser::process, Impact.PAUSES, Remains.NOTHING, Mechanism.SIGNALS, "n1"),
+    STOP(FaultParser::process, Impact.ENDS, Remains.NOTHING, Mechanism.SIGNALS, "n1"),
+    RESTART(FaultParser::process, Impact.RESTARTS, Remains.NOTHING, Mechanism.SIGNALS, "n1"),
+    ROLL(FaultParser::process, Impact.RESTARTS, Remains.NOTHING, Mechanism.SIGNALS, "n1"),
+    WIPE(FaultParser::process, Impact.ENDS, Remains.NO_FILES, Mechanism.WIPING, "n1"),
+    STROBE(FaultParser::strobe, Impact.OTHER, Remains.STATE, Mechanism.RAPID_SIGNALS, "n1 20ms 80ms"),
     FLIP_BIT(FaultParser::files, Impact.OTHER, Remains.DAMAGED_FILES, Mechanism.FILES, "n1"),
     TRUNCATE(FaultParser::files, Impact.OTHER, Remains.DAMAGED_FILES, Mechanism.FILES, "n1"),
     TEAR(FaultParser::files, Impact.OTHER, Remains.DAMAGED_FILES, Mechanism.FILES, "n1"),
