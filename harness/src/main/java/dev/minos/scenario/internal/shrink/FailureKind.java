@@ -10,10 +10,10 @@ import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.WriteModeResult;
-import dev.minos.scenario.internal.file.RecordedWorkload;
 import dev.minos.scenario.internal.result.EarlierReleases;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.system.ReadMode;
 import java.io.IOException;
@@ -113,7 +113,7 @@ public record FailureKind(
     /** The strongest mode comes first, because what violates it also shows in the weaker ones. */
     private static List<FailureKind> anomalies(RunDirectory run, RunVerdict verdict, Set<Expectation> expected)
             throws IOException {
-        List<ReadMode> declared = RecordedWorkload.readModes(RunFiles.object(run.run()));
+        List<ReadMode> declared = RunInfo.read(run.path()).systemModes();
         return verdict.modes().stream()
                 .filter(mode -> mode.verdict() == ModeResult.Word.VIOLATED
                         && expected.contains(mode.violatesBound() ? Expectation.KEPT : mode.expectation()))
