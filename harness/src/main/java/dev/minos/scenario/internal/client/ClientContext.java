@@ -8,6 +8,7 @@ import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.internal.verdict.LeaderOnlyReads;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Capability;
+import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.SystemUnderTest;
@@ -107,9 +108,13 @@ public final class ClientContext implements WorkloadRun {
     }
 
     public boolean claimsLinearizability(String mode) {
+        return guarantee(mode).impliesLinearizability();
+    }
+
+    public Guarantee guarantee(String mode) {
         return ReadMode.named(workload.systemModes(), mode)
-                .filter(declared -> declared.guarantee().impliesLinearizability())
-                .isPresent();
+                .map(ReadMode::guarantee)
+                .orElse(Guarantee.NONE);
     }
 
     /** Whether final reads in this mode belong in the history, and not among the {@link OtherReads}. */

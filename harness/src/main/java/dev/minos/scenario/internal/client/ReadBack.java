@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -32,6 +33,9 @@ public final class ReadBack {
     private final ClientContext context;
     private final List<ClientLog> logs = new ArrayList<>();
     private final Map<Request.Read, Map<String, @Nullable Object>> latest = new ConcurrentHashMap<>();
+    private final Set<Failed> failed = ConcurrentHashMap.newKeySet();
+
+    private record Failed(String key, String mode, String node) {}
 
     public ReadBack(ClientContext context, ClientLog log) {
         this.context = context;
@@ -42,6 +46,11 @@ public final class ReadBack {
     public Map<String, @Nullable Object> latest(String key, String mode) {
         return latest.computeIfAbsent(
                 new Request.Read(key, mode), read -> Collections.synchronizedMap(new HashMap<>()));
+    }
+
+    /** Whether such a read has ever failed. */
+    public boolean hasFailed(String key, String mode, String node) {
+        return failed.contains(new Failed(key, mode, node));
     }
 
     /**
@@ -72,6 +81,7 @@ public final class ReadBack {
                     latest(key, mode).put(node, reply.value());
                 } else {
                     failures++;
+                    failed.add(new Failed(key, mode, node));
                     keys.add(key);
                 }
             }

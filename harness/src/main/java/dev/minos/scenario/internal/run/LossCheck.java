@@ -16,6 +16,7 @@ import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.verdict.LeaderOnlyReads;
 import dev.minos.scenario.internal.verdict.LossProof;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
+import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode.Role;
 import dev.minos.system.Reply;
 import java.time.Duration;
@@ -33,6 +34,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -51,7 +53,7 @@ final class LossCheck {
     private static final Duration REFUSED_PATIENCE = Duration.ofSeconds(5);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
     /** For reading every write-once key of a long run once, and again for each mode at the other nodes. */
-    private static final Duration SEARCH_PATIENCE = Duration.ofSeconds(30);
+    static final Duration SEARCH_PATIENCE = Duration.ofSeconds(30);
 
     private final ClientContext shift;
     private final ClientLog log;
@@ -98,6 +100,8 @@ final class LossCheck {
         workload.modes().stream()
                 .filter(workload.readModes()::contains)
                 .sorted(Comparator.comparing((String mode) -> !shift.claimsLinearizability(mode))
+                        .thenComparing(mode -> workload.role(mode) == Role.NODE_LOCAL)
+                        .thenComparing(mode -> shift.guarantee(mode) == Guarantee.NONE)
                         .thenComparing(mode -> order.indexOf(workload.role(mode))))
                 .forEach(modes::add);
         modes.addAll(shift.replicaModes());
@@ -185,19 +189,23 @@ final class LossCheck {
             unread.removeIf(key -> !(isReplica || WriteOnceKeys.includes(key))
                     || reads.latest(key, mode).containsKey(node));
             String reader = mode + " reads at " + node;
-            persist(hasTime, () -> {
-                Reply failure = reads.drain(unread, node, mode, own, hasTime);
+            BiPredicate<Queue<String>, BooleanSupplier> readAll = (keys, goesOn) -> {
+                Reply failure = reads.drain(keys, node, mode, own, goesOn);
                 if (failure == null) {
                     withheld.remove(reader);
                 } else if (byDesign.contains(LeaderOnlyReads.kindOf(failure.error()))) {
                     withheld.remove(reader);
-                    unread.clear();
+                    keys.clear();
                 } else {
                     withheld.put(
-                            reader, reader + " fail for " + unread.size() + " of the written keys: " + failure.error());
+                            reader, reader + " fail for " + keys.size() + " of the written keys: " + failure.error());
                 }
-                return unread.isEmpty();
-            });
+                return keys.isEmpty();
+            };
+            persist(hasTime, () -> readAll.test(unread, hasTime));
+            if (!hasTime.getAsBoolean()) {
+                readAll.test(take(unread, key -> reads.hasFailed(key, mode, node)), () -> true);
+            }
             if (!unread.isEmpty() && !withheld.containsKey(reader)) {
                 cutShort.add(mode);
             }
@@ -230,9 +238,12 @@ final class LossCheck {
     }
 
     private @Nullable String replicaBehind() {
-        for (String mode : shift.replicaModes()) {
+        for (String mode : modes) {
+            boolean isReplica = shift.replicaModes().contains(mode);
             for (String node : shift.system().members()) {
-                Predicate<String> lags = key -> reads.latest(key, mode).containsKey(node)
+                // A cache may keep an old value of a key that clients have read. They read no write-once key.
+                Predicate<String> lags = key -> (isReplica || WriteOnceKeys.includes(key))
+                        && reads.latest(key, mode).containsKey(node)
                         && isOutdated(key, reads.latest(key, mode).get(node));
                 List<String> behind = kept.stream().filter(lags).toList();
                 Queue<String> unread = new ArrayDeque<>(behind);
@@ -250,7 +261,8 @@ final class LossCheck {
     private boolean isOutdated(String key, @Nullable Object value) {
         return WriteOnceKeys.includes(key)
                 ? !key.equals(WriteOnceKeys.keyOf(String.valueOf(value)))
-                : !proof.lost(key, Collections.singleton(value)).isEmpty();
+                : !proof.lost(key, Collections.singleton(value)).isEmpty()
+                        || (!proof.hasSource(key, value) && !values(key).contains(value));
     }
 
     private void noteFinalReads(long fromNanos) {
@@ -275,9 +287,24 @@ final class LossCheck {
                     readAnywhere(keys, own, hasTime);
                     return keys.isEmpty() || modes.isEmpty();
                 }));
+        boolean isOutOfTime = !hasTime.getAsBoolean();
+        Predicate<String> hasFailed = key -> modes.stream()
+                .anyMatch(mode -> shift.system().members().stream().anyMatch(node -> reads.hasFailed(key, mode, node)));
+        // Reads that hang use up the time. Their keys get a last try, and are then withheld, not skipped.
+        Queue<String> withheldKeys = take(unread, isOutOfTime ? hasFailed : key -> true);
+        if (isOutOfTime) {
+            readAnywhere(withheldKeys, log, () -> true);
+        }
+        skipped = unread.size();
+        unread.addAll(withheldKeys);
         unread.forEach(kept::remove);
         undecided = unread.size();
-        skipped = hasTime.getAsBoolean() ? 0 : undecided;
+    }
+
+    private static Queue<String> take(Queue<String> keys, Predicate<String> which) {
+        Queue<String> taken = new ArrayDeque<>(keys.stream().filter(which).toList());
+        keys.removeIf(which);
+        return taken;
     }
 
     /** Only the strongest mode counts: a weaker one may still show what that has lost. */

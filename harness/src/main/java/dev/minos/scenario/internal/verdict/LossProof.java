@@ -76,6 +76,11 @@ public final class LossProof {
                 .toList();
     }
 
+    /** Whether the value is "absent", or an operation can have stored it. */
+    public boolean hasSource(String key, @Nullable Object value) {
+        return value == null || changes.getOrDefault(key, List.of()).stream().anyMatch(i -> value.equals(stored(i)));
+    }
+
     /** The position at which the last source of the value completed. */
     private int latestSource(List<Integer> all, @Nullable Object value) {
         return all.stream()

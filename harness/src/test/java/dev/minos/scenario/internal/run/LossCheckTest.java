@@ -28,7 +28,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -129,6 +131,71 @@ final class LossCheckTest {
         assertEquals(
                 List.of("the acknowledged writes to 1 key could not be read back"),
                 afterOneWrite(node, (check, lost) -> check.doubts(LENIENT)).untested());
+    }
+
+    @Test
+    void keysWhoseReadsHangUntilTheTimeIsUpLeaveTheRunUnknown() throws Exception {
+        Duration searchTime = Duration.ofMillis(300);
+        AtomicBoolean hasHung = new AtomicBoolean();
+        Function<Request, Reply> node = request -> {
+            long timeout = System.nanoTime() + (hasHung.getAndSet(true) ? 0 : searchTime.toNanos());
+            while (System.nanoTime() < timeout) {
+                LockSupport.parkNanos(timeout - System.nanoTime());
+            }
+            return Reply.fail("timeout", null);
+        };
+        try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), clock::incrementAndGet)) {
+            ClientContext shift = shift(new FakeSystem(node, node), recorder);
+            ClientLog log = shift.log(0);
+            log.record(new Request.Write("once-1", "1"), "n1", () -> Reply.ok(null, -1, "n1"));
+            LossCheck check =
+                    new LossCheck(shift, recorder.snapshot(), log, searchTime.minus(LossCheck.SEARCH_PATIENCE), 1);
+            check.run(Long.MAX_VALUE, Duration.ZERO);
+            assertEquals(
+                    List.of("the acknowledged writes to 1 key could not be read back"),
+                    check.doubts(LENIENT).untested());
+        }
+    }
+
+    @Test
+    void aWriteThatAnyModeNeverReturnsIsReported() throws Exception {
+        Scenario twoModes = ScenarioFile.parse("s.yaml", """
+                name: s
+                description: Reads in two modes that are not local to a node.
+                workload: {keys: 1, clients: [{count: 1, mix: {write: 1, consistent-read: 1, default-read: 1}}]}
+                time: 1s
+                expect: {consistent: any, default: any}
+                """);
+        Function<Request, Reply> node = request -> Reply.ok("default".equals(request.mode()) ? null : "1", -1, "n1");
+        assertEquals(
+                List.of("the replicas still differ 0 s after the last write: default reads on n1 miss the acknowledged"
+                        + " write to once-1"),
+                lagging(twoModes, "once-1", node));
+    }
+
+    @Test
+    void replicasThatAgreeOnAValueThatWasNeverWrittenAreReported() throws Exception {
+        Function<Request, Reply> node = request -> Reply.ok("stale".equals(request.mode()) ? "?" : "1", -1, "n1");
+        assertEquals(
+                List.of("the replicas still differ 0 s after the last write: stale reads on n1 miss the acknowledged"
+                        + " write to k0"),
+                lagging(LENIENT, "k0", node));
+    }
+
+    /** After an acknowledged write of "1", and a final read that returns it. */
+    private List<String> lagging(Scenario scenario, String key, Function<Request, Reply> node) throws Exception {
+        try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), clock::incrementAndGet)) {
+            ClientContext shift = new ClientContext(
+                    scenario.workload(), new FakeSystem(node, node), recorder, new RunState(), Set.of(), Duration.ZERO);
+            shift.log(0).record(new Request.Write(key, "1"), "n1", () -> Reply.ok(null, -1, "n1"));
+            long finalFrom = clock.incrementAndGet();
+            shift.log(0).record(new Request.Read(key, "consistent"), "n1", () -> Reply.ok("1", -1, "n1"));
+            LossCheck check = new LossCheck(shift);
+            assertEquals(LostWrites.NONE, check.run(finalFrom, Duration.ZERO));
+            List<String> lagging = new ArrayList<>();
+            check.readTheRest(lagging);
+            return lagging;
+        }
     }
 
     @Test
