@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** A rule on a network, proven by probes over each of its links. */
 public class LinkEffect extends RuleEffect {
@@ -57,15 +58,23 @@ public class LinkEffect extends RuleEffect {
 
     private Evidence look(List<Network.Rule> rules, Duration ifOpen) throws IOException {
         Map<Link, Expected> expected = new TreeMap<>();
-        Duration slowest = SILENCE;
+        // Open links answer at once. If they were probed together with silent ones, every look would take their whole
+        // patience, and faults that follow each other quickly would spoil it again and again.
+        Map<Boolean, SortedSet<Link>> bySilence = new TreeMap<>();
         for (Link link : rule.links()) {
             Expected now = Expected.of(link, rules);
             expected.put(link, now);
-            // Who looks at a cut link only as long as a slow one is silent has seen nothing.
-            Duration patience = now.reach() == Network.Reach.SILENT || isMoot(link, now, rules) ? SILENCE : ifOpen;
-            slowest = longer(slowest, patience.plus(Network.Rule.longestDelay(List.of(link), rules)));
+            boolean isSilent = now.reach() == Network.Reach.SILENT || isMoot(link, now, rules);
+            bySilence.computeIfAbsent(isSilent, unused -> new TreeSet<>()).add(link);
         }
-        Map<Link, Network.Probe> probes = network.probe(rule.links(), slowest);
+        // Who looks at a cut link only as long as a slow one is silent has seen nothing.
+        Duration delay = rule.links().stream()
+                .map(link -> Network.Rule.longestDelay(List.of(link), rules))
+                .reduce(Duration.ZERO, LinkEffect::longer);
+        Map<Link, Network.Probe> probes = new TreeMap<>();
+        for (Map.Entry<Boolean, SortedSet<Link>> part : bySilence.entrySet()) {
+            probes.putAll(network.probe(part.getValue(), delay.plus(part.getKey() ? SILENCE : ifOpen)));
+        }
         boolean proven = true;
         SortedMap<String, String> facts = new TreeMap<>();
         for (Map.Entry<Link, Expected> entry : expected.entrySet()) {
