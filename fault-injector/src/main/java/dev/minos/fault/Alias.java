@@ -1,7 +1,10 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.kind.Targets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Words that may stand wherever a node's name may, and that the course of a run gives their meaning. A node that has
@@ -24,7 +27,32 @@ public final class Alias {
 
     private static final String FOLLOWER = "follower-";
 
+    private static final String OTHER = "other-";
+
     private Alias() {}
+
+    /**
+     * A node other than {@link #IT}, counted from 1. Those that earlier triggers have named come first, the latest
+     * first; the rest follow in the cluster's order.
+     */
+    public static String other(int number) {
+        return OTHER + number;
+    }
+
+    private static boolean isOther(String word) {
+        return word.matches(OTHER + "[1-9]\\d{0,3}");
+    }
+
+    /** @param named the nodes of the triggers so far, the latest first */
+    static Map<String, String> ofEvents(List<String> named, List<String> nodes) {
+        Map<String, String> aliases = new HashMap<>();
+        if (!named.isEmpty()) {
+            Stream.concat(named.stream(), nodes.stream())
+                    .distinct()
+                    .forEach(node -> aliases.put(aliases.isEmpty() ? IT : other(aliases.size()), node));
+        }
+        return aliases;
+    }
 
     /** The node that was this follower, counted from 1 in the cluster's order, at the start of the fault phase. */
     public static String follower(int number) {
@@ -47,11 +75,12 @@ public final class Alias {
 
     /** Whether the line of a fault refers to the node of an event. */
     public static boolean needsEvent(String line) {
-        return in(line).contains(IT) || in(line).contains(OTHERS);
+        return in(line).stream().anyMatch(alias -> alias.equals(IT) || alias.equals(OTHERS) || isOther(alias));
     }
 
     static boolean is(String word) {
         return isFixed(word)
+                || isOther(word)
                 || List.of(IT, OTHERS, PREVIOUS_LEADER, LAST_RESTARTED, BUSIEST).contains(word);
     }
 
@@ -75,7 +104,10 @@ public final class Alias {
             case PREVIOUS_LEADER -> "no leader has been lost in this run";
             case LAST_RESTARTED -> "no node has restarted in this run";
             case BUSIEST -> "this system's messages are not counted";
-            default -> "no node had this role when the fault phase began";
+            default ->
+                isOther(alias)
+                        ? "no trigger has fired, or there are too few nodes"
+                        : "no node had this role when the fault phase began";
         };
     }
 }

@@ -73,11 +73,14 @@ public final class Injector implements AutoCloseable {
 
     /** The same with its own random source. */
     public Injection inject(Fault intent, Random chance) {
-        return inject(intent, chance, null, null);
+        return inject(intent, chance, List.of(), null, () -> {});
     }
 
-    /** @param it the node of the event that the fault follows, if any */
-    Injection inject(Fault intent, Random chance, @Nullable String it, FaultLog.@Nullable Armed armed) {
+    /**
+     * @param named the nodes of the events that the fault follows, the latest first
+     * @param struck runs when the fault is in place, before it is verified
+     */
+    Injection inject(Fault intent, Random chance, List<String> named, FaultLog.@Nullable Armed armed, Runnable struck) {
         int id = ids.incrementAndGet();
         Fault fault = intent;
         String problem = Services.problem(intent, cluster.services());
@@ -85,22 +88,23 @@ public final class Injector implements AutoCloseable {
             if (problem != null) {
                 throw new CannotInjectException("it " + problem);
             }
-            fault = intent.resolve(scope(chance, it));
-            return install(new Attempt(id, intent.line(), fault.line(), cluster.effect(fault), armed));
+            fault = intent.resolve(scope(chance, named));
+            return install(new Attempt(id, intent.line(), fault.line(), cluster.effect(fault), armed), struck);
         } catch (CannotInjectException e) {
             return skipped(id, intent, fault, String.valueOf(e.getMessage()), armed);
         }
     }
 
     /** Whoever is found to lead is the leader for all of an intent. */
-    private Scope scope(Random chance, @Nullable String it) {
+    private Scope scope(Random chance, List<String> named) {
+        Map<String, String> ofEvents = Alias.ofEvents(named, cluster.nodes());
         AtomicReference<@Nullable String> leader = new AtomicReference<>();
         BooleanSupplier isFound = () -> leader.updateAndGet(known -> known == null ? cluster.leader() : known) != null;
         return new Scope(
                 cluster.nodes(),
                 () -> Waiting.until(isFound, LEADER_PATIENCE) ? leader.get() : null,
                 chance,
-                alias -> alias.equals(Alias.IT) ? it : events.node(alias));
+                alias -> ofEvents.containsKey(alias) ? ofEvents.get(alias) : events.node(alias));
     }
 
     /** Leaves a fault out, and logs why. */
@@ -150,20 +154,21 @@ public final class Injector implements AutoCloseable {
         }
     }
 
-    private Injection install(Attempt attempt) {
+    private Injection install(Attempt attempt, Runnable struck) {
         underWay.put(attempt.effect(), System.nanoTime());
         try {
-            return bringAbout(attempt);
+            return bringAbout(attempt, struck);
         } finally {
             underWay.remove(attempt.effect());
         }
     }
 
-    private Injection bringAbout(Attempt attempt) {
+    private Injection bringAbout(Attempt attempt, Runnable struck) {
         long begun = log.nanos();
         try {
             attempt.effect().install();
             long nanos = log.nanos();
+            struck.run();
             Evidence evidence = attempt.effect().installed();
             if (!evidence.proven()) {
                 return givenUp(

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * 8s +1s until 50 writes within 5s: kill follower-1
  * with 0s +1s on restart after 50ms within 9s: kill it
  * then 200ms +1s pause first-leader
+ * then 0s +3s on leader: isolate it
+ * instead 0s +1s on new-leader: isolate it
  * </pre>
  */
 public record Plan(List<Step> steps) {
@@ -39,7 +41,12 @@ public record Plan(List<Step> steps) {
         /** The end of the step before: its fault has been healed, or was skipped. */
         THEN,
         /** The moment at which the injection of the step before begins. */
-        WITH
+        WITH,
+        /**
+         * The same moment as {@link #WITH}. Once this fault has struck, the step before is healed early, and so are the
+         * steps that that one is {@code with}.
+         */
+        INSTEAD
     }
 
     /** Prolongs a fault until so many writes were acknowledged under it, to at most {@code within}. */
@@ -175,8 +182,7 @@ public record Plan(List<Step> steps) {
             Step step = dropped == null || written.start() == Start.AT
                     ? written
                     : written.starting(
-                            dropped.start() == Start.WITH ? written.start() : dropped.start(),
-                            dropped.at().plus(written.at()));
+                            startInPlaceOf(dropped, written), dropped.at().plus(written.at()));
             hasEvent &= written.start() != Start.AT;
             boolean stays = test.test(written)
                     && (hasEvent
@@ -191,6 +197,12 @@ public record Plan(List<Step> steps) {
             dropped = stays ? null : step;
         }
         return new Plan(kept);
+    }
+
+    private static Start startInPlaceOf(Step dropped, Step next) {
+        boolean yields =
+                dropped.start() == Start.WITH || (dropped.start() == Start.INSTEAD && next.start() == Start.THEN);
+        return yields ? next.start() : dropped.start();
     }
 
     /** Both plans at the same time. */

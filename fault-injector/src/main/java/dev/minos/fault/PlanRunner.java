@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +16,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,7 +125,17 @@ public final class PlanRunner {
         /** The next step, if its trigger must be armed before this fault strikes. */
         private volatile @Nullable Execution listener;
 
-        private volatile @Nullable String it;
+        /** The steps that end this one early: one that comes instead of it, and those that strike with that one. */
+        private final List<Execution> replacements = new ArrayList<>();
+        /** The steps that this one helps to end. */
+        private final List<Execution> replaced = new ArrayList<>();
+        /** Opens when the step before no longer holds this one up. */
+        private final CountDownLatch due = new CountDownLatch(1);
+
+        /** The nodes of the triggers up to this step, the latest first. */
+        private volatile List<String> named = List.of();
+
+        private volatile boolean hasStruck;
         private volatile boolean isArmed;
         private volatile boolean hasBegun;
         private volatile boolean hasEnded;
@@ -134,9 +146,22 @@ public final class PlanRunner {
             this.turn = turn;
             this.bounds = bounds;
             this.before = step.start() == Plan.Start.AT ? null : previous;
-            if (before != null && step.start() == Plan.Start.WITH && step.at().isZero() && step.trigger() != null) {
+            if (before == null || step.start() == Plan.Start.THEN) {
+                return;
+            }
+            if (step.at().isZero() && step.trigger() != null) {
                 before.listener = this;
             }
+            if (step.start() == Plan.Start.INSTEAD) {
+                for (Execution one = before;
+                        one != null;
+                        one = one.step.start() == Plan.Start.WITH ? one.before : null) {
+                    replaced.add(one);
+                }
+            } else if (step.at().isZero() && step.trigger() == null) {
+                replaced.addAll(before.replaced);
+            }
+            replaced.forEach(one -> one.replacements.add(this));
         }
 
         void run() {
@@ -144,19 +169,28 @@ public final class PlanRunner {
                 if (before != null && !follows(before)) {
                     return;
                 }
-                if (step.trigger() == null) {
+                due.countDown();
+                if (step.trigger() != null) {
+                    strikeOn(step.trigger());
+                } else if (replaced.isEmpty()) {
                     takeTurn();
                 } else {
-                    strikeOn(step.trigger());
+                    // It must not wait for its turn behind the fault that it replaces.
+                    strike();
                 }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
             } finally {
                 hasEnded = true;
+                due.countDown();
             }
         }
 
         /** Waits until the step is due; false if it never is. */
-        private boolean follows(Execution other) {
-            boolean isWith = step.start() == Plan.Start.WITH;
+        private boolean follows(Execution other) throws InterruptedException {
+            // The steps of a long plan would keep a processor busy if they all polled.
+            other.due.await();
+            boolean isWith = step.start() != Plan.Start.THEN;
             if (!await(() -> other.hasEnded || (isWith && other.hasBegun))) {
                 return false;
             }
@@ -164,7 +198,7 @@ public final class PlanRunner {
                 injector.skip(step.fault(), "the step before it was skipped", null);
                 return false;
             }
-            it = other.it;
+            named = other.named;
             return await(System.nanoTime() + step.at().toNanos());
         }
 
@@ -183,17 +217,23 @@ public final class PlanRunner {
                             null);
                     return;
                 }
-                beforehand.accept(step.fault());
-                if (!isOver.getAsBoolean()) {
-                    hold(inject(null));
-                }
+                strike();
             } finally {
                 turn.unlock();
             }
         }
 
+        private void strike() {
+            beforehand.accept(step.fault());
+            if (!isOver.getAsBoolean()) {
+                hold(inject(null));
+            }
+        }
+
         private void strikeOn(Trigger trigger) {
-            it = null;
+            List<String> earlier = named;
+            named = List.of();
+            String it;
             long armedNanos = injector.nanos();
             Duration limit = bounds.limit(trigger);
             long deadline = System.nanoTime() + limit.toNanos();
@@ -214,6 +254,9 @@ public final class PlanRunner {
                 if (it == null || !await(System.nanoTime() + trigger.delay().toNanos())) {
                     return;
                 }
+                named = Stream.concat(Stream.of(it), earlier.stream())
+                        .distinct()
+                        .toList();
                 injection = inject(new FaultLog.Armed(trigger, armedNanos, it));
             } catch (CannotInjectException e) {
                 injector.skip(
@@ -227,7 +270,7 @@ public final class PlanRunner {
             hasBegun = true;
             Execution next = listener;
             boolean ignored = next == null || await(() -> next.isArmed || next.hasEnded);
-            return injector.inject(step.fault(), chance, it, armed);
+            return injector.inject(step.fault(), chance, named, armed, () -> hasStruck = true);
         }
 
         /** However long it took to inject the fault, it is active for as long as the plan says. */
@@ -239,12 +282,21 @@ public final class PlanRunner {
             long start = System.nanoTime();
             LongSupplier writes = injector.events().countWrites();
             Plan.Until until = step.until();
-            boolean ignored = await(start + step.hold().toNanos())
-                    && (until == null
-                            || await(() -> writes.getAsLong() >= until.writes()
-                                    || System.nanoTime() - start
-                                            >= until.within().toNanos()));
+            BooleanSupplier isDone = () -> {
+                long held = System.nanoTime() - start;
+                return held >= step.hold().toNanos()
+                        && (until == null
+                                || writes.getAsLong() >= until.writes()
+                                || held >= until.within().toNanos());
+            };
+            boolean ignored =
+                    (!replacements.isEmpty() || await(start + step.hold().toNanos()))
+                            && await(() -> isReplaced() || isDone.getAsBoolean());
             injection.close();
+        }
+
+        private boolean isReplaced() {
+            return !replacements.isEmpty() && replacements.stream().allMatch(one -> one.hasStruck || one.hasEnded);
         }
     }
 

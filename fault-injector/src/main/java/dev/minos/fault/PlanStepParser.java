@@ -1,12 +1,13 @@
 package dev.minos.fault;
 
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the lines of {@link Plan}. */
 final class PlanStepParser {
     private static final Pattern STEP =
-            Pattern.compile("(?:(then|with)\\s+)?(\\S+)\\s+\\+(\\S*)\\s+(.+)", Pattern.DOTALL);
+            Pattern.compile("(?:(then|with|instead)\\s+)?(\\S+)\\s+\\+(\\S*)\\s+(.+)", Pattern.DOTALL);
     /** The last colon ends the conditions, since a regular expression may contain others. */
     private static final Pattern CONDITIONS = Pattern.compile("((?:on|until)\\s.*):\\s+(.+)", Pattern.DOTALL);
 
@@ -22,7 +23,7 @@ final class PlanStepParser {
         }
         Plan.Start start = step.group(1) == null
                 ? Plan.Start.AT
-                : step.group(1).equals("then") ? Plan.Start.THEN : Plan.Start.WITH;
+                : Plan.Start.valueOf(step.group(1).toUpperCase(Locale.ROOT));
         String fault = step.group(4);
         String conditions = "";
         Matcher split = CONDITIONS.matcher(fault);

@@ -42,7 +42,9 @@ public record Trigger(
         /** A node logs that it takes, sends or receives a snapshot. */
         SNAPSHOT,
         LOG,
-        FILE;
+        FILE,
+        /** A node leads. Unlike the others it is a state, so its trigger fires at once if there is a leader. */
+        LEADER;
 
         public String text() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');

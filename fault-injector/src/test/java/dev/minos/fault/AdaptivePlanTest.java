@@ -46,6 +46,14 @@ final class AdaptivePlanTest {
     }
 
     @Test
+    void aStepTakesThePlaceOfADroppedOneThatCameInstead() {
+        Plan plan = Plan.parse(List.of("0s +2s pause n1", "instead 1s +2s kill n2", "with 0s +1s pause n3"));
+        assertEquals(
+                List.of("0s +2s pause n1", "instead 1s +1s pause n3"),
+                plan.retain(step -> !step.line().contains("kill")).lines());
+    }
+
+    @Test
     void mistakesAreRefused() {
         for (String conditions : List.of(
                 "on election",

@@ -8,6 +8,7 @@ import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -91,6 +92,38 @@ class PlanRunnerIT {
                 entries.stream()
                         .filter(entry -> entry.phase() != FaultLog.Phase.HEALED)
                         .map(entry -> entry.phase() + " " + entry.fault())
+                        .toList());
+    }
+
+    @Test
+    void aFaultLastsUntilTheOneInsteadOfItHasStruckAndOthersAreCountedFromTheLatestTrigger() {
+        Iterator<String> leaders = List.of("n3", "n2").iterator();
+        injector.observe(new Events() {
+            @Override
+            public Watch watch(Trigger trigger) {
+                String leader = leaders.next();
+                return new Watch() {
+                    @Override
+                    public String await(Duration patience) {
+                        return leader;
+                    }
+
+                    @Override
+                    public void close() {}
+                };
+            }
+        });
+        new PlanRunner(injector, 1, over::get)
+                .follow(Plan.parse(List.of(
+                        "0s +10ms on leader: pause it",
+                        "then 0s +50m on leader: pause other-1",
+                        "instead 0s +10ms pause other-2")));
+        assertEquals(
+                List.of("pause n1", "pause n3", "pause n3"),
+                entries.stream()
+                        .filter(entry -> entry.phase() == FaultLog.Phase.HEALED)
+                        .map(FaultLog.Entry::fault)
+                        .sorted()
                         .toList());
     }
 

@@ -1,7 +1,10 @@
 package dev.minos.scenario.internal.event;
 
+import dev.minos.fault.Events;
+import dev.minos.fault.Trigger;
 import dev.minos.fault.Trigger.Event;
 import dev.minos.system.NodeStatus;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,6 +42,23 @@ final class Elections {
 
     synchronized @Nullable String leader() {
         return leader;
+    }
+
+    /** Fires as soon as a node leads, also if it did so before. */
+    Events.Watch watchLeader() {
+        Events.Watch next = log.watch(new Trigger(Event.NEW_LEADER, "", Duration.ZERO, null));
+        return new Events.Watch() {
+            @Override
+            public @Nullable String await(Duration patience) {
+                String current = leader();
+                return current == null ? next.await(patience) : current;
+            }
+
+            @Override
+            public void close() {
+                next.close();
+            }
+        };
     }
 
     synchronized @Nullable String previousLeader() {

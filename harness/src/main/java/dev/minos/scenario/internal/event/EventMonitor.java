@@ -14,6 +14,7 @@ import dev.minos.scenario.internal.file.SampleFile;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.reach.Situations;
 import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.system.Capability;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.ActivitySource;
@@ -229,7 +230,11 @@ public final class EventMonitor implements Events, AutoCloseable {
         if (trigger.event() == Event.FILE && disks.isEmpty()) {
             throw new CannotInjectException("file operations are seen only on FUSE disks of this machine");
         }
-        Watch watch = log.watch(trigger);
+        Watch watch = trigger.event() != Event.LEADER
+                ? log.watch(trigger)
+                : system.capabilities().contains(Capability.LEADER)
+                        ? elections.watchLeader()
+                        : new TrafficWatch(system.cluster().network(), system.nodes(), clock);
         followers.forEach(LockSupport::unpark);
         sampleNow.run();
         return watch;

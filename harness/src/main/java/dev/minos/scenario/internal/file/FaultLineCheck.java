@@ -76,6 +76,12 @@ public final class FaultLineCheck {
         for (String alias : List.of(Alias.IT, Alias.PREVIOUS_LEADER, Alias.LAST_RESTARTED, Alias.BUSIEST)) {
             aliases.put(alias, nodes.get(random.nextInt(nodes.size())));
         }
+        List<String> others = nodes.stream()
+                .filter(node -> !node.equals(aliases.get(Alias.IT)))
+                .toList();
+        for (int i = 0; i < others.size(); i++) {
+            aliases.put(Alias.other(i + 1), others.get(i));
+        }
         return aliases::get;
     }
 
@@ -88,6 +94,7 @@ public final class FaultLineCheck {
                 Arrays.stream(Target.Role.values()).map(Target.Role::text),
                 Stream.of(
                         Alias.OTHERS,
+                        Alias.other(1),
                         Alias.PREVIOUS_LEADER,
                         Alias.LAST_RESTARTED,
                         Alias.BUSIEST,

@@ -75,7 +75,8 @@ record Candidate(Plan plan, Duration tail) {
         Duration end = Duration.ZERO;
         for (Plan.Step step : plan.steps()) {
             // The end of the step before, counted like this one's start.
-            Duration busy = step.start() == Plan.Start.WITH ? hold : Duration.ZERO;
+            Duration busy =
+                    step.start() == Plan.Start.WITH || step.start() == Plan.Start.INSTEAD ? hold : Duration.ZERO;
             Duration at = Collections.min(List.of(step.at(), busy.plus(LONGEST_PAUSE)));
             if (step.start() == Plan.Start.AT) {
                 saved = Collections.max(List.of(saved, step.at().minus(latestStart)));

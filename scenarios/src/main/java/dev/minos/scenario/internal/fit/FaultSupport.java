@@ -37,7 +37,7 @@ public final class FaultSupport {
                 capabilities.contains(Capability.SNAPSHOT_LOG) || capabilities.contains(Capability.MINOS_NODE)
                         ? null
                         : waits + "declare which log lines show one ('log.snapshot')";
-            case RESTART, CATCH_UP, LOG, FILE -> null;
+            case RESTART, CATCH_UP, LOG, FILE, LEADER -> null;
         };
     }
 
