@@ -16,6 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -128,6 +129,25 @@ final class SearchIT {
     }
 
     @Test
+    @TakesLong
+    void severalJobsShareOneJournalAndNumberTheirEpisodesInOneSeries() throws IOException {
+        Path out = directory.resolve("jobs");
+        minos(0, search + "--nodes 1 --faults pause --jobs 2 --time 15s --out " + out, "Nothing was found");
+
+        Path home = out.resolve("search-map.py");
+        assertEquals(List.of("journals", "report.html"), names(home));
+        try (Stream<Path> journals = Files.list(home.resolve("journals"))) {
+            List<Integer> numbers = Pattern.compile("\"number\":(\\d+)")
+                    .matcher(Files.readString(journals.findFirst().orElseThrow()))
+                    .results()
+                    .map(number -> Integer.valueOf(number.group(1)))
+                    .sorted()
+                    .toList();
+            assertEquals(IntStream.rangeClosed(1, numbers.size()).boxed().toList(), numbers);
+        }
+    }
+
+    @Test
     void aJournalIsDataAndADamagedLineIsNamed() throws IOException {
         Path journal = Files.createDirectories(directory.resolve("s/journals")).resolve("a.jsonl");
         Files.writeString(journal, """
@@ -160,6 +180,8 @@ final class SearchIT {
     void wrongUsageGetsOneMessage() {
         minos(64, search + "--shard 0/2", "expected I/N");
         minos(64, search + "--shard 3/2", "expected I/N");
+        minos(64, search + "--jobs 0", "--jobs is 0");
+        minos(64, search + "--with damages", "Did you mean 'damage'?");
         minos(64, search + "--time soon", "--time is 'soon'");
         minos(64, search + "--faults partitions", "Did you mean 'partition'?");
         minos(64, search + "--nemesis partition", "--faults and --time in place of --nemesis");

@@ -31,6 +31,7 @@ public record Entry(
      *     the fault alone if there was none
      * @param events the kinds of event that occurred
      * @param finding the key of its finding; empty if it has none
+     * @param leaderChanges how often a node was seen to become the leader; 0 in the journals of earlier releases
      */
     public record Episode(
             long number,
@@ -45,7 +46,8 @@ public record Entry(
             long failover,
             List<String> situations,
             List<String> events,
-            String finding) {}
+            String finding,
+            int leaderChanges) {}
 
     /**
      * One cause of failed episodes. A later entry with its key replaces an earlier one of its journal.

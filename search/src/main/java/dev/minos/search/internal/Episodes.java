@@ -2,13 +2,16 @@ package dev.minos.search.internal;
 
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
+import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.ClusterSettings;
+import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.system.Capability;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +29,15 @@ import org.jspecify.annotations.Nullable;
 /** Decides what runs next, and on which cluster, from what has run before. Belongs to one thread. */
 final class Episodes {
     /** A cluster's settings are kept until its start has cost less than a fifth of its time, but at least this long. */
-    private static final int LEAST_PER_CLUSTER = 6;
+    private static final Duration LEAST_PER_CLUSTER = Duration.ofSeconds(10);
+
+    private static final int EPISODES_OF_ONE_NODE = 4;
+    /** The share of the time that dense episodes get. Each further workload takes some of it for the others. */
+    private static final double DENSE_SHARE = 0.85;
+
+    private static final double SHARE_OF_A_WORKLOAD = 0.04;
+    /** An episode without a verdict counts so many times its length against its kind. */
+    private static final int WASTE_PENALTY = 3;
 
     /** Of the failover time, without a reported leader. More nodes are removed only while none has mattered. */
     private static final int MEASUREMENTS = 3;
@@ -46,25 +57,53 @@ final class Episodes {
     private final Scope scope;
     private final Generator generator;
     private final Pace pace;
-    private final boolean isResumed;
     private final Deque<Scenario> regressions = new ArrayDeque<>();
+    private final Elections elections;
+    /** The workloads that have yet to get their burst of contention. */
+    private final Deque<String> bursts = new ArrayDeque<>();
+
     private @Nullable ClusterSettings cluster;
+    /** Whether the cluster has a shorter election timeout than the store's own. */
+    private boolean isHurried;
+
+    private boolean isOpening = true;
+    private boolean hasToured;
     private int onCluster;
     private Duration timeOnCluster = Duration.ZERO;
     private Duration startUp = Duration.ZERO;
+    private long denseMillis;
+    private long sparseMillis;
     private int probes;
 
-    /** @param expected faults for which its cluster is to be equipped */
-    record Next(Generator.Episode drawn, Scenario fitted, List<Fault> expected) {}
+    /** What an episode is for. */
+    enum Kind {
+        /** The scenario of an earlier finding. */
+        REGRESSION,
+        BURST,
+        MEASURING,
+        /** A burst that shows whether the store bears a shorter election timeout. */
+        TRIAL,
+        DENSE,
+        SPARSE
+    }
 
-    Episodes(SearchedSystem system, Scope scope, long seed, SearchRecord earlier) {
+    /** @param expected faults for which its cluster is to be equipped */
+    record Next(Kind kind, Generator.Episode drawn, Scenario fitted, List<Fault> expected) {}
+
+    /** @param isFirstJob whether it runs what is needed only once in a search */
+    Episodes(SearchedSystem system, Scope scope, long seed, SearchRecord earlier, boolean isFirstJob) {
         this.system = system;
         this.scope = scope;
         this.generator = new Generator(scope.repertoire(), seed);
+        this.elections = new Elections(system.electionTimeout().orElse(Duration.ZERO));
         this.pace = new Pace(earlier.failover());
-        this.isResumed = pace.hasMeasured();
         earlier.choices().forEach((choice, times) -> generator.discourage(List.of(choice), times));
-        earlier.findings().forEach(this::tryAgain);
+        if (isFirstJob) {
+            earlier.findings().forEach(this::tryAgain);
+        }
+        if (isFirstJob && !system.carriesMessages()) {
+            bursts.addAll(scope.repertoire().workloads().keySet());
+        }
     }
 
     /** A search that goes on after a fix first shows whether the earlier findings are gone. */
@@ -86,30 +125,78 @@ final class Episodes {
     Next next(long number) {
         Scenario old = regressions.poll();
         if (old != null) {
-            return new Next(new Generator.Episode(old, old.workload().kind().word(), null, List.of()), old, List.of());
+            Generator.Episode again =
+                    new Generator.Episode(old, old.workload().kind().word(), null, List.of());
+            return new Next(Kind.REGRESSION, again, old, List.of());
         }
         SearchedSystem.UnfitException unfit = null;
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            // Another draw for the same number, since the counts of the choices have changed.
-            ClusterSettings settings = cluster == null || isUsedUp() ? use(generator.cluster(number)) : cluster;
-            Generator.Episode drawn = measuring(number, settings);
-            if (drawn == null) {
-                drawn = generator.episode(number, settings, pace.failover(), pace.margin(), 1);
-            }
             try {
-                Scenario fitted = system.fitted(withLeastTimeout(drawn.scenario()));
-                List<Fault> expected = scope.repertoire().faults().stream()
-                        .filter(fault ->
-                                settings.supports(fault) && !fault.needs().isEmpty())
-                        .map(fault -> fault.sample("n1", "n1"))
-                        .toList();
-                return new Next(drawn, fitted, expected);
+                // Another draw for the same number, since the counts of the choices have changed.
+                Next opening = isOpening ? opening(number) : null;
+                return opening == null ? drawn(number) : opening;
             } catch (SearchedSystem.UnfitException e) {
                 unfit = e;
             }
         }
         throw new IllegalStateException(
                 "No episode fits this system: " + Objects.requireNonNull(unfit).getMessage() + ".");
+    }
+
+    /** The measurement and the bursts, on the store as it comes. Null when they are over. */
+    private @Nullable Next opening(long number) {
+        ClusterSettings settings = cluster != null
+                ? cluster
+                : use(system.carriesMessages() ? generator.cluster(number) : ClusterSettings.plain(scope.repertoire()));
+        Generator.Episode measuring = measuring(number, settings);
+        if (measuring != null) {
+            return next(Kind.MEASURING, measuring, settings);
+        }
+        if (!bursts.isEmpty()) {
+            return next(Kind.BURST, generator.burst(number, settings, bursts.remove(), speed()), settings);
+        }
+        isOpening = false;
+        cluster = null;
+        return null;
+    }
+
+    private Next drawn(long number) {
+        ClusterSettings settings = cluster == null || isUsedUp(cluster) ? another(number) : cluster;
+        if (isHurried && !elections.isProven() && settings.nodes() > 1) {
+            return next(Kind.TRIAL, generator.burst(number, settings, generator.mainWorkload(), speed()), settings);
+        }
+        if (speed().isSlow() && !hasToured) {
+            hasToured = true;
+            return next(
+                    Kind.SPARSE, generator.tour(number, settings, List.of(FaultFamily.values()), speed()), settings);
+        }
+        double share = DENSE_SHARE
+                - SHARE_OF_A_WORKLOAD * (scope.repertoire().workloads().size() - 1);
+        boolean failsOver = pace.failsOver() && !system.capabilities().contains(Capability.NO_FAILOVER);
+        return failsOver && generator.hasChains(settings) && denseMillis <= share * (denseMillis + sparseMillis)
+                ? next(Kind.DENSE, generator.dense(number, settings, speed()), settings)
+                : next(Kind.SPARSE, generator.episode(number, settings, pace.failover(), pace.margin(), 1), settings);
+    }
+
+    private Next next(Kind kind, Generator.Episode drawn, ClusterSettings settings) {
+        List<Fault> expected = scope.repertoire().faults().stream()
+                .filter(fault -> settings.supports(fault) && !fault.needs().isEmpty())
+                .map(fault -> fault.sample("n1", "n1"))
+                .toList();
+        return new Next(kind, drawn, system.fitted(withLeastTimeout(drawn.scenario())), expected);
+    }
+
+    private Generator.Speed speed() {
+        return new Generator.Speed(
+                pace.failover(), elections.time(pace.failover()), elections.restart(startUp), pace.margin());
+    }
+
+    private ClusterSettings another(long number) {
+        boolean canHurry = system.options().stream().anyMatch(option -> option.startsWith("election-timeout"));
+        long timeout = canHurry ? elections.timeout(startUp) : 0;
+        ClusterSettings settings = use(generator.cluster(number, timeout, speed()));
+        isHurried = timeout > 0;
+        return settings;
     }
 
     private Scenario withLeastTimeout(Scenario scenario) {
@@ -120,17 +207,19 @@ final class Episodes {
     /** To measure the failover time, the leader is removed, or each node in turn. Null afterwards. */
     private Generator.@Nullable Episode measuring(long number, ClusterSettings settings) {
         int needed = scope.repertoire().reportsLeader() ? 1 : pace.hasMeasured() ? MEASUREMENTS : settings.nodes();
-        return isResumed || settings.nodes() < 3 || probes >= needed
-                ? null
-                : generator.measuring(number, settings, probes++);
+        return settings.nodes() < 3 || probes >= needed ? null : generator.measuring(number, settings, probes++);
     }
 
-    private boolean isUsedUp() {
-        return onCluster >= LEAST_PER_CLUSTER && timeOnCluster.compareTo(startUp.multipliedBy(5)) > 0;
+    private boolean isUsedUp(ClusterSettings settings) {
+        if (settings.nodes() == 1 && system.sizes().size() > 1) {
+            return onCluster >= EPISODES_OF_ONE_NODE;
+        }
+        return timeOnCluster.compareTo(LEAST_PER_CLUSTER) > 0 && timeOnCluster.compareTo(startUp.multipliedBy(5)) > 0;
     }
 
     private ClusterSettings use(ClusterSettings settings) {
         cluster = settings;
+        isHurried = false;
         onCluster = 0;
         timeOnCluster = Duration.ZERO;
         return settings;
@@ -164,11 +253,31 @@ final class Episodes {
         return before.size() != scope.repertoire().faults().size();
     }
 
-    void ended(Next episode, RunResult result, RunEvents events) {
+    /** Returns why the episode tested too little for its kind, whatever its verdict; null if it tested enough. */
+    @Nullable
+    String ended(Next episode, RunResult result, RunEvents events) {
+        List<Long> changes = Elections.changes(events);
+        String gap = episode.kind() == Kind.DENSE
+                ? Elections.gap(result.windows(), changes, scope.repertoire().reportsLeader())
+                : null;
+        boolean hasPassed = result.conclusion() == Conclusion.EXPECTED && gap == null;
+        long cost = result.took().toMillis() * (hasPassed ? 1 : WASTE_PENALTY);
+        switch (episode.kind()) {
+            case MEASURING -> elections.measured(result, changes);
+            case TRIAL -> tried(hasPassed && changes.isEmpty());
+            case DENSE -> {
+                elections.learn(result, events);
+                denseMillis += cost;
+            }
+            case SPARSE -> sparseMillis += cost;
+            case BURST, REGRESSION -> {}
+        }
         onCluster++;
         timeOnCluster = timeOnCluster.plus(result.took());
         Duration leastTimeout = pace.leastTimeout();
-        pace.learn(result);
+        if (episode.kind() != Kind.DENSE) {
+            pace.learn(result);
+        }
         if (!pace.hasMeasured() && pace.leastTimeout().compareTo(leastTimeout) > 0) {
             // Measure again with clients that wait longer.
             probes = 0;
@@ -183,6 +292,17 @@ final class Episodes {
             generator.sawAfter(
                     first,
                     events.templates().stream().flatMap(Episodes::expression).toList());
+        }
+        return gap;
+    }
+
+    private void tried(boolean isBorne) {
+        if (isBorne) {
+            elections.prove();
+            pace.expect(elections.time(pace.failover()));
+        } else {
+            elections.slowDown();
+            cluster = null;
         }
     }
 
@@ -210,6 +330,9 @@ final class Episodes {
         ClusterSettings plain = ClusterSettings.plain(scope.repertoire());
         boolean wasPlain = plain.equals(cluster);
         generator.discourage(episode.drawn().choices(), 5L * REPEAT_PENALTY);
+        if (isHurried && !elections.isProven()) {
+            elections.slowDown();
+        }
         use(plain);
         if (!wasPlain && !pace.hasMeasured()) {
             probes = 0;

@@ -1,6 +1,9 @@
 package dev.minos.search.internal;
 
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.kind.Impact;
 import dev.minos.scenario.Cause;
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.internal.generate.Generator;
@@ -8,20 +11,16 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Learns how fast the store is, so that episodes are as short as they can be. Belongs to one thread. */
 final class Pace {
-    private static final Set<String> REMOVING = Set.of("isolate", "kill", "pause", "stop", "partition");
     private static final int SAMPLES = 7;
     /** A shorter stall is no failover: the fault hit a node that did not matter. */
     private static final long LEAST_FAILOVER = 400;
 
     private static final long LEAST_MARGIN = 250;
     private static final long MOST_MARGIN = 3_000;
-
-    /** The warm-up waits for writes, so it was not the episode that was too short, but the clients' timeout. */
-    private static final Pattern FEW_WRITES = Pattern.compile("(?i)only \\d+ writes succeeded in the whole run");
 
     private static final long FIRST_RAISED_TIMEOUT = 1_000;
     private static final long MOST_RAISED_TIMEOUT = 4_000;
@@ -52,13 +51,24 @@ final class Pace {
         return Duration.ofMillis(leastTimeout);
     }
 
-    /** Adapts {@link #leastTimeout} to the verdict of an episode. Returns whether its clients were too impatient. */
-    boolean adaptTimeout(String sentence) {
-        boolean wasTooShort = FEW_WRITES.matcher(sentence).find();
+    /** Adapts {@link #leastTimeout} to what an episode left untested. Returns whether its clients were too impatient. */
+    boolean adaptTimeout(Set<Clause.Kind> gaps) {
+        // The warm-up waits for writes, so it was not the episode that was too short, but the clients' timeout.
+        boolean wasTooShort = gaps.contains(Clause.Kind.TOO_FEW_WRITES);
         leastTimeout = wasTooShort
                 ? Math.min(MOST_RAISED_TIMEOUT, Math.max(FIRST_RAISED_TIMEOUT, 2 * leastTimeout))
                 : leastTimeout * 9 / 10;
         return wasTooShort;
+    }
+
+    boolean failsOver() {
+        return failsOver;
+    }
+
+    /** Forgets what was measured with another election timeout. */
+    void expect(Duration election) {
+        stalls.clear();
+        add(Math.max(LEAST_FAILOVER, election.toMillis() * 3 / 2));
     }
 
     boolean hasMeasured() {
@@ -71,12 +81,16 @@ final class Pace {
     }
 
     void learn(RunResult result) {
-        if (adaptTimeout(result.sentence())) {
+        Set<Clause.Kind> gaps = result.observations().untestedReasons().stream()
+                .map(Clause::kind)
+                .collect(Collectors.toSet());
+        if (adaptTimeout(gaps)) {
             // Its stalls say nothing about the failover.
             return;
         }
-        boolean hadTooLittle =
-                result.cause() == Cause.INCONCLUSIVE && !result.sentence().contains("fault");
+        boolean hadTooLittle = result.cause() == Cause.INCONCLUSIVE
+                && !gaps.contains(Clause.Kind.FAULT_NOT_VERIFIED)
+                && !gaps.contains(Clause.Kind.IDLE_DURING_FAULTS);
         margin = hadTooLittle ? Math.min(MOST_MARGIN, margin * 2) : Math.max(LEAST_MARGIN, margin * 4 / 5);
         // A patient client would measure its own timeout, and a second fault the two together.
         if (result.windows().isEmpty() || result.scenario().workload().timeout().compareTo(failover()) > 0) {
@@ -86,7 +100,11 @@ final class Pace {
         long end = result.windows().size() == 1
                 ? first.toNanos()
                 : Math.min(first.toNanos(), result.windows().get(1).fromNanos());
-        if (!REMOVING.contains(first.fault().split(" ", 2)[0]) || first.left() == Window.Left.NO_MAJORITY) {
+        Impact impact = Impact.of(first.fault());
+        // A cut of single links may leave a leader that is neither replaced nor able to serve.
+        boolean removesNode =
+                impact.stopsNodes() || Set.of("isolate", "partition").contains(FaultKind.verbOf(first.fault()));
+        if (!removesNode || first.left() == Window.Left.NO_MAJORITY) {
             return;
         }
         long stall = first.recovery().stallNanos() / 1_000_000;

@@ -3,6 +3,7 @@ package dev.minos.search.internal;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.Choices;
 import dev.minos.scenario.internal.generate.FaultFamily;
@@ -25,13 +26,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What a search can try on one system and machine, and why it cannot try the rest. Belongs to one thread. */
+/** What a search can try on one system and machine, and why it cannot try the rest. Safe for use by many threads. */
 public final class Scope {
     private final SearchedSystem system;
     /** What is left out, by the reason. */
     private final Map<String, Set<String>> omitted = new LinkedHashMap<>();
 
-    private Repertoire repertoire;
+    private volatile Repertoire repertoire;
 
     /**
      * What the user asks for.
@@ -133,7 +134,7 @@ public final class Scope {
     }
 
     /** Some obstacles show only in a running cluster. */
-    void exclude(FaultTemplate template, String reason) {
+    synchronized void exclude(FaultTemplate template, String reason) {
         omit(template.verb(), reason);
         repertoire = repertoire.withFaults(repertoire.faults().stream()
                 .filter(other -> !other.equals(template))
@@ -149,7 +150,8 @@ public final class Scope {
                 repertoire.faults().stream().map(FaultTemplate::verb).collect(Collectors.toSet());
         return repertoire.sizes().contains(scenario.nodes())
                 && scenario.plan().steps().stream()
-                        .allMatch(step -> verbs.contains(step.fault().line().split(" ", 2)[0]))
+                        .allMatch(step ->
+                                verbs.contains(FaultKind.of(step.fault()).verb()))
                 && repertoire.workloads().values().stream()
                         .map(source -> sample(source, scenario.nodes()))
                         .filter(clients -> obstacle(clients) == null)
@@ -168,7 +170,7 @@ public final class Scope {
         return repertoire;
     }
 
-    public Entry.Scope entry() {
+    public synchronized Entry.Scope entry() {
         List<String> faults =
                 repertoire.faults().stream().map(FaultTemplate::verb).distinct().toList();
         List<String> lines = new ArrayList<>();
@@ -179,10 +181,12 @@ public final class Scope {
                 lines.add(missing + ": " + reason);
             }
         });
-        // Log lines and file operations are instants, during which nothing else can happen.
+        // Log lines and file operations are instants, during which nothing else can happen, and a leader is the usual
+        // state.
         List<String> events = Arrays.stream(Trigger.Event.values())
                 .filter(event -> repertoire.events().contains(event))
-                .filter(event -> event != Trigger.Event.LOG && event != Trigger.Event.FILE)
+                .filter(event ->
+                        event != Trigger.Event.LOG && event != Trigger.Event.FILE && event != Trigger.Event.LEADER)
                 .map(Trigger.Event::text)
                 .toList();
         return new Entry.Scope(List.copyOf(repertoire.workloads().keySet()), faults, events, lines);

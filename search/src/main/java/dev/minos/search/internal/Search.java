@@ -25,13 +25,23 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** Runs episodes until the time is over. {@link #run} belongs to one thread; {@link #interrupt} may come from any. */
+/**
+ * Runs episodes until the time is over, in one or more jobs that each have a thread and a cluster. All but the episodes
+ * themselves happens under this object's lock, so the other jobs wait while a finding is replayed. {@link #run} is
+ * called once; {@link #interrupt} may come from any thread.
+ */
 public final class Search {
     private static final int MAX_FAILURES_IN_A_ROW = 3;
     private static final int MAX_WARNINGS = 5;
@@ -45,22 +55,24 @@ public final class Search {
     private final Scope scope;
     private final SearchDirectory directory;
     private final Listener listener;
-    private final Episodes episodes;
     private final Findings findings;
-    private final WarmCluster warm;
+    private final List<Job> jobs = new ArrayList<>();
     private final Suspects suspects = new Suspects();
     private final Set<String> warned = new HashSet<>();
     private final long began = System.nanoTime();
+    /** The other jobs wait for the first episode, which shows whether the store starts and matches its file. */
+    private final CountDownLatch opened = new CountDownLatch(1);
+
     private Duration reproducing = Duration.ZERO;
-    private boolean hasStarted;
-    private int failuresInARow;
+    private long lastNumber;
     private volatile boolean interrupted;
 
     /**
      * @param seed of this shard
      * @param replays how many confirm a finding; with 0 it is neither replayed nor shrunk
+     * @param jobs how many clusters run at once
      */
-    public record Settings(long seed, String command, Duration time, int replays, boolean stopsAtFinding) {}
+    public record Settings(long seed, String command, Duration time, int replays, boolean stopsAtFinding, int jobs) {}
 
     /** Hears what happens while a search runs. */
     public interface Listener {
@@ -78,9 +90,11 @@ public final class Search {
         this.scope = scope;
         this.directory = directory;
         this.listener = listener;
-        episodes = new Episodes(system, scope, settings.seed(), directory.earlier());
         findings = new Findings(directory, setup(system.systems()), listener::line);
-        warm = new WarmCluster(setup(new Watched(system.systems())), directory.work());
+        lastNumber = directory.earlier().episodes();
+        for (int index = 0; index < settings.jobs(); index++) {
+            jobs.add(new Job(system, index));
+        }
     }
 
     private ScenarioRun.Setup setup(ScenarioRun.Systems systems) {
@@ -88,12 +102,21 @@ public final class Search {
         return new ScenarioRun.Setup(settings.seed(), "search", settings.command(), systems, nowhere).withDrawnFaults();
     }
 
-    /** Tells the generator of each cluster that has started. */
-    private final class Watched extends ForwardingSystems {
+    /** One cluster at a time, and the episodes that run on it. It tells them of each cluster that has started. */
+    private final class Job extends ForwardingSystems {
+        private final Episodes episodes;
+        private final Path work;
+        private final WarmCluster warm;
         private long madeNanos;
+        private boolean hasStarted;
+        private int failuresInARow;
 
-        Watched(ScenarioRun.Systems systems) {
-            super(systems);
+        Job(SearchedSystem system, int index) {
+            super(system.systems());
+            long seed = index == 0 ? settings.seed() : new SplittableRandom(settings.seed() + index).nextLong();
+            episodes = new Episodes(system, scope, seed, directory.earlier(), index == 0);
+            work = index == 0 ? directory.work() : directory.work().resolve("job-" + (index + 1));
+            warm = new WarmCluster(setup(this), work);
         }
 
         @Override
@@ -104,25 +127,79 @@ public final class Search {
 
         @Override
         public void whenStarted(SystemUnderTest system, BooleanSupplier stopped) throws IOException {
+            // The preflight is no part of a start.
+            Duration took = Duration.ofNanos(System.nanoTime() - madeNanos);
             super.whenStarted(system, stopped);
             hasStarted = true;
-            if (madeNanos != 0 && episodes.started(system.cluster(), Duration.ofNanos(System.nanoTime() - madeNanos))) {
-                directory.add(Entry.of(scope.entry()));
+            if (madeNanos != 0 && episodes.started(system.cluster(), took)) {
+                synchronized (Search.this) {
+                    directory.add(Entry.of(scope.entry()));
+                }
             }
             madeNanos = 0;
+        }
+
+        void run() throws IOException, InterruptedException {
+            try (warm) {
+                for (long number = nextNumber(); number > 0; number = nextNumber()) {
+                    episode(this, number);
+                    if (hasStarted) {
+                        opened.countDown();
+                    }
+                }
+            } finally {
+                opened.countDown();
+            }
         }
     }
 
     /** @throws IOException if clusters do not start, or the directory cannot be written */
     public void run() throws IOException, InterruptedException {
         directory.add(Entry.of(scope.entry()));
-        try (warm) {
-            long number = directory.earlier().episodes();
-            while (!interrupted && !left().isNegative() && !isSatisfied()) {
-                listener.progress(directory.own(), "");
-                episode(++number);
+        List<FutureTask<Boolean>> others = new ArrayList<>();
+        for (Job job : jobs.subList(1, jobs.size())) {
+            others.add(new FutureTask<>(() -> {
+                opened.await();
+                return runOrEndAll(job);
+            }));
+            new Thread(others.get(others.size() - 1), "search-job-" + (others.size() + 1)).start();
+        }
+        Throwable failure = null;
+        try {
+            runOrEndAll(jobs.get(0));
+        } finally {
+            for (FutureTask<Boolean> other : others) {
+                try {
+                    other.get();
+                } catch (ExecutionException e) {
+                    failure = e.getCause();
+                }
             }
         }
+        if (failure instanceof RuntimeException unchecked) {
+            throw unchecked;
+        } else if (failure != null) {
+            throw failure instanceof IOException io ? io : new IOException(Reason.of(failure), failure);
+        }
+    }
+
+    private boolean runOrEndAll(Job job) throws IOException, InterruptedException {
+        try {
+            job.run();
+            return true;
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            interrupt();
+            throw e;
+        }
+    }
+
+    /** 0 when the search is over. */
+    private synchronized long nextNumber() {
+        if (interrupted || left().isNegative() || isSatisfied()) {
+            return 0;
+        }
+        listener.progress(directory.own(), "");
+        return ++lastNumber;
     }
 
     private boolean isSatisfied() {
@@ -137,35 +214,46 @@ public final class Search {
         return settings.time().minus(elapsed());
     }
 
-    private void episode(long number) throws IOException, InterruptedException {
-        Episodes.Next next = episodes.next(number);
-        Path run = directory.work().resolve("episode");
+    private void episode(Job job, long number) throws IOException, InterruptedException {
+        Episodes.Next next = job.episodes.next(number);
+        Path run = job.work.resolve("episode");
         Trees.remove(run);
         RunResult result;
         try {
-            warm.prepareFor(next.expected());
-            result = warm.run(next.fitted(), run);
+            job.warm.prepareFor(next.expected());
+            result = job.warm.run(next.fitted(), run);
         } catch (IOException | CannotInjectException | RuntimeException e) {
-            couldNotRun(number, next, run, e);
+            couldNotRun(job, number, next, run, e);
             return;
         }
-        failuresInARow = 0;
-        if (result.cause() == Cause.INTERRUPTED) {
-            return;
+        job.failuresInARow = 0;
+        if (result.cause() != Cause.INTERRUPTED) {
+            judge(job, number, next, result);
         }
+    }
+
+    private synchronized void judge(Job job, long number, Episodes.Next next, RunResult result)
+            throws IOException, InterruptedException {
+        Path run = result.directory();
         RunEvents events = RunEvents.read(run);
-        episodes.ended(next, result, events);
+        String gap = job.episodes.ended(next, result, events);
         warn(number, result);
         // A signal to the process group may have hit the nodes too, which would look like a crash.
-        boolean isSuspect = interrupted && result.cause() == Cause.SYSTEM_FAILURE;
+        boolean isSuspect = (interrupted || isSatisfied()) && result.cause() == Cause.SYSTEM_FAILURE;
         List<FailureKind> symptoms =
                 result.conclusion() == Conclusion.VIOLATED && !isSuspect ? FailureKind.findings(run) : List.of();
+        if (next.kind() == Episodes.Kind.TRIAL) {
+            // A store may stall or refuse to run with too short an election timeout. It may not be wrong.
+            symptoms = symptoms.stream().filter(FailureKind::isWrongData).toList();
+        }
         if (symptoms.isEmpty()) {
-            Conclusion conclusion =
-                    result.conclusion() == Conclusion.VIOLATED ? Conclusion.UNKNOWN : result.conclusion();
-            String reason = conclusion == Conclusion.EXPECTED ? "" : result.sentence();
-            record(number, next, conclusion, reason, result.operations(), result.took(), events, "");
-            suspects.consider(reason, run, directory.kept(number));
+            boolean hasPassed = result.conclusion() == Conclusion.EXPECTED;
+            Conclusion conclusion = result.conclusion() == Conclusion.VIOLATED || (hasPassed && gap != null)
+                    ? Conclusion.UNKNOWN
+                    : result.conclusion();
+            String reason = hasPassed ? Objects.requireNonNullElse(gap, "") : result.sentence();
+            record(job, number, next, conclusion, reason, result.operations(), result.took(), events, "");
+            suspects.consider(result.observations().untestedReasons(), run, directory.kept(number));
             return;
         }
         FailureKind kind = findings.unexplained(symptoms);
@@ -173,17 +261,21 @@ public final class Search {
                 ? null
                 : findings.keep(result, number, kind, symptoms, elapsed());
         String key = kind == null ? findings.keyOf(symptoms) : kind.key();
-        record(number, next, Conclusion.VIOLATED, "", result.operations(), result.took(), events, key);
-        episodes.failed(next, finding == null);
+        record(job, number, next, Conclusion.VIOLATED, "", result.operations(), result.took(), events, key);
+        job.episodes.failed(next, finding == null);
         if (kind != null && finding != null) {
             listener.found(finding, directory.own().findings().size());
             directory.writePage();
-            reproduce(finding, kind);
+            if (settings.stopsAtFinding()) {
+                jobs.stream().filter(other -> !other.equals(job)).forEach(other -> other.warm.interrupt());
+            }
+            reproduce(job.warm, finding, kind);
         }
     }
 
     /** Shrinking gets a fifth of a search, or the rest of one that ends with this finding. */
-    private void reproduce(Entry.Finding finding, FailureKind kind) throws IOException, InterruptedException {
+    private void reproduce(WarmCluster warm, Entry.Finding finding, FailureKind kind)
+            throws IOException, InterruptedException {
         if (settings.replays() == 0) {
             return;
         }
@@ -202,15 +294,16 @@ public final class Search {
     }
 
     /** Random settings may not suit a store, so only a failure with its own settings, or several, end the search. */
-    private void couldNotRun(long number, Episodes.Next next, Path run, Exception cause) throws IOException {
-        if (interrupted) {
+    private synchronized void couldNotRun(Job job, long number, Episodes.Next next, Path run, Exception cause)
+            throws IOException {
+        if (interrupted || isSatisfied()) {
             return;
         }
-        boolean hasOtherSettings = episodes.couldNotRun(next);
-        boolean isHopeless = cause instanceof SystemFileException || (!hasStarted && !hasOtherSettings);
+        boolean hasOtherSettings = job.episodes.couldNotRun(next);
+        boolean isHopeless = cause instanceof SystemFileException || (!job.hasStarted && !hasOtherSettings);
         RunEvents none = new RunEvents(List.of(), List.of(), Set.of());
-        record(number, next, Conclusion.FAILED, Reason.of(cause), 0, Duration.ZERO, none, "");
-        if (isHopeless || ++failuresInARow >= MAX_FAILURES_IN_A_ROW) {
+        record(job, number, next, Conclusion.FAILED, Reason.of(cause), 0, Duration.ZERO, none, "");
+        if (isHopeless || ++job.failuresInARow >= MAX_FAILURES_IN_A_ROW) {
             if (Files.exists(run)) {
                 listener.line("logs     " + Files.move(run, directory.kept(number)));
             }
@@ -219,8 +312,7 @@ public final class Search {
             }
             if (cause.getClass() == IOException.class) {
                 // The message may name the nodes' directory, which has moved.
-                String was =
-                        directory.work().resolve("cluster").toAbsolutePath().toString();
+                String was = job.work.resolve("cluster").toAbsolutePath().toString();
                 throw new IOException(
                         Reason.of(cause).replace(was, directory.kept(number).toString()), cause);
             }
@@ -229,6 +321,7 @@ public final class Search {
     }
 
     private void record(
+            Job job,
             long number,
             Episodes.Next next,
             Conclusion conclusion,
@@ -254,10 +347,11 @@ public final class Search {
                 reason,
                 operations,
                 took.toMillis(),
-                episodes.failover().toMillis(),
+                job.episodes.failover().toMillis(),
                 situations,
                 events.events().stream().map(RunEvents.Event::kind).distinct().toList(),
-                finding)));
+                finding,
+                Elections.changes(events).size())));
     }
 
     /** The first few warnings that differ in more than their numbers. */
@@ -277,7 +371,7 @@ public final class Search {
 
     public void interrupt() {
         interrupted = true;
-        warm.interrupt();
+        jobs.forEach(job -> job.warm.interrupt());
         findings.interrupt();
     }
 }

@@ -47,6 +47,7 @@ public final class SearchRecord {
     private long operations;
     private long millis;
     private long failover;
+    private long leaderChanges;
 
     /** A finding, and the directory of the search that has its files. */
     public record Located(Entry.Finding finding, Path directory) {}
@@ -113,6 +114,7 @@ public final class SearchRecord {
             reasons.merge(firstOfItsKind(episode.reason()), 1L, Long::sum);
             return;
         }
+        leaderChanges += episode.leaderChanges();
         workloads.merge(episode.workload(), 1L, Long::sum);
         episode.situations().forEach(situation -> situations.merge(situation, 1L, Long::sum));
         episode.events().forEach(event -> events.merge(event, 1L, Long::sum));
@@ -196,6 +198,11 @@ public final class SearchRecord {
 
     public long operations() {
         return operations;
+    }
+
+    /** In episodes with a verdict. */
+    public long leaderChanges() {
+        return leaderChanges;
     }
 
     /** The time in episodes. */

@@ -7,7 +7,9 @@ import dev.minos.scenario.ScenarioRun;
 import dev.minos.system.Capability;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,9 @@ public interface SearchedSystem {
 
     /** The names of its node options. */
     Set<String> options();
+
+    /** The shortest election timeout that the store has by default; empty if it is not declared. */
+    Optional<Duration> electionTimeout();
 
     /** Reads a scenario file that was written for this system. */
     Scenario read(Path file) throws IOException;

@@ -1,5 +1,6 @@
 package dev.minos.search.internal;
 
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import java.io.IOException;
@@ -7,23 +8,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Episodes whose cluster did not recover on an overloaded machine. They are no findings, but the load may hide one, so
  * the first few are kept. Belongs to one thread.
  */
 final class Suspects {
-    private static final Pattern EXCUSED =
-            Pattern.compile("(?is)(the cluster did not recover|after all faults were).*this machine was overloaded");
     private static final int MAX_KEPT = 3;
 
     private final List<String> lines = new ArrayList<>();
     private int kept;
 
-    /** Moves the run to {@code target} if the sentence of its verdict makes it a suspect. */
-    void consider(String sentence, Path run, Path target) throws IOException {
-        if (kept < MAX_KEPT && EXCUSED.matcher(sentence).find()) {
+    /** Moves the run to {@code target} if a missing recovery is among what it left untested. */
+    void consider(List<Clause> untested, Path run, Path target) throws IOException {
+        if (kept < MAX_KEPT && untested.stream().anyMatch(clause -> clause.kind() == Clause.Kind.NO_RECOVERY)) {
             kept++;
             Files.move(run, target);
             lines.add("  The cluster of " + target.getFileName()

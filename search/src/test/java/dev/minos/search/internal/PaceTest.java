@@ -2,7 +2,9 @@ package dev.minos.search.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.minos.scenario.Clause;
 import java.time.Duration;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class PaceTest {
@@ -18,8 +20,8 @@ final class PaceTest {
     @Test
     void timeoutsGrowWhileNoWriteSucceedsAndShrinkAfterwards() {
         Pace pace = new Pace(0);
-        String starved = "Only 2 reads succeeded in the whole run; only 0 writes succeeded in the whole run.";
-        pace.adaptTimeout("Only 2 reads succeeded in the whole run.");
+        Set<Clause.Kind> starved = Set.of(Clause.Kind.TOO_FEW_READS, Clause.Kind.TOO_FEW_WRITES);
+        pace.adaptTimeout(Set.of(Clause.Kind.TOO_FEW_READS));
         assertEquals(Duration.ZERO, pace.leastTimeout());
         for (int seconds : new int[] {1, 2, 4, 4}) {
             pace.adaptTimeout(starved);
@@ -27,7 +29,7 @@ final class PaceTest {
         }
         assertEquals(Duration.ofSeconds(4), pace.failover());
         for (int i = 0; i < 100; i++) {
-            pace.adaptTimeout("As expected.");
+            pace.adaptTimeout(Set.of());
         }
         assertEquals(Duration.ZERO, pace.leastTimeout());
     }

@@ -12,7 +12,7 @@ final class SearchRecordTest {
         SearchRecord search = new SearchRecord();
         for (String reason : reasons) {
             Entry.Episode episode = new Entry.Episode(
-                    1, "registers", 3, List.of(), List.of(), "unknown", reason, 0, 0, 0, List.of(), List.of(), "");
+                    1, "registers", 3, List.of(), List.of(), "unknown", reason, 0, 0, 0, List.of(), List.of(), "", 0);
             search.add(Entry.of(episode), Path.of(""));
         }
         return search;

@@ -13,7 +13,9 @@ import dev.minos.search.internal.SearchedSystem;
 import dev.minos.system.Capability;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +62,13 @@ public record ChosenSystem(SystemChoice choice, ScenarioRun.Systems systems, Lis
         return capabilities().contains(Capability.MINOS_NODE)
                 ? Repertoire.SETTINGS
                 : choice.fitting().options();
+    }
+
+    @Override
+    public Optional<Duration> electionTimeout() {
+        return choice instanceof SystemChoice.Described described
+                ? described.description().electionTimeout()
+                : Optional.empty();
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.minos.cli.internal.run.Relaunch;
 import dev.minos.cli.internal.run.RunCommand;
 import dev.minos.cli.internal.run.SystemChoice;
 import dev.minos.cli.internal.support.Interruption;
+import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.cli.internal.support.Terminal;
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Reason;
@@ -25,7 +26,6 @@ import dev.minos.search.internal.Search;
 import dev.minos.search.internal.SearchDirectory;
 import dev.minos.search.internal.SearchRecord;
 import dev.minos.search.internal.SearchedSystem;
-import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -66,6 +66,7 @@ public final class SearchCommand implements Callable<Integer> {
     private static final Pattern SHARD = Pattern.compile("([1-9]\\d{0,5})/([1-9]\\d{0,5})");
     private static final Duration LONGEST = Duration.ofDays(365);
     private static final int MAX_NODES = 25;
+    private static final int MAX_JOBS = 64;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -111,8 +112,16 @@ public final class SearchCommand implements Callable<Integer> {
             split = ",",
             description =
                     "Inject only these: partition, kill, pause, delay, loss, reorder, duplicate, power, disk, clock,"
-                            + " raft, membership, failpoint. Default: all that the system and the machine support.")
+                            + " raft, membership, failpoint, damage. Default: all but damage, as far as the system and the machine"
+                            + " support them.")
     private List<String> faults = new ArrayList<>();
+
+    @Option(
+            names = "--with",
+            paramLabel = "FAMILY",
+            split = ",",
+            description = "Also inject these, such as damage, which corrupts files of one node. Default: none.")
+    private List<String> with = new ArrayList<>();
 
     @Option(
             names = "--without",
@@ -137,6 +146,12 @@ public final class SearchCommand implements Callable<Integer> {
                     "Be job I of N, from 1, each with episodes of its own; 'minos report' merges their directories."
                             + " Default: 1/1.")
     private String shard = "1/1";
+
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
+            description = "Clusters that run at once on this machine; allow two cores for each. Default: 1.")
+    private int jobs = 1;
 
     @Option(names = "--stop-at-violation", description = "End the search with its first finding.")
     private boolean stopAtViolation;
@@ -168,17 +183,19 @@ public final class SearchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Duration duration = time();
+        Duration duration = OptionValues.duration("--time", time, LONGEST);
         long shardNumber = shardNumber();
-        if (replays < 0 || replays > 100) {
-            throw new UsageException("--replays is " + replays + ", expected 0 to 100.");
-        }
-        if (nodes != null && (nodes < 1 || nodes > MAX_NODES)) {
-            throw new UsageException("--nodes is " + nodes + ", expected 1 to " + MAX_NODES + ".");
+        OptionValues.within("--replays", replays, 0, 100);
+        OptionValues.within("--jobs", jobs, 1, MAX_JOBS);
+        if (nodes != null) {
+            OptionValues.within("--nodes", nodes, 1, MAX_NODES);
         }
         MaelstromSearch maelstrom = bin == null ? null : new MaelstromSearch(maelstromOptions());
         SystemChoice chosen = system(maelstrom);
         Scope.Wish wish = new Scope.Wish(workloads(chosen, maelstrom), excluded(chosen));
+        if (jobs > 1 && (chosen.isElsewhere() || ChosenSystem.isExternal(chosen))) {
+            throw new UsageException("--jobs needs clusters that Minos starts on this machine.");
+        }
         Relaunch relaunch = new Relaunch(spec);
         relaunch.demandIf(chosen.needsNamespaces());
         if (!chosen.isElsewhere() && !chosen.carriesMessages() && !ChosenSystem.isExternal(chosen)) {
@@ -192,7 +209,12 @@ public final class SearchCommand implements Callable<Integer> {
         long drawn = seed == null ? ThreadLocalRandom.current().nextLong(1, 1_000_000_000) : seed;
         String command = String.join(" ", spec.commandLine().getParseResult().originalArgs());
         Search.Settings settings = new Search.Settings(
-                new SplittableRandom(drawn).nextLong() + shardNumber, command, duration, replays, stopAtViolation);
+                new SplittableRandom(drawn).nextLong() + shardNumber,
+                command,
+                duration,
+                replays,
+                stopAtViolation,
+                jobs);
         try {
             return search(settings, chosen, wish, new Entry.Start(name(chosen), "minos " + command, drawn, shard));
         } catch (SearchedSystem.UnfitException e) {
@@ -252,14 +274,6 @@ public final class SearchCommand implements Callable<Integer> {
                 own.findings().stream().map(SearchRecord.Located::finding).toList());
         out.println(new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(document));
         out.flush();
-    }
-
-    private Duration time() {
-        Duration duration = YamlMap.parseDuration(time);
-        if (duration == null || duration.isZero() || duration.compareTo(LONGEST) > 0) {
-            throw new UsageException("--time is '" + time + "', expected a time such as 30s or 5m.");
-        }
-        return duration;
     }
 
     private long shardNumber() {
@@ -340,19 +354,16 @@ public final class SearchCommand implements Callable<Integer> {
         if (!faults.isEmpty()) {
             Arrays.stream(FaultFamily.values()).forEach(family -> excluded.put(family, "not named by --faults"));
             faults.forEach(name -> excluded.remove(family(name)));
-        } else if (chosen.carriesMessages()) {
-            excluded.putAll(MaelstromSearch.BEYOND_THE_CONTRACT);
+        } else {
+            excluded.put(FaultFamily.DAMAGE, "few stores promise to survive it; name it with --with");
+            excluded.putAll(chosen.carriesMessages() ? MaelstromSearch.BEYOND_THE_CONTRACT : Map.of());
         }
+        with.forEach(name -> excluded.remove(family(name)));
         without.forEach(name -> excluded.put(family(name), "excluded by --without"));
         return excluded;
     }
 
     private static FaultFamily family(String name) {
-        List<String> names =
-                Arrays.stream(FaultFamily.values()).map(FaultFamily::text).toList();
-        if (!names.contains(name)) {
-            throw new UsageException("There is no family of faults '" + name + "'." + Suggestion.of(name, names));
-        }
-        return FaultFamily.values()[names.indexOf(name)];
+        return OptionValues.named("family of faults", name, List.of(FaultFamily.values()), FaultFamily::text);
     }
 }

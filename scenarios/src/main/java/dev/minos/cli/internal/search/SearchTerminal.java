@@ -52,7 +52,9 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
     @Override
     public synchronized void progress(SearchRecord search, String activity) {
         counts = "episodes " + search.episodes() + "  situations "
-                + search.situations().size() + "  findings " + search.findings().size()
+                + search.situations().size()
+                + (search.leaderChanges() == 0 ? "" : "  leader changes " + search.leaderChanges()) + "  findings "
+                + search.findings().size()
                 + (activity.isEmpty() ? "" : "  " + activity);
     }
 

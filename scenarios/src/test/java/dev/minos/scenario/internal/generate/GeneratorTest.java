@@ -50,6 +50,78 @@ final class GeneratorTest {
         }
     }
 
+    private static Generator.Speed speed(long election, long restart) {
+        Duration time = Duration.ofMillis(election);
+        return new Generator.Speed(time, time, Duration.ofMillis(restart), MARGIN);
+    }
+
+    @Property(tries = 20)
+    void aDenseEpisodeIsAScenarioFileThatStopsAtAViolationAndWaitsOnlyForWhatTheStoreShows(
+            @ForAll long seed,
+            @ForAll @IntRange(min = 3, max = 7) int nodes,
+            @ForAll boolean hasLeader,
+            @ForAll @IntRange(min = 100, max = 20_000) int election) {
+        Generator generator =
+                new Generator(Repertoire.complete(Catalogue::scenario).forCluster(nodes, hasLeader), seed);
+        for (int number = 1; number <= 4; number++) {
+            ClusterSettings cluster = generator.cluster(number, 0, speed(election, 1_000));
+            Scenario scenario =
+                    generator.dense(number, cluster, speed(election, 1_000)).scenario();
+            String text = ScenarioYaml.text(scenario);
+
+            assertEquals(scenario, ScenarioFile.parse("episode.yaml", text));
+            assertNull(scenario.misfit(), text);
+            assertTrue(cluster.needs().containsAll(scenario.needs()), text);
+            assertEquals(Set.of("consistent"), scenario.stopAt());
+            assertTrue(
+                    hasLeader || scenario.triggers().stream().allMatch(on -> on.event() == Trigger.Event.LEADER), text);
+        }
+    }
+
+    @Test
+    void chainsUseOnlyTheFamiliesThatAreAllowed() {
+        Generator generator =
+                new Generator(Repertoire.complete(Catalogue::scenario).withFaults(FaultFamily.PAUSE.templates()), 1);
+        ClusterSettings plain = ClusterSettings.plain(generator.repertoire());
+        for (int number = 1; number <= 20; number++) {
+            assertEquals(Set.of("pause"), Set.copyOf(verbs(generator.dense(number, plain, speed(200, 500)))));
+        }
+    }
+
+    @Test
+    void theFirstClusterOfASlowStoreCanHaveEveryFamilyInOneEpisode() {
+        Generator generator =
+                new Generator(Repertoire.complete(Catalogue::scenario).forCluster(3, true), 1);
+        Generator.Speed slow = speed(8_000, 20_000);
+        List<FaultFamily> families =
+                List.of(FaultFamily.KILL, FaultFamily.POWER, FaultFamily.CLOCK, FaultFamily.REORDER);
+
+        List<String> verbs = verbs(generator.tour(1, generator.cluster(1, 0, slow), families, slow));
+
+        assertEquals(List.of("unsync-drop", "clock", "reorder"), verbs.subList(1, verbs.size()));
+    }
+
+    @Test
+    void filesAreDamagedOnlyOnRequestAndAtOneNodeOfACluster() {
+        Repertoire usual = Repertoire.complete(Catalogue::scenario);
+        assertTrue(Collections.disjoint(usual.faults(), FaultFamily.DAMAGE.templates()));
+        Generator generator = new Generator(usual.withFaults(FaultFamily.allTemplates()), 1);
+        Set<String> losing = Set.of("flip-bit", "truncate", "tear", "lose-file", "wipe");
+        Set<Long> counts = new HashSet<>();
+        for (int number = 1; number <= 200; number++) {
+            Generator.Episode episode =
+                    generator.episode(number, ClusterSettings.plain(usual), Generator.USUAL_FAILOVER, MARGIN, 1);
+            counts.add(verbs(episode).stream().filter(losing::contains).count());
+        }
+        assertEquals(Set.of(0L, 1L), counts);
+    }
+
+    private static List<String> verbs(Generator.Episode episode) {
+        return episode.scenario().plan().steps().stream()
+                .map(step -> step.fault().line().split(" ", 2)[0])
+                .toList();
+    }
+
     @Test
     void aLongSearchReachesEveryFaultEventAndWorkload() {
         Generator generator = new Generator(Repertoire.complete(Catalogue::scenario), 1);
@@ -74,8 +146,11 @@ final class GeneratorTest {
         }
 
         assertEquals(
-                FaultFamily.allTemplates().stream().map(FaultTemplate::verb).collect(Collectors.toSet()), verbs);
-        assertEquals(EnumSet.allOf(Trigger.Event.class), events);
+                generator.repertoire().faults().stream()
+                        .map(FaultTemplate::verb)
+                        .collect(Collectors.toSet()),
+                verbs);
+        assertEquals(EnumSet.complementOf(EnumSet.of(Trigger.Event.LEADER)), events);
         assertEquals(WorkloadSource.builtIn(Catalogue::scenario).keySet(), Set.copyOf(workloads.subList(0, 30)));
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * What is fixed when a cluster starts, and so holds for several episodes.
@@ -20,35 +21,39 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
         return new ClusterSettings(repertoire.sizes().get(0), Map.of(), Set.of());
     }
 
-    /** Short timeouts and frequent snapshots come first: they put more elections and transfers into a minute. */
-    static ClusterSettings draw(Repertoire repertoire, Choices choices) {
+    /**
+     * @param electionTimeout the least time without a leader after which a node stands, in milliseconds; 0 for the
+     *     store's own
+     * @param isCostly whether a cluster takes so long to start that it gets the means for every fault
+     */
+    static ClusterSettings draw(Repertoire repertoire, Choices choices, long electionTimeout, boolean isCostly) {
         List<Integer> sizes = repertoire.sizes().stream()
                 .filter(size -> repertoire.faults().stream().anyMatch(fault -> fault.leastNodes() <= size))
                 .toList();
-        Set<Need> needs = needs(repertoire, choices);
+        Set<Need> needs = needs(repertoire, choices, isCostly);
         boolean hasDisks = needs.contains(Need.DISK);
         String subject = hasDisks ? "nodes with disks" : "nodes";
-        // A single node restarts quickly, and no replica makes up for what its disk has lost. But it has few
-        // situations.
-        double single = !hasDisks ? 0.15 : choices.timesMade(subject + " 1") == 0 ? 10 : 0.3;
+        // No replica makes up for what the disk of a single node has lost. But it has few situations, so once is
+        // enough.
+        boolean isSingleDue =
+                hasDisks && choices.timesMade(subject + " 1") == 0 && choices.timesMade(subject + " 3") > 0;
         int nodes = choices.leastTried(
                 subject,
                 sizes.isEmpty() ? repertoire.sizes() : sizes,
                 String::valueOf,
-                size -> size == 1 ? single : size.equals(repertoire.sizes().get(0)) ? 1 : 0.25);
+                size -> size == 1
+                        ? (isSingleDue ? 10 : 0.03)
+                        : size.equals(repertoire.sizes().get(0)) ? 1 : 0.18);
         Map<String, String> options = new TreeMap<>();
-        if (repertoire.options().contains("election-timeout")) {
-            options.put(
-                    "election-timeout",
-                    choices.leastTried("election-timeout", List.of("300ms..600ms", "500ms..1s", DEFAULT), 0.4));
-        }
-        if (!options.containsKey("election-timeout") && repertoire.options().contains("election-timeout-ms")) {
-            String timeout = choices.leastTried("election-timeout-ms", List.of("500", DEFAULT), 0.4);
-            options.put("election-timeout-ms", timeout);
-            options.put("heartbeat-ms", timeout.equals(DEFAULT) ? DEFAULT : "50");
+        if (electionTimeout > 0 && repertoire.options().contains("election-timeout")) {
+            options.put("election-timeout", electionTimeout + "ms.." + 2 * electionTimeout + "ms");
+        } else if (electionTimeout > 0 && repertoire.options().contains("election-timeout-ms")) {
+            options.put("election-timeout-ms", String.valueOf(electionTimeout));
+            options.put("heartbeat-ms", String.valueOf(electionTimeout / 6));
         }
         if (repertoire.options().contains("snapshot-every")) {
-            String every = choices.leastTried("snapshot-every", List.of("30", DEFAULT, "300"), 0.4);
+            // Frequent snapshots test their transfer, but they also repair a replica that has gone wrong.
+            String every = choices.leastTried("snapshot-every", List.of("30", DEFAULT, "10", "300"), 0.6);
             options.put("snapshot-every", every);
             // Only whole segments of a log are dropped.
             options.put("segment-bytes", every.equals(DEFAULT) ? DEFAULT : "16384");
@@ -63,7 +68,7 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
     }
 
     /** Disks and clocks that can fail make nodes slower, so not every cluster has them. */
-    private static Set<Need> needs(Repertoire repertoire, Choices choices) {
+    private static Set<Need> needs(Repertoire repertoire, Choices choices, boolean isCostly) {
         if (repertoire.carriesMessages()) {
             // Losing and reordering their messages costs nothing.
             return Set.of(Need.PACKETS);
@@ -82,13 +87,13 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
                 possible.add(used);
             }
         }
+        if (isCostly) {
+            return possible.stream().flatMap(List::stream).collect(Collectors.toUnmodifiableSet());
+        }
         return possible.isEmpty()
                 ? Set.of()
-                : Set.copyOf(choices.leastTried(
-                        "means",
-                        possible,
-                        String::valueOf,
-                        needs -> needs.contains(Need.CLOCK) ? 0.15 : needs.isEmpty() ? 1 : 0.5));
+                : Set.copyOf(
+                        choices.leastTried("means", possible, String::valueOf, needs -> needs.isEmpty() ? 1 : 0.6));
     }
 
     public boolean supports(FaultTemplate fault) {

@@ -12,9 +12,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The faults that are generated. Damage to files is not among them, nor is {@code torn-write}, which can tear a sector:
- * hardly any store promises to survive that. The weights are estimates of how often a kind of fault triggers a bug, for
- * the time that it takes.
+ * The faults that are generated. The weights are estimates of how often a kind of fault triggers a bug, for the time
+ * that it takes.
  */
 public enum FaultFamily {
     PARTITION(
@@ -74,7 +73,14 @@ public enum FaultFamily {
             0.5,
             REMOVES.of(1, 3, "block appends follower"),
             DEGRADES.of(1, 2, "delay appends followers {delay}"),
-            DEGRADES.of(1, 1, "delay log-sync {node} {tick}"));
+            DEGRADES.of(1, 1, "delay log-sync {node} {tick}")),
+    /** Only on request, since few stores promise to survive it, and only at one node of a cluster. */
+    DAMAGE(
+            2,
+            CRASHES.of(1, 3, "flip-bit {node}"),
+            CRASHES.of(1, 3, "truncate {node}"),
+            CRASHES.of(1, 3, "tear {node}"),
+            CRASHES.of(0.5, 3, "lose-file {node}"));
 
     private final double weight;
 

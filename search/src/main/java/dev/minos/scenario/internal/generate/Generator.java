@@ -30,6 +30,13 @@ public final class Generator {
 
     public static final Duration LONGEST_FAILOVER = Duration.ofSeconds(20);
 
+    private static final Duration BURST = Duration.ofSeconds(1);
+    /** Long enough to pay for the final reads, and short enough that they find what a later fault would repair. */
+    private static final long SHORTEST_DENSE_MILLIS = 7_000;
+
+    private static final long ELECTIONS_OF_DENSE = 10;
+    private static final long LONGEST_DENSE_MILLIS = 30_000;
+
     private static final int MAX_LOG_LINES = 40;
     /** A change of members needs a majority of the old and of the new ones. */
     private static final Duration MEMBERS_RECOVER_WITHIN = Duration.ofSeconds(25);
@@ -50,6 +57,21 @@ public final class Generator {
             return choices.stream()
                     .filter(choice -> choice.startsWith("fault "))
                     .toList();
+        }
+    }
+
+    /**
+     * How fast the store is.
+     *
+     * @param failover the time without service after the loss of a node
+     * @param election the time from the loss of a leader until another node leads
+     * @param restart the time that a node takes to start
+     * @param margin the time with traffic before the first fault, and after the last
+     */
+    public record Speed(Duration failover, Duration election, Duration restart, Duration margin) {
+        /** Whether a search will have so few episodes that chance would leave families of faults out. */
+        public boolean isSlow() {
+            return restart.plus(failover).toSeconds() >= 12;
         }
     }
 
@@ -78,10 +100,61 @@ public final class Generator {
         expressions.stream().limit(MAX_LOG_LINES - known.size()).forEach(known::add);
     }
 
-    /** @param number of the first episode on it */
+    /** For a store of which nothing has been measured. */
     public ClusterSettings cluster(long number) {
         reseed(-number);
-        return ClusterSettings.draw(repertoire, choices);
+        long timeout = choices.leastTried("election-timeout", List.of(300L, 500L, 0L), 0.4);
+        return ClusterSettings.draw(repertoire, choices, timeout, false);
+    }
+
+    /**
+     * @param number of the first episode on it
+     * @param electionTimeout in milliseconds; 0 for the store's own
+     */
+    public ClusterSettings cluster(long number, long electionTimeout, Speed speed) {
+        reseed(-number);
+        return ClusterSettings.draw(repertoire, choices, electionTimeout, speed.isSlow());
+    }
+
+    /** An episode without faults, in which the clients of a workload get in each other's way as much as they can. */
+    public Episode burst(long number, ClusterSettings cluster, String workload, Speed speed) {
+        reseed(number);
+        Scenario clients =
+                source(workload).draw(cluster.nodes(), speed.failover().toMillis(), choices);
+        Scenario scenario = episode(number, cluster, workload, Contention.of(clients), Faults.NONE, speed)
+                .scenario();
+        Timing timing = new Timing(
+                Duration.ZERO, BURST, speed.margin(), scenario.timing().recoverWithin(), false);
+        return new Episode(ScenarioBuilder.of(scenario, draft -> draft.timing = timing), workload, null, List.of());
+    }
+
+    /** Whether {@link #dense} episodes are possible. */
+    public boolean hasChains(ClusterSettings cluster) {
+        return cluster.nodes() >= 3
+                && !repertoire.carriesMessages()
+                && repertoire.faults().stream().filter(cluster::supports).anyMatch(Chains::suits);
+    }
+
+    /** An episode with many changes of the leader, which ends at its first violation. */
+    public Episode dense(long number, ClusterSettings cluster, Speed speed) {
+        reseed(number);
+        long election = speed.election().toMillis();
+        Scenario clients = source(mainWorkload()).draw(cluster.nodes(), election, choices);
+        List<String> lines = new Chains(repertoire, cluster, speed, choices)
+                .lines(Math.min(LONGEST_DENSE_MILLIS, SHORTEST_DENSE_MILLIS + ELECTIONS_OF_DENSE * election));
+        Scenario checked = clients.workload().kind().isOfRegisters() ? clients.withStopAtViolation() : clients;
+        return episode(number, cluster, mainWorkload(), checked, new Faults(lines, List.of()), speed);
+    }
+
+    /** An episode with one fault of each of these families, as far as the cluster supports them. */
+    public Episode tour(long number, ClusterSettings cluster, List<FaultFamily> families, Speed speed) {
+        reseed(number);
+        long failover = speed.failover().toMillis();
+        Scenario clients = source(mainWorkload()).draw(cluster.nodes(), failover, choices);
+        PlanGenerator plan =
+                new PlanGenerator(repertoire, cluster, failover, choices, aimsAtBusiest(clients), fault -> Set.of());
+        return episode(
+                number, cluster, mainWorkload(), clients, new Faults(plan.oneOfEach(families), plan.drawn()), speed);
     }
 
     /**
@@ -97,14 +170,11 @@ public final class Generator {
         List<FaultTemplate> faults = new ArrayList<>();
         // The other workloads are there for their operations, registers for the combinations of faults.
         boolean isMain = workload.equals(mainWorkload());
-        boolean isFirstLook =
-                !isMain && rounds == 1 && cluster.nodes() > 1 && choices.timesMade("workload " + workload) == 1;
-        Repertoire allowed = isFirstLook ? quickFaults(cluster) : repertoire;
         for (int round = 0; round < rounds; round++) {
             int steps = choices.leastTried(
                     "steps " + isMain, isMain ? List.of(2, 1, 3) : List.of(1, 2), isMain ? 0.75 : 0.4);
             PlanGenerator plan = new PlanGenerator(
-                    allowed,
+                    repertoire,
                     cluster,
                     failover.toMillis(),
                     choices,
@@ -155,16 +225,14 @@ public final class Generator {
                 && !MaelstromTasks.hasOwnMessages(kind.word(), kind.settings());
     }
 
-    /** Restarts take most of a search's time, so every workload first gets an episode without them. */
-    private Repertoire quickFaults(ClusterSettings cluster) {
-        List<FaultTemplate> quick = repertoire.faults().stream()
-                .filter(fault -> !fault.effect().restarts() && FaultFamily.of(fault) != FaultFamily.MEMBERSHIP)
-                .filter(cluster::supports)
-                .toList();
-        return quick.isEmpty() ? repertoire : repertoire.withFaults(quick);
+    private record Faults(List<String> lines, List<FaultTemplate> templates) {
+        static final Faults NONE = new Faults(List.of(), List.of());
     }
 
-    private record Faults(List<String> lines, List<FaultTemplate> templates) {}
+    private Episode episode(
+            long number, ClusterSettings cluster, String workload, Scenario clients, Faults faults, Speed speed) {
+        return episode(number, cluster, workload, clients, faults, speed.failover(), speed.margin());
+    }
 
     private Episode episode(
             long number,
@@ -201,11 +269,11 @@ public final class Generator {
         return Objects.requireNonNull(repertoire.workloads().get(workload));
     }
 
-    private String mainWorkload() {
+    public String mainWorkload() {
         return repertoire.workloads().keySet().iterator().next();
     }
 
-    /** Registers get half of the episodes: most kinds of bug show in them, and their explanations are the shortest. */
+    /** Registers get the most episodes: most kinds of bug show in them, and their explanations are the shortest. */
     private String workload(ClusterSettings cluster) {
         Set<String> names = repertoire.workloads().keySet();
         if (cluster.options().containsKey("groups") && names.contains(WorkloadSource.REGISTERS)) {
@@ -216,7 +284,7 @@ public final class Generator {
                 "workload",
                 names,
                 name -> name,
-                name -> name.equals(WorkloadSource.REGISTERS) ? Math.max(1, names.size() - 1) : 1);
+                name -> name.equals(WorkloadSource.REGISTERS) ? Math.max(2, names.size() / 2.0) : 1);
     }
 
     private void reseed(long number) {

@@ -21,6 +21,8 @@ final class PlanGenerator {
     private static final int MANY_WRITES = 150;
 
     private static final int FEW_WRITES = 15;
+    /** For a store whose snapshot interval cannot be set; 1,000 entries is a common one. */
+    private static final int FLOOD = 1_200;
 
     private final Repertoire repertoire;
     private final ClusterSettings cluster;
@@ -102,6 +104,19 @@ final class PlanGenerator {
         return lines;
     }
 
+    /** One fault of each of these families, one after the other. */
+    List<String> oneOfEach(List<FaultFamily> families) {
+        for (FaultFamily family : families) {
+            List<FaultTemplate> faults =
+                    survivable().stream().filter(family.templates()::contains).toList();
+            if (!faults.isEmpty()) {
+                FaultTemplate fault = leastTried("fault", faults);
+                add(lines.isEmpty() ? "0s" : "then " + failover / 2 + "ms", "", fault, firstNode(fault), null);
+            }
+        }
+        return lines;
+    }
+
     private Relation relation() {
         return choices.leastTried("relation", List.of(Relation.values()), 0.75);
     }
@@ -122,16 +137,22 @@ final class PlanGenerator {
         return leastTried("fault", suitable.isEmpty() ? survivable() : suitable);
     }
 
-    /** A wipe while another member is wiped or removed can destroy the quorum for good, which no store has to survive. */
+    /** A node that loses data while another one has lost data or is removed can destroy the quorum for good. */
     private List<FaultTemplate> survivable() {
-        List<FaultTemplate> membership = FaultFamily.MEMBERSHIP.templates();
         return possible.stream()
-                .filter(fault -> !membership.contains(fault)
+                .filter(fault -> !takesAMember(fault)
                         || drawn.stream()
-                                .filter(membership::contains)
-                                .noneMatch(other -> fault.verb().equals("wipe")
-                                        || other.verb().equals("wipe")))
+                                .filter(PlanGenerator::takesAMember)
+                                .noneMatch(other -> losesData(fault) || losesData(other)))
                 .toList();
+    }
+
+    private static boolean takesAMember(FaultTemplate fault) {
+        return losesData(fault) || FaultFamily.of(fault) == FaultFamily.MEMBERSHIP;
+    }
+
+    private static boolean losesData(FaultTemplate fault) {
+        return fault.verb().equals("wipe") || FaultFamily.of(fault) == FaultFamily.DAMAGE;
     }
 
     private FaultTemplate leastTried(String subject, List<FaultTemplate> faults) {
@@ -228,6 +249,7 @@ final class PlanGenerator {
                 case SNAPSHOT -> cluster.options().containsKey("snapshot-every");
                 case LOG -> !logLines.apply(before.fault()).isEmpty();
                 case FILE -> cluster.needs().contains(Need.DISK);
+                case LEADER -> false;
             };
             if (isLikely && repertoire.events().contains(event)) {
                 events.add(event.text());
@@ -258,7 +280,11 @@ final class PlanGenerator {
             hold = choices.between(failover * 0.7, failover * 2.5);
         } else {
             // Too short for a failover, long enough for one, or long enough for the node to need a snapshot.
-            writes = choices.leastTried("writes", List.of(FEW_WRITES, MANY_WRITES, 0), 0.6);
+            boolean mayFlood = !repertoire.options().contains("snapshot-every") && !repertoire.carriesMessages();
+            writes = choices.leastTried(
+                    "writes",
+                    mayFlood ? List.of(FEW_WRITES, MANY_WRITES, 0, FLOOD) : List.of(FEW_WRITES, MANY_WRITES, 0),
+                    0.6);
             hold = writes == 0 ? choices.between(50, failover * 0.7) : choices.between(failover * 0.5, failover * 1.5);
         }
         long longest = writes == 0 ? hold : hold + 2 * failover + 10L * writes;

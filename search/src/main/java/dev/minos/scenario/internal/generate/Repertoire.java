@@ -47,11 +47,13 @@ public record Repertoire(
         options = Set.copyOf(options);
     }
 
-    /** Everything, as Minos' own nodes support it on a machine with every means. */
+    /** Everything but damaged files, as Minos' own nodes support it on a machine with every means. */
     public static Repertoire complete(Function<String, Optional<Scenario>> catalogue) {
         return new Repertoire(
                 WorkloadSource.builtIn(catalogue),
-                FaultFamily.allTemplates(),
+                FaultFamily.allTemplates().stream()
+                        .filter(fault -> FaultFamily.of(fault) != FaultFamily.DAMAGE)
+                        .toList(),
                 Set.of(Trigger.Event.values()),
                 SIZES,
                 SETTINGS,

@@ -1,0 +1,52 @@
+package dev.minos.search.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import dev.minos.scenario.Recovery;
+import dev.minos.scenario.Window;
+import dev.minos.scenario.Workload;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class ElectionsTest {
+    private static final Duration QUICK_START = Duration.ofSeconds(1);
+
+    private static Window fault(long from, long writes) {
+        return new Window(
+                1,
+                "isolate n1",
+                from,
+                from + 10,
+                Map.of(Workload.WRITE, new Window.Counts(5, writes, 5 - writes, 0)),
+                Window.Left.A_MAJORITY,
+                new Recovery(0, Map.of()),
+                Set.of());
+    }
+
+    @Test
+    void aDenseEpisodeMustChangeTheLeaderAndServeDuringALaterFault() {
+        List<Window> serving = List.of(fault(0, 5), fault(20, 5));
+        assertNull(Elections.gap(serving, List.of(15L), true));
+        assertNull(Elections.gap(serving, List.of(), false));
+
+        assertEquals("The leader never changed.", Elections.gap(serving, List.of(), true));
+        assertNotNull(Elections.gap(serving, List.of(25L), true));
+        assertNotNull(Elections.gap(List.of(fault(0, 5), fault(20, 0)), List.of(15L), true));
+    }
+
+    @Test
+    void aStoreIsHurriedOnlyWhileThatIsClearlyFasterThanItsOwnTimeout() {
+        assertEquals(0, new Elections(Duration.ofMillis(150)).timeout(QUICK_START));
+
+        Elections elections = new Elections(Duration.ofSeconds(1));
+        for (long expected : new long[] {150, 300, 600, 0}) {
+            assertEquals(expected, elections.timeout(QUICK_START));
+            elections.slowDown();
+        }
+    }
+}
