@@ -11,11 +11,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ProcessEffectTest {
-    private static <T> T fake(Class<T> type, Function<String, Object> resultOfMethod) {
+    private static <T> T fake(Class<T> type, Function<String, @Nullable Object> resultOfMethod) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},
@@ -34,7 +35,11 @@ final class ProcessEffectTest {
             }
             default -> false;
         });
-        Cluster cluster = fake(Cluster.class, method -> method.equals("process") ? process : directory);
+        Cluster cluster = fake(Cluster.class, method -> switch (method) {
+            case "process" -> process;
+            case "disk" -> null;
+            default -> directory;
+        });
 
         assertThrows(
                 CannotInjectException.class,
