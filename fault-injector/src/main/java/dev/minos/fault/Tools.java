@@ -30,11 +30,9 @@ public final class Tools {
 
     /** Runs a command for at most 30 s; anything but exit code 0 is an {@link IOException} that quotes its output. */
     public static String run(List<String> command) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        Commands.Result result = Commands.attempt(builder, PATIENCE, Commands.NEVER, pid -> {});
-        if (result == null || result.code() != 0) {
-            throw new IOException("'" + String.join(" ", command) + "' "
-                    + (result == null ? "timed out" : "failed: " + result.out()));
+        Commands.Result result = Commands.runPiped(command, PATIENCE);
+        if (result.code() != 0) {
+            throw new IOException("'" + String.join(" ", command) + "' failed: " + result.out());
         }
         return result.out();
     }

@@ -51,8 +51,7 @@ public final class DiskObserver {
     }
 
     private static String shell(String script, Path path) throws IOException {
-        Commands.Result result =
-                Commands.run(List.of("/bin/sh", "-c", script, path.toString()), PATIENCE, Commands.NEVER);
+        Commands.Result result = Commands.runPiped(List.of("/bin/sh", "-c", script, path.toString()), PATIENCE);
         if (result.code() != 0) {
             throw new IOException(path + " cannot be read: " + result.complaint());
         }

@@ -1,6 +1,7 @@
 package dev.minos.fault.internal.support;
 
 import dev.minos.fault.Tools;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -103,6 +104,31 @@ public final class Commands {
             return awaitOrKill(process, patience, cancelled)
                     ? new Result(process.exitValue(), text(out), text(err))
                     : null;
+        }
+    }
+
+    /**
+     * Runs a command that prints little and starts no server, and throws if it has to be killed. It needs no files, so a
+     * testbed that is killed meanwhile leaves none. The result has both outputs as {@code out}.
+     */
+    public static Result runPiped(List<String> command, Duration patience) throws IOException {
+        Process process = new ProcessBuilder(command)
+                .redirectInput(new File("/dev/null"))
+                .redirectErrorStream(true)
+                .start();
+        try (InputStream in = process.getInputStream()) {
+            ByteArrayOutputStream out = new ByteArrayOutputStream();
+            long deadline = System.nanoTime() + patience.toNanos();
+            for (boolean hasExited = false; !hasExited; ) {
+                hasExited = await(process, Duration.ofMillis(10), NEVER);
+                out.writeBytes(in.readNBytes(in.available()));
+                if (!hasExited && (System.nanoTime() - deadline > 0 || out.size() > MOST_BYTES)) {
+                    kill(process);
+                    throw new IOException("'" + String.join(" ", command) + "' timed out");
+                }
+            }
+            return new Result(
+                    process.exitValue(), out.toString(StandardCharsets.UTF_8).strip(), "");
         }
     }
 

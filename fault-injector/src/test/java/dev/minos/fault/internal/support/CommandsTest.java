@@ -27,6 +27,15 @@ final class CommandsTest {
     }
 
     @Test
+    void aPipedCommandMayPrintMoreThanThePipeHoldsAndTimesOut() throws IOException {
+        Commands.Result result = Commands.runPiped(shell("seq 100000; echo err >&2; exit 3"), Commands.PATIENCE);
+        assertEquals(3, result.code());
+        assertEquals(100_001, result.out().lines().count());
+        IOException e = assertThrows(IOException.class, () -> Commands.runPiped(HANGING, BRIEF));
+        assertEquals("'sleep 600' timed out", e.getMessage());
+    }
+
+    @Test
     void aServerThatTheCommandStartsIsNeitherAwaitedNorKilled() throws IOException {
         long pid = Long.parseLong(Commands.run(shell("sleep 600 & echo $!")).out());
         assertTrue(ProcessHandle.of(pid).orElseThrow().destroyForcibly());
