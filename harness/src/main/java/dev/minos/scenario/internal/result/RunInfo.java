@@ -142,6 +142,11 @@ public record RunInfo(
                 .toList();
     }
 
+    /** A file may have the number of its nodes in place of their names. */
+    public int clusterSize() {
+        return json.path("nodes").asInt(nodes.size());
+    }
+
     public long seedNumber() {
         return json.path("seed").asLong();
     }

@@ -1,6 +1,5 @@
 package dev.minos.scenario.internal.shrink;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.checker.Anomaly;
 import dev.minos.fault.internal.kind.Remains;
 import dev.minos.scenario.Cause;
@@ -11,8 +10,8 @@ import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.result.EarlierReleases;
+import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RecordedRun;
-import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.system.ReadMode;
@@ -160,14 +159,13 @@ public record FailureKind(
      * own. A wiped member counts until it has rejoined.
      */
     private static boolean isBeyondTolerance(RunDirectory run) throws IOException {
-        JsonNode nodes = RunFiles.object(run.run()).path("nodes");
-        int size = nodes.isArray() ? nodes.size() : nodes.asInt();
+        int size = RunInfo.read(run.path()).clusterSize();
         Set<String> damaged = new HashSet<>();
         Set<String> wiped = new HashSet<>();
-        for (JsonNode entry : RunFiles.lines(run.faults())) {
-            Remains remains = Remains.of(entry.path("fault").asText());
-            String phase = entry.path("phase").asText();
-            List<String> hit = RunFiles.texts(entry.path("nodes"));
+        for (FaultWindow step : FaultWindow.steps(run.faults())) {
+            Remains remains = Remains.of(step.fault());
+            String phase = step.phase();
+            List<String> hit = step.nodes();
             if (phase.equals("healed") && remains == Remains.NO_FILES) {
                 hit.forEach(wiped::remove);
             } else if (phase.equals("installed") && (remains == Remains.DAMAGED_FILES || remains == Remains.NO_FILES)) {

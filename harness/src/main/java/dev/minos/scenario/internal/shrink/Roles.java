@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 record Roles(List<String> nodes, List<JsonNode> samples, long phaseNanos) {
     private static final Pattern WORD = Pattern.compile("[^\\s,<>|]+");
     /** Where the leader stands already, or would mean something else. */
-    private static final Pattern FIXED = Pattern.compile("\\b(leader|transfer)\\b|,");
+    private static final Pattern FIXED = Pattern.compile("(?<![^\\s<>|])(leader|transfer)(?![^\\s<>|])|,");
 
     static Roles read(RunDirectory run, Duration warmUp) throws IOException {
         RunInfo facts = RunInfo.read(run.path());

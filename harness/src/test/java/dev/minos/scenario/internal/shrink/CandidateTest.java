@@ -64,6 +64,15 @@ final class CandidateTest {
         assertEquals(plan, new Roles(roles.nodes(), List.of(), 0).in(plan));
     }
 
+    @Test
+    void theNameOfAFileIsNoRole() {
+        Roles roles = new Roles(List.of("n1", "n2", "n3"), List.of(leads("n2", 0)), 0);
+        Plan plan = Plan.parse(List.of("1s +1s truncate n2 **/leader-epoch-checkpoint"));
+        assertEquals(
+                List.of("1s +1s truncate leader **/leader-epoch-checkpoint"),
+                roles.in(plan).lines());
+    }
+
     private static JsonNode leads(String node, int second) {
         return JsonNodeFactory.instance
                 .objectNode()
