@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -94,20 +96,16 @@ abstract class BenchCluster implements AutoCloseable {
     final Duration start() throws IOException, InterruptedException {
         long began = System.nanoTime();
         for (String node : nodes) {
-            launch(node);
+            process(node).start();
         }
         await("all nodes to be ready", () -> nodes.stream().allMatch(this::isReady));
         return Duration.ofNanos(System.nanoTime() - began);
     }
 
-    final void launch(String node) throws IOException {
-        process(node).start();
-    }
-
     /** Starts a node that was down; how long it took until it was ready. */
     final Duration restart(String node) throws IOException, InterruptedException {
         long began = System.nanoTime();
-        launch(node);
+        process(node).start();
         await(node + " to be ready", () -> isReady(node));
         return Duration.ofNanos(System.nanoTime() - began);
     }
@@ -167,5 +165,34 @@ abstract class BenchCluster implements AutoCloseable {
                 process.kill();
             }
         }
+    }
+
+    /** A client that sends one request for each key over its own connection. */
+    static Session session(Wire wire, IntFunction<byte[]> request, IntPredicate isServed) {
+        return new Session() {
+            @Override
+            public boolean perform(int key) throws IOException {
+                return isServed.test(wire.exchange(request.apply(key)));
+            }
+
+            @Override
+            public void close() throws IOException {
+                wire.close();
+            }
+        };
+    }
+
+    /** The body of the response to a request on a new connection; null unless its status is 200. */
+    static @Nullable String ask(InetSocketAddress node, byte[] request, Duration timeout) {
+        try (Wire wire = new Wire(node, timeout)) {
+            return wire.exchange(request) == 200 ? wire.body() : null;
+        } catch (IOException down) {
+            return null;
+        }
+    }
+
+    /** The same within a second, and empty for no answer. */
+    static String ask(InetSocketAddress node, byte[] request) {
+        return Objects.requireNonNullElse(ask(node, request, Duration.ofSeconds(1)), "");
     }
 }

@@ -80,12 +80,8 @@ final class EtcdCluster extends BenchCluster {
     @Override
     boolean isReady(String node) {
         InetSocketAddress address = httpOf(node);
-        try (Wire wire = new Wire(address, Duration.ofSeconds(1))) {
-            return wire.exchange(Wire.request("GET", "/health", address, "", new byte[0])) == 200
-                    && wire.body().contains("true");
-        } catch (IOException down) {
-            return false;
-        }
+        return ask(address, Wire.request("GET", "/health", address, "", new byte[0]))
+                .contains("true");
     }
 
     @Override
@@ -95,17 +91,9 @@ final class EtcdCluster extends BenchCluster {
     }
 
     private boolean leads(String node) {
-        InetSocketAddress address = httpOf(node);
-        try (Wire wire = new Wire(address, Duration.ofSeconds(1))) {
-            byte[] request = post("/v3/maintenance/status", address, "{}");
-            if (wire.exchange(request) != 200) {
-                return false;
-            }
-            String self = number(wire.body(), "member_id");
-            return !self.isEmpty() && self.equals(number(wire.body(), "leader"));
-        } catch (IOException down) {
-            return false;
-        }
+        String status = ask(httpOf(node), post("/v3/maintenance/status", httpOf(node), "{}"));
+        String self = number(status, "member_id");
+        return !self.isEmpty() && self.equals(number(status, "leader"));
     }
 
     private static String number(String json, String name) {
@@ -119,18 +107,7 @@ final class EtcdCluster extends BenchCluster {
         if (protocol.equals(GRPC)) {
             return new EtcdGrpc(address, operation, value);
         }
-        Wire wire = new Wire(address, answer());
-        return new Session() {
-            @Override
-            public boolean perform(int key) throws IOException {
-                return wire.exchange(request(operation, key, address)) == 200;
-            }
-
-            @Override
-            public void close() throws IOException {
-                wire.close();
-            }
-        };
+        return session(new Wire(address, answer()), key -> request(operation, key, address), status -> status == 200);
     }
 
     private byte[] request(Operation operation, int key, InetSocketAddress address) {
@@ -153,11 +130,6 @@ final class EtcdCluster extends BenchCluster {
 
     @Override
     boolean tryWrite(String node, Duration timeout) {
-        InetSocketAddress address = httpOf(node);
-        try (Wire wire = new Wire(address, timeout)) {
-            return wire.exchange(request(Operation.WRITE, 0, address)) == 200;
-        } catch (IOException down) {
-            return false;
-        }
+        return ask(httpOf(node), request(Operation.WRITE, 0, httpOf(node)), timeout) != null;
     }
 }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -49,10 +48,6 @@ final class KvBench {
             clients = List.copyOf(clients);
             parts = Set.copyOf(parts);
             requests = Set.copyOf(requests);
-        }
-
-        static Set<Part> everything() {
-            return EnumSet.allOf(Part.class);
         }
     }
 

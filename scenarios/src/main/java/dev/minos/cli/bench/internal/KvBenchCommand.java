@@ -199,7 +199,7 @@ public final class KvBenchCommand implements Callable<Integer> {
 
     private Set<KvBench.Part> chosen() {
         if (parts.isEmpty()) {
-            return KvBench.Plan.everything();
+            return EnumSet.allOf(KvBench.Part.class);
         }
         try {
             return parts.stream()

@@ -3,13 +3,16 @@ package dev.minos.cli.bench.internal;
 import dev.minos.kv.NodeJvm;
 import dev.minos.kv.NodeMain;
 import dev.minos.system.Build;
+import dev.minos.system.internal.minos.NodeCommandLine;
+import dev.minos.system.internal.minos.NodeCommandLine.PeerAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Our own nodes with their default settings. */
@@ -60,14 +63,10 @@ class MinosCluster extends BenchCluster {
 
     @Override
     List<String> command(String node, Path data) {
-        List<String> words = new ArrayList<>(program);
-        words.addAll(List.of("--id", node, "--http", text(httpOf(node)), "--raft", text(peerOf(node))));
-        words.add("--peers");
-        words.add(nodes().stream()
-                .map(peer -> peer + "=" + text(peerOf(peer)) + "/" + text(httpOf(peer)))
-                .collect(Collectors.joining(",")));
-        words.addAll(List.of("--data", data.toString()));
-        return words;
+        List<PeerAddress> peers = nodes().stream()
+                .map(peer -> new PeerAddress(peer, peerOf(peer), httpOf(peer), httpOf(peer)))
+                .toList();
+        return new NodeCommandLine(node, httpOf(node), peerOf(node), peers, data).words(program, Map.of());
     }
 
     @Override
@@ -86,31 +85,14 @@ class MinosCluster extends BenchCluster {
 
     private String status(String node) {
         InetSocketAddress address = httpOf(node);
-        try (Wire wire = new Wire(address, Duration.ofSeconds(1))) {
-            return wire.exchange(Wire.request("GET", "/status", address, "Connection: close\r\n", new byte[0])) == 200
-                    ? wire.body()
-                    : "";
-        } catch (IOException down) {
-            return "";
-        }
+        return ask(address, Wire.request("GET", "/status", address, "Connection: close\r\n", new byte[0]));
     }
 
     @Override
     Session session(String protocol, Operation operation, String node) throws IOException {
         InetSocketAddress address = httpOf(node);
-        Wire wire = new Wire(address, answer());
-        return new Session() {
-            @Override
-            public boolean perform(int key) throws IOException {
-                int status = wire.exchange(request(operation, key, address));
-                return status == 200 || status == 404 && operation != Operation.WRITE;
-            }
-
-            @Override
-            public void close() throws IOException {
-                wire.close();
-            }
-        };
+        IntPredicate isServed = status -> status == 200 || (status == 404 && operation != Operation.WRITE);
+        return session(new Wire(address, answer()), key -> request(operation, key, address), isServed);
     }
 
     private byte[] request(Operation operation, int key, InetSocketAddress address) {
@@ -126,11 +108,6 @@ class MinosCluster extends BenchCluster {
 
     @Override
     boolean tryWrite(String node, Duration timeout) {
-        InetSocketAddress address = httpOf(node);
-        try (Wire wire = new Wire(address, timeout)) {
-            return wire.exchange(request(Operation.WRITE, 0, address)) == 200;
-        } catch (IOException down) {
-            return false;
-        }
+        return ask(httpOf(node), request(Operation.WRITE, 0, httpOf(node)), timeout) != null;
     }
 }

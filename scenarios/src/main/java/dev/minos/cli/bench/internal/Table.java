@@ -1,6 +1,6 @@
 package dev.minos.cli.bench.internal;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.cli.bench.internal.targets.Spread;
 import java.util.ArrayList;
@@ -11,7 +11,6 @@ import java.util.Optional;
 
 /** Figures as people read them, and as programs do. */
 final class Table {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private Table() {}
 
@@ -136,7 +135,7 @@ final class Table {
     }
 
     static ObjectNode json(List<KvBench.Outcome> outcomes) {
-        ObjectNode root = JSON.createObjectNode();
+        ObjectNode root = JsonNodeFactory.instance.objectNode();
         for (KvBench.Outcome outcome : outcomes) {
             ObjectNode store = root.putObject(outcome.store());
             for (Load.Figures figures : outcome.load()) {
