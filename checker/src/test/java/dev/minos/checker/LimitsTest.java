@@ -181,7 +181,7 @@ final class LimitsTest {
             assertTrue(good || result.reason().contains(REASONS.get(part / 2 % REASONS.size())), result::reason);
             assertEquals(good ? null : LIMITS[part / 2 % REASONS.size()], result.limit());
         }
-        Verdict.Unknown verdict = assertInstanceOf(Verdict.Unknown.class, Verdicts.of(results, 1));
+        Verdict.Unknown verdict = assertInstanceOf(Verdict.Unknown.class, Verdicts.of(results, 1, "linearizable"));
         assertEquals(
                 "10 of 20 keys (10 of 20 operations) are decided and linearizable; key 1 is not, because the memory of"
                         + " the JVM was used up; more memory, or fewer threads, may help",
@@ -199,7 +199,7 @@ final class LimitsTest {
     }
 
     private static String reasonOf(KeyResult key) {
-        return assertInstanceOf(Verdict.Unknown.class, Verdicts.of(List.of(key), 1))
+        return assertInstanceOf(Verdict.Unknown.class, Verdicts.of(List.of(key), 1, "linearizable"))
                 .reason();
     }
 
@@ -268,7 +268,7 @@ final class LimitsTest {
                 new KeyResult(0, KeyResult.Decision.UNKNOWN, 1, "none", 0, 0, Limit.TIME.reason(), List::of, null),
                 new KeyResult(1, KeyResult.Decision.VIOLATED, 1, "zones", 0, 0, "", List::of, null));
         assertEquals(2, history.byKey().size());
-        assertInstanceOf(Verdict.Violated.class, Verdicts.of(results, 1));
+        assertInstanceOf(Verdict.Violated.class, Verdicts.of(results, 1, "linearizable"));
     }
 
     /** A model of a user's that recurses without end. */

@@ -223,9 +223,9 @@ final class VerdictsTest {
         List<Clause> gap =
                 List.of(Clause.Kind.IDLE_DURING_FAULTS.saying("only stale reads succeeded while faults were active"));
 
-        assertEquals(List.of(), traffic.gaps(planned(true, "0s +3s pause n1")));
-        assertEquals(gap, traffic.gaps(planned(true, "0s +1s until 5 writes within 3s: pause n1")));
-        assertEquals(gap, traffic.gaps(planned(false, "0s +3s pause n1")));
+        assertEquals(List.of(), traffic.gaps(planned(true, "0s +3s pause n1"), true));
+        assertEquals(gap, traffic.gaps(planned(true, "0s +1s until 5 writes within 3s: pause n1"), true));
+        assertEquals(gap, traffic.gaps(planned(false, "0s +3s pause n1"), true));
     }
 
     @Test
@@ -313,7 +313,7 @@ final class VerdictsTest {
                 modes,
                 RunRecord.NONE
                         .with(seen)
-                        .with(Observations.of(List.of(), traffic.gaps(scenario)))
+                        .with(Observations.of(List.of(), traffic.gaps(scenario, true)))
                         .with(new Observations(List.of(), List.of(), List.of(), interrupted, "")));
     }
 

@@ -30,6 +30,9 @@ import dev.minos.bugs.planted.UnconfirmedReadIndex;
 import dev.minos.bugs.planted.UnknownCalledFailed;
 import dev.minos.bugs.planted.WatchLosesEvents;
 import dev.minos.bugs.planted.WatchRepeatsEvents;
+import dev.minos.cli.Main;
+import dev.minos.system.Build;
+import java.nio.file.Path;
 import java.util.List;
 
 /** The catalogue. A new bug is a class beside the others and a line here. */
@@ -79,5 +82,18 @@ public final class Bugs {
                 .filter(bug -> bug.getClass().getName().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("there is no planted bug " + name));
+    }
+
+    /** Starts {@code minos} with these bugs on its class path. */
+    public static List<String> minosCommand() {
+        return List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                // As the launcher does: the optimizing compiler would take a core from the nodes.
+                "-XX:TieredStopAtLevel=1",
+                "-Dminos.node.archive=" + Build.own().archive(),
+                "-cp",
+                Build.own().classPath(),
+                Main.class.getName());
     }
 }

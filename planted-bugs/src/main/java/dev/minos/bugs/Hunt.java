@@ -36,14 +36,9 @@ public record Hunt(
     private static final int NODES = 3;
     private static final int RUNS = 3;
 
-    /** A hunt that needs no particular anomaly. */
-    public Hunt(String scenario, int nodes, int runs, Manner manner, Catch catches) {
-        this(scenario, nodes, runs, manner, catches, null);
-    }
-
     /** Three nodes, three runs, clients that read and write by one request each. */
     public static Hunt by(String scenario) {
-        return new Hunt(scenario, NODES, RUNS, new Plain(), Catch.VIOLATION);
+        return new Hunt(scenario, NODES, RUNS, new Plain(), Catch.VIOLATION, null);
     }
 
     public Hunt within(int most) {

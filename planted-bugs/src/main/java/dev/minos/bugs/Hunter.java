@@ -2,9 +2,7 @@ package dev.minos.bugs;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.minos.cli.Main;
 import dev.minos.fault.internal.support.Commands;
-import dev.minos.system.Build;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -40,9 +38,6 @@ record Hunter(Path directory) {
      * @param anomalies by name, the first description of each anomaly of the mode {@code consistent}
      */
     record Trial(long seed, int exit, String sentence, String violation, Map<String, String> anomalies) {
-        Trial(long seed, int exit, String sentence, String violation) {
-            this(seed, exit, sentence, violation, Map.of());
-        }
 
         boolean caught(Hunt hunt) {
             return hunt.anomaly() == null
@@ -70,15 +65,7 @@ record Hunter(Path directory) {
 
     /** One run of this hunt against a system, which is the name of a class. */
     Trial once(Hunt hunt, String system, long seed) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                // As the launcher does: the optimizing compiler would take a core from the nodes.
-                "-XX:TieredStopAtLevel=1",
-                "-Dminos.node.archive=" + Build.own().archive(),
-                "-cp",
-                Build.own().classPath(),
-                Main.class.getName()));
+        List<String> command = new ArrayList<>(Bugs.minosCommand());
         command.addAll(hunt.words(scenarioFile(hunt).toString(), system, seed));
         Path out = Files.createDirectories(home(system));
         command.addAll(List.of("--json", "--out", out.toString()));
@@ -139,12 +126,8 @@ record Hunter(Path directory) {
                 ? JSON.createObjectNode()
                 : JSON.readTree(said.toFile()).path("scenarios").path(0);
         String sentence = run.path("sentence").asText();
-        String violation = run.path("modes")
-                .path("consistent")
-                .path("counterexamples")
-                .path(0)
-                .path("sentence")
-                .asText();
+        String violation =
+                run.at("/modes/consistent/counterexamples/0/sentence").asText();
         Map<String, String> anomalies = new LinkedHashMap<>();
         for (JsonNode anomaly : run.at("/modes/consistent/anomalies")) {
             anomalies.putIfAbsent(

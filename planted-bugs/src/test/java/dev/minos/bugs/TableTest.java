@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class TableTest {
-    private static final Hunter.Trial MISSED = new Hunter.Trial(4, 0, "As expected.", "");
+    private static final Hunter.Trial MISSED = new Hunter.Trial(4, 0, "As expected.", "", Map.of());
     private static final Hunter.Trial SEEN =
-            new Hunter.Trial(5, 1, "The consistent reads …", "The read of k1 | was old");
+            new Hunter.Trial(5, 1, "The consistent reads …", "The read of k1 | was old", Map.of());
 
     @TempDir
     private Path directory = Path.of("");
@@ -89,10 +89,10 @@ final class TableTest {
 
     @Test
     void aFailureWithoutCounterexampleCountsOnlyWhereTheHuntTakesIt() {
-        Hunter.Trial other = new Hunter.Trial(1, 1, "The replicas differ.", "");
+        Hunter.Trial other = new Hunter.Trial(1, 1, "The replicas differ.", "", Map.of());
         assertTrue(other.caught(Hunt.Catch.ANY_FAILURE));
         assertTrue(!other.caught(Hunt.Catch.VIOLATION));
-        Hunter.Trial unknown = new Hunter.Trial(1, 2, "Too little.", "The read …");
+        Hunter.Trial unknown = new Hunter.Trial(1, 2, "Too little.", "The read …", Map.of());
         assertTrue(!unknown.caught(Hunt.Catch.ANY_FAILURE));
     }
 }

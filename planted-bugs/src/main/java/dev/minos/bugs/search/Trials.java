@@ -2,7 +2,7 @@ package dev.minos.bugs.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.minos.cli.Main;
+import dev.minos.bugs.Bugs;
 import dev.minos.fault.Trees;
 import dev.minos.fault.internal.support.Commands;
 import dev.minos.scenario.Catalogue;
@@ -14,7 +14,6 @@ import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.shrink.FailureKind;
-import dev.minos.system.Build;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -205,14 +204,7 @@ record Trials(Path directory) {
 
         /** The command's JSON document. At the time limit it is interrupted, and reports what it has seen. */
         private JsonNode minos(List<String> words, Path out, long seconds) throws IOException, InterruptedException {
-            List<String> command = new ArrayList<>(List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "-Dminos.node.archive=" + Build.own().archive(),
-                    "-cp",
-                    Build.own().classPath(),
-                    Main.class.getName()));
+            List<String> command = new ArrayList<>(Bugs.minosCommand());
             command.addAll(words);
             command.addAll(List.of("--system=" + subject.system(home), "--json", "--out=" + out));
             Path document = home.resolve("result.json");

@@ -10,10 +10,6 @@ import java.util.List;
 public final class Verdicts {
     private Verdicts() {}
 
-    public static Verdict of(List<KeyResult> keys, long nanos) {
-        return of(keys, nanos, "linearizable");
-    }
-
     /** {@code good} is the word for a key without a violation. */
     public static Verdict of(List<KeyResult> keys, long nanos, String good) {
         if (keys.stream().anyMatch(key -> key.decision() == Decision.VIOLATED)) {

@@ -174,10 +174,6 @@ public final class ModelCounterexample<S> {
         }
     }
 
-    Counterexample explained(ModelHistory whole) {
-        return explained(whole.operations, false);
-    }
-
     /** In the words of the operations as they were recorded; {@code namesInitial}: say what the initial state is. */
     public Counterexample explained(List<Operation> whole, boolean namesInitial) {
         ModelHistory part = minimal.history();

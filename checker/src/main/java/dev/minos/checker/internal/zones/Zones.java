@@ -1,7 +1,6 @@
 package dev.minos.checker.internal.zones;
 
 import static dev.minos.checker.KeyHistory.ABSENT;
-import static dev.minos.checker.KeyHistory.DIFFERS;
 import static dev.minos.checker.KeyHistory.EQUALS;
 import static dev.minos.checker.KeyHistory.KEEP;
 import static dev.minos.checker.KeyHistory.NEVER;
@@ -150,21 +149,5 @@ public final class Zones {
             }
         }
         return out;
-    }
-
-    /** True if the zones alone decide every history like this one. For tests and statistics. */
-    public static boolean exact(KeyHistory history) {
-        KeyHistory h = FailedCasObservations.withoutTrivial(history);
-        Reduction reduction = new Reduction(h);
-        if (reduction.obstacle() != null && reduction.obstacle().is(Finding.Answer.UNKNOWN)) {
-            return false;
-        }
-        for (int op = 0; op < h.size; op++) {
-            boolean conditional = h.effect[op] == ABSENT && h.guard[op] == EQUALS && !h.required(op);
-            if (h.guard[op] == DIFFERS || conditional) {
-                return false;
-            }
-        }
-        return true;
     }
 }

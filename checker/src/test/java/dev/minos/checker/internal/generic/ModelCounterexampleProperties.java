@@ -59,7 +59,7 @@ public final class ModelCounterexampleProperties {
                 assertTrue(good(found.model(), part.relaxed(model, op)), () -> model.name() + operations);
             }
         }
-        Counterexample told = found.explained(whole);
+        Counterexample told = found.explained(whole.operations, false);
         shown++;
         resumed += told.start() == null ? 0 : 1;
     }

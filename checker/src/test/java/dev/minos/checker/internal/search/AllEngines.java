@@ -6,6 +6,7 @@ import dev.minos.checker.KeyHistory;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.order.Certificate;
 import dev.minos.checker.internal.order.Overwritten;
+import dev.minos.checker.internal.zones.Exactness;
 import dev.minos.checker.internal.zones.Zones;
 
 /** Asks every engine about a history and compares what they say with the oracle. Counts what it has seen. */
@@ -38,7 +39,7 @@ public final class AllEngines {
         Finding zones = Zones.decide(history);
         if (zones.is(Answer.UNKNOWN)) {
             undecidedByZones++;
-            if (Zones.exact(history)) {
+            if (Exactness.exact(history)) {
                 throw new AssertionError("zones should be exact here: " + history);
             }
             agree("guided search with guide", history, GuidedSearch.decide(history, zones.blame(), UNLIMITED), truth);

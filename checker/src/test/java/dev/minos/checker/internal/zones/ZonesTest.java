@@ -209,14 +209,14 @@ final class ZonesTest {
 
     @Test
     void whatIsDecidedExactly() {
-        assertTrue(Zones.exact(from(0, write(1, 0, 1), cas(1, ABSENT, 2, 3), read(ABSENT, 4, 5))));
-        assertTrue(Zones.exact(from(0, read(1, 4, 5))), "a value from nowhere is decided");
-        assertTrue(Zones.exact(from(0, write(1, 0, 1), cas(ABSENT, 2, 2, NEVER))));
-        assertTrue(Zones.exact(from(0, write(1, 0, 1), refused(7, 2, 3))), "a refusal that always holds");
-        assertFalse(Zones.exact(from(0, write(1, 0, 1), cas(1, ABSENT, 2, NEVER))));
-        assertFalse(Zones.exact(from(0, write(1, 0, 1), write(2, 0, 5), refused(1, 2, 3))));
-        assertFalse(Zones.exact(from(0, write(1, 0, 1), write(ABSENT, 0, 5), deleteExisting(2, 3))));
-        assertFalse(Zones.exact(from(0, write(1, 0, 1), write(1, 2, 3), read(1, 4, 5))));
+        assertTrue(Exactness.exact(from(0, write(1, 0, 1), cas(1, ABSENT, 2, 3), read(ABSENT, 4, 5))));
+        assertTrue(Exactness.exact(from(0, read(1, 4, 5))), "a value from nowhere is decided");
+        assertTrue(Exactness.exact(from(0, write(1, 0, 1), cas(ABSENT, 2, 2, NEVER))));
+        assertTrue(Exactness.exact(from(0, write(1, 0, 1), refused(7, 2, 3))), "a refusal that always holds");
+        assertFalse(Exactness.exact(from(0, write(1, 0, 1), cas(1, ABSENT, 2, NEVER))));
+        assertFalse(Exactness.exact(from(0, write(1, 0, 1), write(2, 0, 5), refused(1, 2, 3))));
+        assertFalse(Exactness.exact(from(0, write(1, 0, 1), write(ABSENT, 0, 5), deleteExisting(2, 3))));
+        assertFalse(Exactness.exact(from(0, write(1, 0, 1), write(1, 2, 3), read(1, 4, 5))));
     }
 
     /** More of everything than the first arrays hold, all at once and then one after the other. */

@@ -60,12 +60,7 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
                 window.nodeLocalModes());
     }
 
-    /** What keeps the run from showing anything. */
-    public List<Clause> gaps(Scenario scenario) {
-        return gaps(scenario, true);
-    }
-
-    /** The same for a store that may have no failover, and then need not serve during faults. */
+    /** What keeps the run from showing anything. A store without failover need not serve during faults. */
     public List<Clause> gaps(Scenario scenario, boolean failsOver) {
         List<Clause> gaps = new ArrayList<>();
         whole.forEach((kind, counts) -> {

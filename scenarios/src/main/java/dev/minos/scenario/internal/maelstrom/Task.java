@@ -1,10 +1,7 @@
 package dev.minos.scenario.internal.maelstrom;
 
 import dev.minos.checker.txn.TransactionModel;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The workloads of Maelstrom that Minos runs. */
@@ -49,13 +46,5 @@ public enum Task {
 
     public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    public static List<String> names() {
-        return Arrays.stream(values()).map(Task::text).toList();
-    }
-
-    public static Optional<Task> named(String text) {
-        return Arrays.stream(values()).filter(task -> task.text().equals(text)).findFirst();
     }
 }

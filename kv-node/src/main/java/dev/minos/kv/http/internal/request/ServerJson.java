@@ -95,15 +95,6 @@ public final class ServerJson {
         }
     }
 
-    /** A small object of strings with any field names. */
-    static Map<String, String> strings(byte[] body) {
-        Map<String, String> strings = new LinkedHashMap<>();
-        if (readStrings(body, MOST_FIELDS, name -> {}, strings) > MOST_FIELDS) {
-            throw new BadRequestException("the body has more than " + MOST_FIELDS + " fields");
-        }
-        return strings;
-    }
-
     /** Keys and their values. */
     public static Map<String, String> batch(byte[] body, int mostKeys) {
         Map<String, String> batch = new LinkedHashMap<>();

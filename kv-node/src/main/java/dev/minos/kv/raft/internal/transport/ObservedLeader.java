@@ -14,9 +14,6 @@ import org.apache.ratis.server.protocol.TermIndex;
 /** The leader's state as Ratis made it; only replies are looked at, after Ratis has handled them. */
 record ObservedLeader(LeaderState leader, ReadIndex index, Consumer<AppendEntriesReplyProto> replies)
         implements LeaderState {
-    ObservedLeader(LeaderState leader, ReadIndex index) {
-        this(leader, index, reply -> {});
-    }
 
     @Override
     public void restart(LogAppender appender) {

@@ -30,7 +30,7 @@ final class JsonTest {
         for (String charset : List.of("UTF-8", "UTF-16BE", "UTF-16LE", "UTF-32BE", "UTF-32LE")) {
             for (String mark : List.of("", "\uFEFF")) {
                 byte[] body = (mark + "{\"k\":\"" + value + "\"}").getBytes(Charset.forName(charset));
-                assertEquals(Map.of("k", value), ServerJson.strings(body), charset);
+                assertEquals(Map.of("k", value), ServerJson.batch(body, 1), charset);
             }
         }
     }

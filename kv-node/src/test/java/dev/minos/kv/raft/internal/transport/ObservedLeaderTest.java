@@ -35,7 +35,7 @@ final class ObservedLeaderTest {
     }
 
     private void reply(AppendResult result, long committed) {
-        new ObservedLeader(leader, new ReadIndex())
+        new ObservedLeader(leader, new ReadIndex(), reply -> {})
                 .onAppendEntriesReply(
                         appender,
                         AppendEntriesReplyProto.newBuilder()
