@@ -61,14 +61,12 @@ final class ArchitectureTest {
      * {@code dev.minos.}. Before adding one, try to move the code to where it is used.
      */
     private static final Set<String> SEAMS = Set.of(
-            // The one way to run a command.
-            "fault.internal.support.Commands",
+            // The one way to run a command or a thread, and the directories and services of nodes.
+            "fault.internal.support",
             // Nodes that a system file starts.
             "fault.internal.process.ProcessGroup",
-            "fault.internal.support.Directories",
             // Nodes in containers, whose links are filtered as those of hosts are.
             "system.internal.compose",
-            "fault.internal.support.Services",
             "fault.ssh.internal.Shell",
             "fault.ssh.internal.Shaper",
             // The table of faults.

@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.support.Threads;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ServerSocket;
@@ -37,11 +38,8 @@ public final class BurstProbe {
     /** Measures all links concurrently. */
     public static Map<Link, Network.Burst> measure(Set<Link> links, Ends ends, int bytes, Duration patience)
             throws IOException {
-        ExecutorService hands = Executors.newFixedThreadPool(Math.max(1, 2 * links.size()), task -> {
-            Thread thread = new Thread(task, "minos-burst");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ExecutorService hands =
+                Executors.newFixedThreadPool(Math.max(1, 2 * links.size()), Threads.named("minos-burst"));
         try {
             List<Callable<Network.Burst>> tasks = new ArrayList<>();
             links.forEach(link -> tasks.add(() -> measure(link, ends, bytes, patience, hands)));

@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.support.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -66,11 +67,7 @@ public final class PlanRunner {
     /** The same in a fault phase of this length, at whose end triggers stop waiting; null if the plan sets its end. */
     public void follow(Plan plan, @Nullable Duration phase) {
         long origin = System.nanoTime();
-        ExecutorService hands = Executors.newCachedThreadPool(work -> {
-            Thread thread = new Thread(work, "minos-plan");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ExecutorService hands = Executors.newCachedThreadPool(Threads.named("minos-plan"));
         Bounds bounds = new Bounds(origin, origin + plan.length().toNanos(), phase);
         Random seeds = new Random(seed);
         Map<String, Lock> turns = new HashMap<>();

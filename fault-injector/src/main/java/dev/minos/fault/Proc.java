@@ -72,20 +72,6 @@ public final class Proc {
         return fields.size() > 12 ? Long.parseLong(fields.get(11)) + Long.parseLong(fields.get(12)) : -1;
     }
 
-    static boolean environmentHolds(Path process, byte[] text) {
-        try {
-            byte[] environment = Files.readAllBytes(process.resolve("environ"));
-            for (int i = 0; i + text.length <= environment.length; i++) {
-                if (Arrays.equals(environment, i, i + text.length, text, 0, text.length)) {
-                    return true;
-                }
-            }
-            return false;
-        } catch (IOException goneOrForeign) {
-            return false;
-        }
-    }
-
     private static char stateIn(Path stat) {
         List<String> fields = statFields(stat);
         return fields.isEmpty() || fields.get(0).isEmpty() ? '-' : fields.get(0).charAt(0);

@@ -1,12 +1,12 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.support.Commands;
+import dev.minos.fault.internal.support.Threads;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStreamWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -156,15 +156,7 @@ public final class ProcessGuard implements AutoCloseable {
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
-        removeHook();
-    }
-
-    private void removeHook() {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException shuttingDown) {
-            // The hook is what called us, or will find the guard closed.
-        }
+        Threads.removeHook(hook);
     }
 
     private void tell(String line) throws IOException {
@@ -224,18 +216,5 @@ public final class ProcessGuard implements AutoCloseable {
 
     private static BufferedWriter writerTo(Process process) {
         return new BufferedWriter(new OutputStreamWriter(process.getOutputStream(), StandardCharsets.US_ASCII));
-    }
-
-    /** Whether any process carries this guard's mark. */
-    boolean anyLeft() throws IOException {
-        byte[] mark = (MARK + "=" + id).getBytes(StandardCharsets.US_ASCII);
-        try (var processes = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
-            for (Path process : processes) {
-                if (Proc.environmentHolds(process, mark)) {
-                    return true;
-                }
-            }
-        }
-        return false;
     }
 }

@@ -46,7 +46,7 @@ class NodeProcessIT {
     void end() throws IOException {
         node.close();
         guard.close();
-        assertFalse(guard.anyLeft());
+        assertEquals(List.of(), Survivors.of(guard));
     }
 
     @Test

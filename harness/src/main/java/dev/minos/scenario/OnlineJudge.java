@@ -3,6 +3,7 @@ package dev.minos.scenario;
 import dev.minos.checker.KeyResult.Decision;
 import dev.minos.checker.online.OnlineChecker;
 import dev.minos.checker.online.OnlineVerdict;
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.history.Operation;
 import dev.minos.history.RecordedEvent;
 import java.time.Duration;
@@ -40,8 +41,7 @@ public final class OnlineJudge implements AutoCloseable {
     private OnlineJudge(Collection<String> modes, BiConsumer<String, OnlineVerdict.Violation> onViolation) {
         modes.forEach(mode -> checkers.put(mode, new OnlineChecker()));
         this.onViolation = onViolation;
-        this.thread = new Thread(this::decide, "online-judge");
-        thread.setDaemon(true);
+        this.thread = Threads.daemon("online-judge", this::decide);
     }
 
     /**

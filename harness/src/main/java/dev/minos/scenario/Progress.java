@@ -1,5 +1,6 @@
 package dev.minos.scenario;
 
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.run.RunDisplays.ProgressSources;
 import dev.minos.system.NodeStatus;
@@ -44,8 +45,7 @@ public final class Progress implements AutoCloseable {
         this.faults = sources.faults();
         this.soFar = sources.soFar();
         this.display = display;
-        this.thread = new Thread(this::show, "progress");
-        thread.setDaemon(true);
+        this.thread = Threads.daemon("progress", this::show);
     }
 
     static Progress start(Scenario scenario, RunState state, ProgressSources sources, Display display) {

@@ -3,6 +3,7 @@ package dev.minos.system;
 import dev.minos.fault.Disk;
 import dev.minos.fault.FakeClock;
 import dev.minos.fault.Need;
+import dev.minos.fault.internal.support.ForEach;
 import dev.minos.fault.machine.Machine;
 import dev.minos.fault.namespace.NamespaceTestbed;
 import dev.minos.system.internal.host.NodeHosts;
@@ -58,11 +59,7 @@ public final class Means implements AutoCloseable {
             }
             return means;
         } catch (IOException e) {
-            try {
-                means.close();
-            } catch (IOException leftover) {
-                e.addSuppressed(leftover);
-            }
+            ForEach.closeAfter(e, means::close);
             throw e;
         }
     }
@@ -85,16 +82,6 @@ public final class Means implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        IOException first = null;
-        for (Disk disk : disks.values()) {
-            try {
-                disk.close();
-            } catch (IOException e) {
-                first = first == null ? e : first;
-            }
-        }
-        if (first != null) {
-            throw first;
-        }
+        ForEach.forEach(disks.values(), Disk::close);
     }
 }

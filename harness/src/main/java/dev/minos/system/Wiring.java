@@ -2,6 +2,7 @@ package dev.minos.system;
 
 import dev.minos.fault.Network;
 import dev.minos.fault.ProxyNetwork;
+import dev.minos.fault.internal.support.ForEach;
 import dev.minos.fault.linux.Interface;
 import dev.minos.fault.namespace.Carrier;
 import dev.minos.fault.namespace.NamespaceNetwork;
@@ -108,11 +109,7 @@ public final class Wiring {
             Network network = hosts.network(Objects.requireNonNull(numbers.get(ports.peer())));
             return new Wiring(Kind.HOSTS, ports, at(nodes, address, numbers), network, hosts);
         } catch (IOException | RuntimeException e) {
-            try {
-                hosts.close();
-            } catch (IOException leftover) {
-                e.addSuppressed(leftover);
-            }
+            ForEach.closeAfter(e, hosts::close);
             throw e;
         }
     }

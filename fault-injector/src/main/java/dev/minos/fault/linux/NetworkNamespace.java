@@ -1,6 +1,7 @@
 package dev.minos.fault.linux;
 
 import com.sun.jna.LastErrorException;
+import dev.minos.fault.internal.support.Threads;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -73,9 +74,7 @@ public final class NetworkNamespace implements AutoCloseable {
 
     private static <T> T onOwnThread(Callable<T> task) throws IOException {
         FutureTask<T> future = new FutureTask<>(task);
-        Thread thread = new Thread(future, "minos-namespace");
-        thread.setDaemon(true);
-        thread.start();
+        Threads.start("minos-namespace", future);
         try {
             return future.get();
         } catch (InterruptedException e) {

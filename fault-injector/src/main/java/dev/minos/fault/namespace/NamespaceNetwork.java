@@ -5,6 +5,8 @@ import dev.minos.fault.Link;
 import dev.minos.fault.Network;
 import dev.minos.fault.Rules;
 import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.support.ForEach;
+import dev.minos.fault.internal.support.Names;
 import dev.minos.fault.linux.Interface;
 import dev.minos.fault.linux.NetworkNamespace;
 import dev.minos.fault.namespace.internal.BridgeFabric;
@@ -12,6 +14,7 @@ import dev.minos.fault.namespace.internal.DatagramProber;
 import dev.minos.fault.namespace.internal.Fabric;
 import dev.minos.fault.namespace.internal.Lan;
 import dev.minos.fault.namespace.internal.SwitchFabric;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +74,7 @@ public final class NamespaceNetwork implements Network {
     private final Settings settings;
     private final Lan lan;
     private final Map<String, NetworkNamespace> namespaces = new LinkedHashMap<>();
-    private final List<AutoCloseable> resources = new ArrayList<>();
+    private final List<Closeable> resources = new ArrayList<>();
     private final Rules rules = new Rules((link, troubles) -> treat(link, troubles));
     private Fabric fabric;
 
@@ -80,18 +84,16 @@ public final class NamespaceNetwork implements Network {
         try {
             Interface.LOOPBACK.up();
             for (String node : settings.nodes()) {
-                namespaces.put(node, hold(NetworkNamespace.create()));
+                NetworkNamespace namespace = NetworkNamespace.create();
+                resources.add(namespace::close);
+                namespaces.put(node, namespace);
             }
-            fabric = hold(
-                    settings.carrier() == Carrier.BRIDGE
-                            ? BridgeFabric.open(lan, namespaces)
-                            : SwitchFabric.open(lan, namespaces, settings));
+            fabric = settings.carrier() == Carrier.BRIDGE
+                    ? BridgeFabric.open(lan, namespaces)
+                    : SwitchFabric.open(lan, namespaces, settings);
+            resources.add(fabric::close);
         } catch (IOException | RuntimeException e) {
-            try {
-                close();
-            } catch (IOException leftover) {
-                e.addSuppressed(leftover);
-            }
+            ForEach.closeAfter(e, this::close);
             throw e;
         }
     }
@@ -106,11 +108,6 @@ public final class NamespaceNetwork implements Network {
             throw new IOException(obstacle);
         }
         return new NamespaceNetwork(settings);
-    }
-
-    private <T extends AutoCloseable> T hold(T resource) {
-        resources.add(resource);
-        return resource;
     }
 
     /** The address of a node, the same for its peers and for the testbed. */
@@ -133,11 +130,7 @@ public final class NamespaceNetwork implements Network {
     }
 
     private NetworkNamespace namespace(String node) {
-        NetworkNamespace namespace = namespaces.get(node);
-        if (namespace == null) {
-            throw new IllegalArgumentException("there is no node " + node);
-        }
-        return namespace;
+        return Names.at(namespaces, node);
     }
 
     @Override
@@ -228,22 +221,9 @@ public final class NamespaceNetwork implements Network {
 
     @Override
     public synchronized void close() throws IOException {
-        IOException first = null;
-        for (int i = resources.size() - 1; i >= 0; i--) {
-            try {
-                resources.get(i).close();
-            } catch (Exception e) {
-                IOException failure = e instanceof IOException io ? io : new IOException(e);
-                if (first == null) {
-                    first = failure;
-                } else {
-                    first.addSuppressed(failure);
-                }
-            }
-        }
+        List<Closeable> newestFirst = new ArrayList<>(resources);
+        Collections.reverse(newestFirst);
         resources.clear();
-        if (first != null) {
-            throw first;
-        }
+        ForEach.forEach(newestFirst, Closeable::close);
     }
 }

@@ -3,6 +3,7 @@ package dev.minos.fault.namespace;
 import dev.minos.fault.ProcessGuard;
 import dev.minos.fault.Tools;
 import dev.minos.fault.internal.support.OuterNetwork;
+import dev.minos.fault.internal.support.Threads;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -87,7 +88,7 @@ public final class NamespaceTestbed {
             Thread hook = new Thread(() -> endAndHalt(inner, guard), "minos-namespace-hook");
             Runtime.getRuntime().addShutdownHook(hook);
             int code = awaitEnd(inner);
-            removeQuietly(hook);
+            Threads.removeHook(hook);
             return code;
         }
     }
@@ -175,14 +176,6 @@ public final class NamespaceTestbed {
             return Files.readString(Path.of("/proc/" + pid + "/comm")).startsWith("unshare");
         } catch (IOException gone) {
             return false;
-        }
-    }
-
-    private static void removeQuietly(Thread hook) {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException shuttingDown) {
-            // The hook is running and finds the inner program gone.
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.minos.fault.Link;
 import dev.minos.fault.Network;
 import dev.minos.fault.Rules;
 import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.support.Names;
 import dev.minos.fault.ssh.internal.Filtering;
 import dev.minos.fault.ssh.internal.Firewall;
 import dev.minos.fault.ssh.internal.HostProbes;
@@ -90,7 +91,7 @@ public final class RemoteNetwork implements Network {
     /** Not API. A node has a new, empty network: installs the chains again, and the active rules. */
     public synchronized void restore(String node) throws IOException {
         install(node);
-        at(shapers, node).forget();
+        Names.at(shapers, node).forget();
         filterings.keySet().removeIf(link -> link.to().equals(node));
         for (String other : hosts.keySet()) {
             if (!other.equals(node)) {
@@ -105,20 +106,12 @@ public final class RemoteNetwork implements Network {
         }
     }
 
-    private static <T> T at(Map<String, T> byNode, String node) {
-        T found = byNode.get(node);
-        if (found == null) {
-            throw new IllegalArgumentException("there is no node " + node + " in this network");
-        }
-        return found;
-    }
-
     private Shell host(String node) {
-        return at(hosts, node);
+        return Names.at(hosts, node);
     }
 
     Firewall firewall(String node) {
-        return at(firewalls, node);
+        return Names.at(firewalls, node);
     }
 
     /** The index of a node in every host's list of peers. */
@@ -169,7 +162,7 @@ public final class RemoteNetwork implements Network {
 
     private void treat(Link link, List<Trouble> troubles) throws IOException {
         if (host(link.from()).isUp()) {
-            at(shapers, link.from()).shape(number(link.to()), Shaping.of(troubles));
+            Names.at(shapers, link.from()).shape(number(link.to()), Shaping.of(troubles));
         }
         filter(link);
         filter(link.reversed());

@@ -1,6 +1,8 @@
 package dev.minos.fault.ssh;
 
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.fault.ssh.internal.RemoteShell;
+import dev.minos.fault.ssh.internal.Shell;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -64,11 +66,7 @@ public final class SshConnection implements AutoCloseable {
         if (execute("bash -c true").code() != 0) {
             throw new IOException("bash is missing, and the cleanup guard needs it: apt-get install bash");
         }
-        this.heart = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread thread = new Thread(task, "minos-ssh-" + host.node());
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.heart = Executors.newSingleThreadScheduledExecutor(Threads.named("minos-ssh-" + host.node()));
         long beat = Math.min(HEARTBEAT.toMillis(), silence.toMillis() / 4);
         var ignored = heart.scheduleAtFixedRate(this::beat, beat, beat, TimeUnit.MILLISECONDS);
     }
@@ -167,11 +165,7 @@ public final class SshConnection implements AutoCloseable {
 
     /** The same; anything but exit code 0 is an exception that quotes what it printed. */
     public String run(String command) throws IOException {
-        Output output = execute(command);
-        if (output.code() != 0) {
-            throw new IOException("host " + host.node() + ": '" + command + "' failed: " + output.text());
-        }
-        return output.text();
+        return Shell.of(this).run(command);
     }
 
     /** A command on the host that receives lines while the connection is open. */

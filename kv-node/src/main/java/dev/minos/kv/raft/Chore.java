@@ -1,5 +1,6 @@
 package dev.minos.kv.raft;
 
+import dev.minos.kv.internal.support.Daemons;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -18,11 +19,7 @@ public abstract class Chore implements AutoCloseable {
     protected Chore(String name, Duration period) {
         this.name = name;
         this.period = period;
-        this.timer = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.timer = Executors.newSingleThreadScheduledExecutor(Daemons.named(name));
     }
 
     public final void start() {

@@ -1,5 +1,6 @@
 package dev.minos.kv.security;
 
+import dev.minos.kv.internal.support.Daemons;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,11 +29,8 @@ public final class Tokens implements AutoCloseable {
 
     private final Path file;
     private final @Nullable String nodeToken;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "minos-tokens");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(Daemons.named("minos-tokens"));
     private volatile List<TokenFile.Line> lines;
     private volatile Runnable changed = () -> {};
     private String seen;

@@ -1,5 +1,6 @@
 package dev.minos.system.local;
 
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
@@ -15,11 +16,8 @@ final class LeaderWatch implements AutoCloseable {
 
     private final SystemUnderTest system;
     private final Consumer<String> tell;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "minos-leader-watch");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(Threads.named("minos-leader-watch"));
     private @Nullable String said;
 
     LeaderWatch(SystemUnderTest system, Consumer<String> tell) {

@@ -7,6 +7,7 @@ import dev.minos.fault.Trees;
 import dev.minos.fault.Waiting;
 import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.internal.support.Directories;
+import dev.minos.fault.internal.support.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -298,11 +299,7 @@ final class Project implements AutoCloseable {
                 remove(engine, name, directory);
             } finally {
                 closed = true;
-                try {
-                    Runtime.getRuntime().removeShutdownHook(hook);
-                } catch (IllegalStateException shuttingDown) {
-                    // The hook is running, and finds nothing to do.
-                }
+                Threads.removeHook(hook);
             }
         }
     }

@@ -1,6 +1,6 @@
 package dev.minos.system.internal.maelstrom;
 
-import dev.minos.system.internal.message.Lines;
+import dev.minos.fault.internal.support.Threads;
 import java.time.Duration;
 import java.util.PriorityQueue;
 import java.util.concurrent.locks.LockSupport;
@@ -20,7 +20,7 @@ final class Courier implements AutoCloseable {
     private volatile long bytes;
     private volatile long wakeNanos;
     private volatile boolean isClosed;
-    private final Thread timer = Lines.daemon("minos-messages", this::runLater);
+    private final Thread timer = Threads.start("minos-messages", this::runLater);
 
     private record Delivery(long dueNanos, long number, int bytes, Runnable action) implements Comparable<Delivery> {
         @Override

@@ -3,9 +3,9 @@ package dev.minos.system.internal.maelstrom;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.history.RecordedEvent;
 import dev.minos.system.internal.message.Json;
-import dev.minos.system.internal.message.Lines;
 import dev.minos.system.internal.preflight.Excerpt;
 import dev.minos.system.internal.spi.MessageSource;
 import java.io.BufferedOutputStream;
@@ -128,7 +128,7 @@ final class Journal implements MessageSource {
             this.directory = directory;
             this.originNanos = originNanos;
             this.file = new BufferedOutputStream(Files.newOutputStream(directory.resolve(MESSAGES)), 1 << 16);
-            this.thread = Lines.daemon("minos-journal", () -> {
+            this.thread = Threads.start("minos-journal", () -> {
                 while (!isClosed) {
                     writePending();
                     LockSupport.parkNanos(INTERVAL_NANOS);

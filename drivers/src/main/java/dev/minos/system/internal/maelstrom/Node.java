@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.fault.LocalProcess;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.ProcessGuard;
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.Clause;
 import dev.minos.system.internal.message.Json;
 import dev.minos.system.internal.message.Lines;
@@ -110,8 +111,8 @@ final class Node {
         Life current = life.isStarted ? new Life() : life;
         current.isStarted = true;
         life = current;
-        Lines.daemon("minos-stdin-" + name, () -> current.inbox.writeTo(started.getOutputStream()));
-        Lines.daemon("minos-stdout-" + name, () -> {
+        Threads.start("minos-stdin-" + name, () -> current.inbox.writeTo(started.getOutputStream()));
+        Threads.start("minos-stdout-" + name, () -> {
             read(started);
             started.onExit().thenRun(current.inbox::close);
         });

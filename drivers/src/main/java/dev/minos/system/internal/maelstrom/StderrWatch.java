@@ -1,6 +1,6 @@
 package dev.minos.system.internal.maelstrom;
 
-import dev.minos.system.internal.message.Lines;
+import dev.minos.fault.internal.support.Threads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +21,7 @@ final class StderrWatch implements AutoCloseable {
     StderrWatch(Map<String, Path> files, Trace trace) {
         files.forEach((node, file) -> logs.put(node, new NodeLog(file)));
         this.trace = trace;
-        Lines.daemon("minos-stderr", () -> {
+        Threads.start("minos-stderr", () -> {
             while (!isClosed) {
                 look();
                 LockSupport.parkNanos(INTERVAL_NANOS);

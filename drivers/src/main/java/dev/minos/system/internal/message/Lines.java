@@ -62,12 +62,4 @@ public final class Lines {
                 .map(line -> "\n  " + Excerpt.of(line.replace('\t', ' ')))
                 .collect(Collectors.joining("", heading, ""));
     }
-
-    /** Starts a thread that does not keep the JVM alive. */
-    public static Thread daemon(String name, Runnable work) {
-        Thread thread = new Thread(work, name);
-        thread.setDaemon(true);
-        thread.start();
-        return thread;
-    }
 }

@@ -10,10 +10,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
 import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.history.RecordedEvent;
 import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.system.internal.message.Json;
-import dev.minos.system.internal.message.Lines;
 import dev.minos.system.internal.spi.MessageSource;
 import dev.minos.testing.Await;
 import java.io.ByteArrayOutputStream;
@@ -181,7 +181,7 @@ final class JournalTest {
             for (int thread = 0; thread < 4; thread++) {
                 int first = thread * 5000;
                 long latency = thread * 300_000L;
-                Lines.daemon(
+                Threads.start(
                         "sender",
                         () -> IntStream.range(first, first + 5000).forEach(number -> {
                             courier.at(System.nanoTime() + latency, 1, () -> {

@@ -1,5 +1,6 @@
 package dev.minos.fault.disk.internal;
 
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.fault.linux.FuseMount;
 import dev.minos.fault.linux.LinuxException;
 import dev.minos.fault.linux.Poll;
@@ -67,8 +68,8 @@ public final class Session {
         this.changed = changed;
         this.operations = operations;
         this.fsyncs = fsyncs;
-        this.thread = daemon(this::run, "minos-disk");
-        this.later = Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "minos-disk-late"));
+        this.thread = Threads.daemon("minos-disk", this::run);
+        this.later = Executors.newSingleThreadScheduledExecutor(Threads.named("minos-disk-late"));
     }
 
     public static Session start(
@@ -77,12 +78,6 @@ public final class Session {
         Session session = new Session(FuseMount.over(target), lock, changed, operations, fsyncs);
         session.thread.start();
         return session;
-    }
-
-    private static Thread daemon(Runnable task, String name) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        return thread;
     }
 
     private void run() {
@@ -271,11 +266,7 @@ public final class Session {
             open = false; // the thread sees it at its next glance
         }
         later.shutdownNow();
-        try {
-            thread.join(CLOSING.toMillis());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(thread, CLOSING);
         open = false;
         if (thread.isAlive()) {
             throw new IOException("the file system did not stop");

@@ -7,6 +7,7 @@ import dev.minos.fault.FakeClock;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Warp;
 import dev.minos.fault.internal.clock.ClockControl;
+import dev.minos.fault.internal.support.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,10 +59,7 @@ public final class ClockEffect extends NodeEffect {
         }
         setAll(warp.ahead(Duration.ZERO));
         if (!warp.period().isZero()) {
-            Thread thread = new Thread(this::keepSetting, "minos-clock");
-            thread.setDaemon(true);
-            setter = thread;
-            thread.start();
+            setter = Threads.start("minos-clock", this::keepSetting);
         }
     }
 
@@ -92,11 +91,7 @@ public final class ClockEffect extends NodeEffect {
         inForce = false;
         Thread thread = setter;
         if (thread != null) {
-            try {
-                thread.join(PATIENCE.toMillis());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+            Threads.join(thread, PATIENCE);
         }
         setAll(Duration.ZERO);
         clocks.values().forEach(ClockControl::release);
@@ -111,10 +106,6 @@ public final class ClockEffect extends NodeEffect {
     @Override
     public Evidence undone() throws IOException {
         return look(readings -> mayBeAheadBy(readings.get(readings.size() - 1), Duration.ZERO), false);
-    }
-
-    private interface Look {
-        boolean isProof(List<FakeClock.Reading> readings);
     }
 
     private boolean shows(List<FakeClock.Reading> readings) {
@@ -141,7 +132,7 @@ public final class ClockEffect extends NodeEffect {
     }
 
     /** Reads each clock until it proves what it should, or patience is over. */
-    private Evidence look(Look look, boolean inNode) throws IOException {
+    private Evidence look(Predicate<List<FakeClock.Reading>> isProof, boolean inNode) throws IOException {
         boolean proven = true;
         SortedMap<String, String> facts = new TreeMap<>();
         long deadline = System.nanoTime() + PATIENCE.toNanos();
@@ -151,7 +142,7 @@ public final class ClockEffect extends NodeEffect {
             boolean shown = false;
             while (clock != null && !shown && System.nanoTime() - deadline < 0) {
                 readings.add(clock.read());
-                shown = look.isProof(readings);
+                shown = isProof.test(readings);
             }
             NodeProcess process = cluster.process(node);
             boolean loaded = !inNode || !process.isAlive() || (clock != null && clock.rules(process.pid()));

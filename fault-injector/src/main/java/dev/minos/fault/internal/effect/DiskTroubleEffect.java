@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Trouble with disks, proven by a file of their own that is written, read and synced through the kernel. */
@@ -112,10 +113,6 @@ public final class DiskTroubleEffect extends NodeEffect {
         return met > 0 ? null : "the disk fault was active, but no I/O of the node hit it";
     }
 
-    private interface Sign {
-        boolean in(Disk disk, Disk.Look look);
-    }
-
     private boolean shows(Disk disk, Disk.Look look) {
         if (trouble instanceof DiskTrouble.SlowFsync slow) {
             return look.fsyncTook().compareTo(slow.delay()) >= 0;
@@ -126,7 +123,7 @@ public final class DiskTroubleEffect extends NodeEffect {
         return List.of(look.read(), look.write(), look.fsync()).contains(EIO);
     }
 
-    private Evidence look(int most, Sign sign, boolean inForce) throws IOException {
+    private Evidence look(int most, BiPredicate<Disk, Disk.Look> sign, boolean inForce) throws IOException {
         boolean proven = true;
         SortedMap<String, String> facts = new TreeMap<>();
         for (String node : aimedAt) {
@@ -136,10 +133,10 @@ public final class DiskTroubleEffect extends NodeEffect {
             }
             Disk.Look look = disk.look();
             int looks = 1;
-            while (!sign.in(disk, look) && looks++ < most) {
+            while (!sign.test(disk, look) && looks++ < most) {
                 look = disk.look();
             }
-            proven &= sign.in(disk, look);
+            proven &= sign.test(disk, look);
             facts.put(node, describe(look) + (inForce ? "" : "; " + disk.counters()));
         }
         return new Evidence(proven, facts);

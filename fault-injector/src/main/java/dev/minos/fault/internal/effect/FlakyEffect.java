@@ -6,6 +6,7 @@ import dev.minos.fault.Link;
 import dev.minos.fault.Network;
 import dev.minos.fault.Trouble;
 import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.support.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class FlakyEffect extends LinkEffect {
     private final Duration open;
     private final Duration closed;
-    private final Thread thread = new Thread(this::flicker, "minos-flaky");
+    private final Thread thread = Threads.daemon("minos-flaky", this::flicker);
     private volatile boolean over;
     private final AtomicInteger cuts = new AtomicInteger();
     private volatile @Nullable IOException failure;
@@ -30,7 +31,6 @@ public final class FlakyEffect extends LinkEffect {
         super(network, links, new Trouble.Cut());
         this.open = open;
         this.closed = closed;
-        thread.setDaemon(true);
     }
 
     @Override

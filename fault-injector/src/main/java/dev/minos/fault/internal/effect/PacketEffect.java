@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * A mishap to packets, proven by a sample of datagrams over each link: at least one must have met it, and none once it
@@ -45,20 +46,16 @@ public final class PacketEffect extends RuleEffect {
         return look(LEAST_DATAGRAMS, sample -> struck(sample) == 0 || isInForce(sample.link()));
     }
 
-    private interface Look {
-        boolean isGood(Network.Sample sample);
-    }
-
     /** Looks again when it does not show: a machine under load may lose or delay a datagram by itself. */
-    private Evidence look(int datagrams, Look look) throws IOException {
-        Evidence evidence = once(datagrams, look);
+    private Evidence look(int datagrams, Predicate<Network.Sample> isGood) throws IOException {
+        Evidence evidence = once(datagrams, isGood);
         for (int i = 1; i < TRIES && !evidence.proven(); i++) {
-            evidence = once(datagrams, look);
+            evidence = once(datagrams, isGood);
         }
         return evidence;
     }
 
-    private Evidence once(int datagrams, Look look) throws IOException {
+    private Evidence once(int datagrams, Predicate<Network.Sample> isGood) throws IOException {
         Map<Link, Network.Sample> samples = network.sample(rule.links(), datagrams, PATIENCE);
         boolean proven = true;
         SortedMap<String, String> facts = new TreeMap<>();
@@ -69,7 +66,7 @@ public final class PacketEffect extends RuleEffect {
             }
             Network.Sample sample = Objects.requireNonNull(samples.get(link), "no link was sampled");
             boolean cut = isCutByAnother(link);
-            proven &= cut || look.isGood(sample);
+            proven &= cut || isGood.test(sample);
             facts.put(link.toString(), (cut ? "cut at the same time; " : "") + describe(sample));
         }
         return new Evidence(proven, facts);

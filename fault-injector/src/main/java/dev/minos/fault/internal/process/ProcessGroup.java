@@ -5,6 +5,7 @@ import dev.minos.fault.Limit;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Scarcity;
 import dev.minos.fault.internal.support.ForEach;
+import dev.minos.fault.internal.support.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,9 +68,7 @@ public final class ProcessGroup implements NodeProcess {
                 return;
             }
             // A remote process reports its exit under its own lock, which a fault may be waiting for with this one.
-            Thread reaper = new Thread(() -> reap(exit), "minos-reaper-" + name);
-            reaper.setDaemon(true);
-            reaper.start();
+            Threads.start("minos-reaper-" + name, () -> reap(exit));
         }
 
         private void reap(Exit exit) {

@@ -1,5 +1,6 @@
 package dev.minos.fault.internal.proxy;
 
+import dev.minos.fault.internal.support.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -58,8 +59,7 @@ public final class SelectorLoop implements AutoCloseable {
 
     public SelectorLoop(String name) throws IOException {
         selector = Selector.open();
-        thread = new Thread(this::loop, name);
-        thread.setDaemon(true);
+        thread = Threads.daemon(name, this::loop);
         thread.start();
     }
 
@@ -211,11 +211,7 @@ public final class SelectorLoop implements AutoCloseable {
     public void close() throws IOException {
         closed = true;
         selector.wakeup();
-        try {
-            thread.join(PATIENCE.toMillis());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(thread, PATIENCE);
         if (thread.isAlive()) {
             throw new IOException("the proxy thread did not stop");
         }

@@ -83,11 +83,7 @@ public final class Directories {
         return sums;
     }
 
-    private interface Visitor {
-        void visit(Path file) throws IOException;
-    }
-
-    private static void visit(Path root, Visitor visitor) throws IOException {
+    private static void visit(Path root, ForEach.Work<Path> visitor) throws IOException {
         if (!Files.isDirectory(root, LinkOption.NOFOLLOW_LINKS)) {
             return;
         }
@@ -95,7 +91,7 @@ public final class Directories {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 if (attributes.isRegularFile()) {
-                    visitor.visit(file);
+                    visitor.on(file);
                 }
                 return FileVisitResult.CONTINUE;
             }

@@ -1,5 +1,6 @@
 package dev.minos.fault.internal.support;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.Collection;
 
@@ -24,6 +25,15 @@ public final class ForEach {
         }
         if (first != null) {
             throw first;
+        }
+    }
+
+    /** Releases what a failed step has opened. A second failure is added to the first, which the caller throws. */
+    public static void closeAfter(Exception failure, Closeable opened) {
+        try {
+            opened.close();
+        } catch (IOException leftover) {
+            failure.addSuppressed(leftover);
         }
     }
 }

@@ -12,21 +12,23 @@ import java.util.concurrent.Future;
 
 /** The same done to several nodes at the same time, by a thread for each. */
 public final class InParallel {
-    public interface Work {
-        void on(String node) throws IOException;
-    }
 
     private InParallel() {}
 
     /** Returns when all is done. */
-    public static void forEach(Collection<String> nodes, Work work) throws IOException {
-        List<Callable<Boolean>> tasks = nodes.stream()
-                .<Callable<Boolean>>map(node -> () -> {
-                    work.on(node);
+    public static <T> void forEach(Collection<T> all, ForEach.Work<T> work) throws IOException {
+        forEach(all, all.size(), work);
+    }
+
+    /** The same with a limited number of threads. */
+    public static <T> void forEach(Collection<T> all, int threads, ForEach.Work<T> work) throws IOException {
+        List<Callable<Boolean>> tasks = all.stream()
+                .<Callable<Boolean>>map(one -> () -> {
+                    work.on(one);
                     return true;
                 })
                 .toList();
-        ExecutorService hands = Executors.newFixedThreadPool(Math.max(1, tasks.size()));
+        ExecutorService hands = Executors.newFixedThreadPool(Math.max(1, threads));
         try {
             for (Future<Boolean> done : hands.invokeAll(tasks)) {
                 done.get();

@@ -4,6 +4,8 @@ import dev.minos.fault.Link;
 import dev.minos.fault.Network;
 import dev.minos.fault.Tools;
 import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.support.ForEach;
+import dev.minos.fault.internal.support.Names;
 import dev.minos.fault.linux.NetworkNamespace;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -34,11 +36,7 @@ public final class BridgeFabric implements Fabric {
             fabric.build();
             return fabric;
         } catch (IOException e) {
-            try {
-                fabric.close();
-            } catch (IOException leftover) {
-                e.addSuppressed(leftover);
-            }
+            ForEach.closeAfter(e, fabric::close);
             throw e;
         }
     }
@@ -51,7 +49,7 @@ public final class BridgeFabric implements Fabric {
         for (String node : lan.nodes().keySet()) {
             String end = lan.device() + "." + port++;
             ip("link add " + end + " type veth peer name eth0 netns "
-                    + namespace(node).path());
+                    + Names.at(namespaces, node).path());
             ip("link set " + end + " master " + lan.device() + " up");
             inside(node, "ip addr add " + lan.node(node).getHostAddress() + "/" + Lan.PREFIX_BITS + " dev eth0");
             inside(node, "ip link set eth0 up");
@@ -119,22 +117,12 @@ public final class BridgeFabric implements Fabric {
 
     @Override
     public void close() throws IOException {
-        IOException first = null;
         List<String> devices = new ArrayList<>();
         for (int port = 0; port < lan.nodes().size(); port++) {
             devices.add(lan.device() + "." + port);
         }
         devices.add(lan.device());
-        for (String device : devices) {
-            try {
-                ip("link delete " + device);
-            } catch (IOException e) {
-                first = first == null ? e : first;
-            }
-        }
-        if (first != null) {
-            throw first;
-        }
+        ForEach.forEach(devices, device -> ip("link delete " + device));
     }
 
     private static void ip(String arguments) throws IOException {
@@ -142,15 +130,7 @@ public final class BridgeFabric implements Fabric {
     }
 
     private String inside(String node, String command) throws IOException {
-        return run(namespace(node).prefix(), command);
-    }
-
-    private NetworkNamespace namespace(String node) {
-        NetworkNamespace namespace = namespaces.get(node);
-        if (namespace == null) {
-            throw new IllegalArgumentException("there is no node " + node);
-        }
-        return namespace;
+        return run(Names.at(namespaces, node).prefix(), command);
     }
 
     private static String run(List<String> prefix, String command) throws IOException {

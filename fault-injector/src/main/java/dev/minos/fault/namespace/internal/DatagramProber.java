@@ -2,6 +2,7 @@ package dev.minos.fault.namespace.internal;
 
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
+import dev.minos.fault.internal.support.Names;
 import dev.minos.fault.linux.NetworkNamespace;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -162,7 +163,8 @@ public final class DatagramProber implements AutoCloseable {
                 .putLong(sequence)
                 .position(0);
         try {
-            socket(link.from()).send(datagram, socket(link.to()).getLocalAddress());
+            Names.at(sockets, link.from())
+                    .send(datagram, Names.at(sockets, link.to()).getLocalAddress());
         } catch (IOException e) {
             throw new IOException("cannot send the probe of " + link + ": " + e.getMessage(), e);
         }
@@ -185,14 +187,6 @@ public final class DatagramProber implements AutoCloseable {
             }
         }
         selector.selectedKeys().clear();
-    }
-
-    private DatagramChannel socket(String node) {
-        DatagramChannel socket = sockets.get(node);
-        if (socket == null) {
-            throw new IllegalArgumentException("there is no node " + node);
-        }
-        return socket;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.minos.fault.namespace.internal;
 
 import dev.minos.fault.Link;
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.fault.internal.support.Treatment;
 import dev.minos.fault.linux.PacketDevice;
 import dev.minos.fault.linux.Poll;
@@ -58,7 +59,7 @@ final class PacketSwitch implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock(true);
     private final PriorityQueue<Waiting> waiting = new PriorityQueue<>();
     private final Deque<Packet> spare = new ArrayDeque<>();
-    private final Thread thread = new Thread(this::run, "minos-switch");
+    private final Thread thread = Threads.daemon("minos-switch", this::run);
     private volatile boolean open = true;
     private @Nullable Exception failure;
     private long numbers;
@@ -84,7 +85,6 @@ final class PacketSwitch implements AutoCloseable {
     /** The switch owns the ports' devices and the capture from here on. */
     static PacketSwitch start(List<Port> ports, long seed, @Nullable Capture capture) {
         PacketSwitch made = new PacketSwitch(ports, seed, capture);
-        made.thread.setDaemon(true);
         made.thread.start();
         return made;
     }
@@ -219,11 +219,7 @@ final class PacketSwitch implements AutoCloseable {
     @Override
     public void close() throws IOException {
         open = false;
-        try {
-            thread.join(CLOSING.toMillis());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(thread, CLOSING);
         if (thread.isAlive()) {
             throw new IOException("the packet switch did not stop");
         }

@@ -6,17 +6,14 @@ import dev.minos.fault.Network.Burst;
 import dev.minos.fault.Network.Probe;
 import dev.minos.fault.Network.Reach;
 import dev.minos.fault.Network.Sample;
+import dev.minos.fault.internal.support.InParallel;
 import dev.minos.fault.ssh.SshConnection;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -47,26 +44,9 @@ public final class HostProbes {
     }
 
     public Map<Link, Probe> probe(Set<Link> links, Duration patience) throws IOException {
-        ExecutorService hands = Executors.newFixedThreadPool(PROBES_AT_A_TIME);
-        try {
-            Map<Link, Future<Probe>> under = new HashMap<>();
-            for (Link link : links) {
-                under.put(link, hands.submit(() -> probe(link, patience)));
-            }
-            Map<Link, Probe> probes = new TreeMap<>();
-            for (Map.Entry<Link, Future<Probe>> entry : under.entrySet()) {
-                probes.put(entry.getKey(), entry.getValue().get());
-            }
-            return probes;
-        } catch (ExecutionException e) {
-            throw new IOException(
-                    String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while probing links", e);
-        } finally {
-            hands.shutdownNow();
-        }
+        Map<Link, Probe> probes = new ConcurrentSkipListMap<>();
+        InParallel.forEach(links, PROBES_AT_A_TIME, link -> probes.put(link, probe(link, patience)));
+        return probes;
     }
 
     private Probe probe(Link link, Duration patience) throws IOException {

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.client;
 
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.ClientGroup;
 import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.internal.verdict.Thrown;
@@ -59,8 +60,7 @@ public final class Clients implements AutoCloseable {
             created.setUp(closing);
             for (Session session : sessions) {
                 WorkloadClients.Client client = created.client(session);
-                Thread thread = new Thread(() -> run(client, session), "client-" + session.number());
-                thread.setDaemon(true);
+                Thread thread = Threads.daemon("client-" + session.number(), () -> run(client, session));
                 threads.put(thread, session);
             }
             workload = created;

@@ -10,6 +10,7 @@ import dev.minos.fault.FaultLog;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.Trigger.Event;
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.internal.file.SampleFile;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.reach.Situations;
@@ -132,8 +133,7 @@ public final class EventMonitor implements Events, AutoCloseable {
         }
         LogTail tail = new LogTail(process.log());
         long pid = pid(process);
-        Thread thread = new Thread(() -> follow(node, process, pid, tail), "events-" + node);
-        thread.setDaemon(true);
+        Thread thread = Threads.daemon("events-" + node, () -> follow(node, process, pid, tail));
         followers.add(thread);
         thread.start();
     }

@@ -10,6 +10,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.FailureSource;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ public final class WarmCluster implements AutoCloseable {
         SharedCluster shared = clusterFor(episode);
         earlier = shared.scenarios();
         shared.passed(false);
-        try (Closing unlessPassed = () -> discardUnlessPassed(shared)) {
+        try (Closeable unlessPassed = () -> discardUnlessPassed(shared)) {
             ScenarioRun run = new ScenarioRun(
                     episode.withSeed(seed),
                     shared.in(setup, seed),
@@ -89,11 +90,6 @@ public final class WarmCluster implements AutoCloseable {
     /** The next cluster that starts can take these faults too, so that it need not be replaced for them. */
     public void prepareFor(List<Fault> faults) {
         expected = List.copyOf(faults);
-    }
-
-    private interface Closing extends AutoCloseable {
-        @Override
-        void close() throws IOException;
     }
 
     private void discardUnlessPassed(SharedCluster shared) throws IOException {

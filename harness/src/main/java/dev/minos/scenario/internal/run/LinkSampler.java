@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.run;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.internal.file.SampleFile;
 import dev.minos.scenario.internal.output.RunJson;
 import java.io.IOException;
@@ -40,8 +41,7 @@ final class LinkSampler implements AutoCloseable {
         this.links = links;
         this.nanos = nanos;
         this.out = out;
-        thread = new Thread(this::watch, "links");
-        thread.setDaemon(true);
+        thread = Threads.daemon("links", this::watch);
     }
 
     static List<Link> links(List<String> nodes) {
@@ -94,11 +94,7 @@ final class LinkSampler implements AutoCloseable {
     public void close() throws IOException {
         out.close();
         LockSupport.unpark(thread);
-        try {
-            // The network must not be closed under the hands of somebody who counts on it.
-            thread.join(Duration.ofSeconds(5).toMillis());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        // The network must not be closed under the hands of somebody who counts on it.
+        Threads.join(thread, Duration.ofSeconds(5));
     }
 }

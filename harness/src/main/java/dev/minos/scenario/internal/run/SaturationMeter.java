@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.run;
 
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.Saturation;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -22,9 +23,7 @@ final class SaturationMeter implements AutoCloseable {
 
     static SaturationMeter start() {
         SaturationMeter meter = new SaturationMeter();
-        Thread thread = new Thread(meter::sleepAndWake, "saturation");
-        thread.setDaemon(true);
-        thread.start();
+        Threads.start("saturation", meter::sleepAndWake);
         return meter;
     }
 

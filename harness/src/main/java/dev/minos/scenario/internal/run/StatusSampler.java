@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.run;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.internal.event.EventMonitor;
 import dev.minos.scenario.internal.file.SampleFile;
 import dev.minos.scenario.internal.output.RunJson;
@@ -52,9 +53,7 @@ final class StatusSampler implements AutoCloseable {
             throws IOException {
         StatusSampler sampler = new StatusSampler(system, nanos, SampleFile.create(file), hasFault);
         for (String node : system.nodes()) {
-            Thread thread = new Thread(() -> sampler.watch(node), "status-" + node);
-            thread.setDaemon(true);
-            thread.start();
+            Thread thread = Threads.start("status-" + node, () -> sampler.watch(node));
             sampler.threads.add(thread);
         }
         return sampler;

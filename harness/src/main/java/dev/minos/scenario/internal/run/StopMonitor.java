@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.run;
 
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.internal.client.RunState;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -22,8 +23,7 @@ final class StopMonitor implements AutoCloseable {
     private StopMonitor(BooleanSupplier reason, RunState state) {
         this.reason = reason;
         this.state = state;
-        thread = new Thread(this::watch, "lookout");
-        thread.setDaemon(true);
+        thread = Threads.daemon("lookout", this::watch);
     }
 
     static StopMonitor start(BooleanSupplier reason, RunState state) {

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.run;
 
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.history.History;
 import dev.minos.history.Recorder;
 import dev.minos.scenario.LostWrites;
@@ -80,8 +81,7 @@ final class WriteModeClients implements AutoCloseable {
                 String node = nodes.get(i);
                 String name = mode.name() + "-" + i;
                 ClientLog log = log(recorder, i);
-                Thread thread = new Thread(() -> write(mode, name, node, log), "writer-" + name);
-                thread.setDaemon(true);
+                Thread thread = Threads.daemon("writer-" + name, () -> write(mode, name, node, log));
                 threads.add(thread);
                 thread.start();
             }

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.shrink;
 
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
@@ -134,11 +135,7 @@ public final class Reproducer {
 
     private Reproduction within(Budget budget, String name, Work work) throws IOException, InterruptedException {
         long late = System.nanoTime() + (long) (budget.time().toNanos() * SHARE_OF_TRIALS);
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread thread = new Thread(task, "shrink-budget");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Threads.named("shrink-budget"));
         try (ClusterTrials trials = new ClusterTrials(
                 candidate -> scenario(name, candidate), sought, place, () -> System.nanoTime() - late > 0)) {
             current = trials;

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.verdict;
 
+import dev.minos.fault.internal.support.Threads;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
@@ -42,8 +43,7 @@ public final class MachineLoad implements AutoCloseable {
     /** One that does not look by itself. */
     public MachineLoad(LongSupplier nanos) {
         this.nanos = nanos;
-        this.thread = new Thread(this::watch, "machine-load");
-        thread.setDaemon(true);
+        this.thread = Threads.daemon("machine-load", this::watch);
     }
 
     public static MachineLoad start(LongSupplier nanos) {

@@ -6,6 +6,7 @@ import dev.minos.checker.Validity;
 import dev.minos.checker.Verdict;
 import dev.minos.checker.txn.MalformedTransactionException;
 import dev.minos.fault.Durations;
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.history.History;
 import dev.minos.scenario.CheckContext;
 import dev.minos.scenario.Expectation;
@@ -57,9 +58,7 @@ public final class WorkloadCheck {
 
     static CheckResult check(WorkloadKind kind, History history, CheckContext context, Duration limit) {
         FutureTask<CheckResult> task = new FutureTask<>(() -> unlessVacuous(kind, history, context));
-        Thread thread = new Thread(task, "check-" + context.mode());
-        thread.setDaemon(true);
-        thread.start();
+        Threads.start("check-" + context.mode(), task);
         try {
             return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {

@@ -4,6 +4,7 @@ import dev.minos.fault.Disk;
 import dev.minos.fault.FakeClock;
 import dev.minos.fault.Network;
 import dev.minos.fault.NodeProcess;
+import dev.minos.fault.internal.support.ForEach;
 import dev.minos.fault.ssh.HostClock;
 import dev.minos.fault.ssh.HostDisk;
 import dev.minos.fault.ssh.RemoteNetwork;
@@ -50,11 +51,7 @@ public final class RemoteHosts implements NodeHosts {
             }
             return ground;
         } catch (IOException | RuntimeException e) {
-            try {
-                ground.close();
-            } catch (IOException leftover) {
-                e.addSuppressed(leftover);
-            }
+            ForEach.closeAfter(e, ground::close);
             throw e;
         }
     }
@@ -150,16 +147,6 @@ public final class RemoteHosts implements NodeHosts {
 
     @Override
     public void close() throws IOException {
-        IOException first = null;
-        for (SshConnection ssh : connections.values()) {
-            try {
-                ssh.close();
-            } catch (IOException e) {
-                first = first == null ? e : first;
-            }
-        }
-        if (first != null) {
-            throw first;
-        }
+        ForEach.forEach(connections.values(), SshConnection::close);
     }
 }

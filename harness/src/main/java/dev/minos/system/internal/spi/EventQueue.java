@@ -1,5 +1,6 @@
 package dev.minos.system.internal.spi;
 
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.system.EventStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,14 +34,13 @@ public final class EventQueue implements EventStream {
     }
 
     private EventQueue(Decoder decoder, Runnable abort) {
-        this.reader = new Thread(() -> read(decoder), "watch");
+        this.reader = Threads.daemon("watch", () -> read(decoder));
         this.abort = abort;
     }
 
     /** @param abort ends a blocked read of the decoder */
     public static EventQueue start(Decoder decoder, Runnable abort) {
         EventQueue queue = new EventQueue(decoder, abort);
-        queue.reader.setDaemon(true);
         queue.reader.start();
         return queue;
     }

@@ -3,6 +3,7 @@ package dev.minos.kv.internal.startup;
 import dev.minos.kv.http.PeerHttp;
 import dev.minos.kv.http.PeerHttp.Identity;
 import dev.minos.kv.identity.Identities;
+import dev.minos.kv.internal.support.Daemons;
 import dev.minos.kv.raft.Peer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -65,11 +66,8 @@ public final class Introduction implements AutoCloseable {
     /** Members at some time while this node ran. */
     private final Set<String> once = new HashSet<>();
 
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "minos-introduction");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(Daemons.named("minos-introduction"));
 
     /** @param joins it comes to be added to a cluster of which it is no member */
     public Introduction(

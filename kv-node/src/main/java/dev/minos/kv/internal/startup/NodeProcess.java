@@ -2,6 +2,7 @@ package dev.minos.kv.internal.startup;
 
 import dev.minos.kv.KvNode;
 import dev.minos.kv.NodeMain;
+import dev.minos.kv.internal.support.Daemons;
 import dev.minos.kv.raft.Ending;
 import java.io.IOException;
 import java.time.Duration;
@@ -63,9 +64,7 @@ public final class NodeProcess implements Ending {
 
     private void stop(KvNode node) {
         stopping = true;
-        Thread deadline = new Thread(this::haltAtDeadline, "minos-stop-deadline");
-        deadline.setDaemon(true);
-        deadline.start();
+        Daemons.start("minos-stop-deadline", this::haltAtDeadline);
         try {
             node.close();
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package dev.minos.cli.bench.internal;
 
+import dev.minos.fault.internal.support.Threads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -34,8 +35,7 @@ final class BareLoad {
         List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < clients; i++) {
             SplittableRandom random = new SplittableRandom(i);
-            Thread thread = new Thread(() -> loop(random, readsPerWrite), "bare-client-" + i);
-            thread.setDaemon(true);
+            Thread thread = Threads.daemon("bare-client-" + i, () -> loop(random, readsPerWrite));
             threads.add(thread);
             thread.start();
         }

@@ -1,6 +1,7 @@
 package dev.minos.cli.bench.internal;
 
 import dev.minos.fault.Trees;
+import dev.minos.fault.internal.support.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,12 +31,9 @@ final class BenchDirectory implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException shuttingDown) {
-            return; // The hook does it.
+        if (Threads.removeHook(hook)) {
+            Trees.remove(path);
         }
-        Trees.remove(path);
     }
 
     private void removePatiently() {

@@ -1,8 +1,10 @@
 package dev.minos.cli.bench.internal;
 
+import dev.minos.fault.internal.support.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Arrays;
@@ -21,7 +23,9 @@ final class LinkLoad {
 
     /** Where the link's ends are. */
     interface Ends {
-        ServerSocket listen() throws IOException;
+        default ServerSocket listen() throws IOException {
+            return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        }
 
         Socket connect(ServerSocket listening) throws IOException;
     }
@@ -53,18 +57,14 @@ final class LinkLoad {
 
     private <T> T talk(Service service, Talk<T> talk) throws IOException {
         try (ServerSocket listening = ends.listen()) {
-            Thread peer = new Thread(
-                    () -> {
-                        try (Socket server = listening.accept()) {
-                            server.setTcpNoDelay(true);
-                            service.serve(server);
-                        } catch (IOException closed) {
-                            // The other end has what it wanted, or says what it lacks.
-                        }
-                    },
-                    "minos-bench-peer");
-            peer.setDaemon(true);
-            peer.start();
+            Threads.start("minos-bench-peer", () -> {
+                try (Socket server = listening.accept()) {
+                    server.setTcpNoDelay(true);
+                    service.serve(server);
+                } catch (IOException closed) {
+                    // The other end has what it wanted, or says what it lacks.
+                }
+            });
             try (Socket client = ends.connect(listening)) {
                 client.setTcpNoDelay(true);
                 return talk.over(client);

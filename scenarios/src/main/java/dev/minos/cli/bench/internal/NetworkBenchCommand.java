@@ -73,7 +73,7 @@ public final class NetworkBenchCommand implements Callable<Integer> {
         }
         out.println("| between two nodes | round trip p50 | p99 | one stream |");
         out.println("|---|---|---|---|");
-        tell(out, "direct (loopback)", new Loopback());
+        tell(out, "direct (loopback)", listening -> new Socket(LOOPBACK, listening.getLocalPort()));
         try (Proxied proxied = new Proxied()) {
             tell(out, "proxy", proxied);
         }
@@ -114,18 +114,6 @@ public final class NetworkBenchCommand implements Callable<Integer> {
         out.flush();
     }
 
-    private static final class Loopback implements LinkLoad.Ends {
-        @Override
-        public ServerSocket listen() throws IOException {
-            return new ServerSocket(0, 1, LOOPBACK);
-        }
-
-        @Override
-        public Socket connect(ServerSocket listening) throws IOException {
-            return new Socket(LOOPBACK, listening.getLocalPort());
-        }
-    }
-
     /** One network; each listener is another address of n2, with a door of its own. */
     private static final class Proxied implements LinkLoad.Ends, AutoCloseable {
         private final ProxyNetwork network;
@@ -133,11 +121,6 @@ public final class NetworkBenchCommand implements Callable<Integer> {
         Proxied() throws IOException {
             InetSocketAddress nowhere = new InetSocketAddress(LOOPBACK, RAFT_PORT);
             network = ProxyNetwork.open(Map.of("n1", nowhere, "n2", nowhere), SEED);
-        }
-
-        @Override
-        public ServerSocket listen() throws IOException {
-            return new ServerSocket(0, 1, LOOPBACK);
         }
 
         @Override

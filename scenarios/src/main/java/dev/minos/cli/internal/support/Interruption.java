@@ -1,6 +1,7 @@
 package dev.minos.cli.internal.support;
 
 import dev.minos.cli.ExitCode;
+import dev.minos.fault.internal.support.Threads;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -45,10 +46,6 @@ public final class Interruption implements AutoCloseable {
     @Override
     public void close() {
         finished.countDown();
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException shuttingDown) {
-            // The hook runs already; it ends the process.
-        }
+        Threads.removeHook(hook);
     }
 }

@@ -14,8 +14,6 @@ import picocli.CommandLine.Parameters;
 /** {@code minos kv backup}. */
 @Command(
         name = "backup",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Save a consistent, checksummed backup of a running cluster.",
             "It holds every write acknowledged before the command began. A token must be allowed to read every key."

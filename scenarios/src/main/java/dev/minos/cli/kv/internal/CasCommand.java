@@ -10,8 +10,6 @@ import picocli.CommandLine.Parameters;
 /** {@code minos kv cas}. */
 @Command(
         name = "cas",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Set a key if it has the expected value. For an absent key, use 'put --if-absent'.")
 public final class CasCommand extends KvSubcommand {
     @Parameters(index = "0", paramLabel = "KEY", description = "The key.")

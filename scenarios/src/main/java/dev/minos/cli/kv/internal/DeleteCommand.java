@@ -16,8 +16,6 @@ import picocli.CommandLine.Parameters;
 /** {@code minos kv delete}. */
 @Command(
         name = "delete",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Remove a key, or atomically all keys with a prefix. An absent key is not an error.")
 public final class DeleteCommand extends KvSubcommand {
     @Parameters(arity = "0..1", paramLabel = "KEY", description = "The key.")

@@ -17,8 +17,6 @@ import picocli.CommandLine.Parameters;
 /** {@code minos kv elect}. */
 @Command(
         name = "elect",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         synopsisHeading = "%nUsage: ",
         customSynopsis = "minos kv elect [OPTIONS] NAME [VALUE [-- COMMAND [ARGUMENTS]]]",
         description = {

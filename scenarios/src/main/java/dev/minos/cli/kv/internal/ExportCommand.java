@@ -11,8 +11,6 @@ import picocli.CommandLine.Parameters;
 /** {@code minos kv export}. */
 @Command(
         name = "export",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Print keys and values as JSON Lines, for 'minos kv import'.",
             "Keys are read in batches, so concurrent writes may be included in part; 'minos"

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code minos kv get}. */
-@Command(name = "get", mixinStandardHelpOptions = true, sortOptions = false, description = "Print the value of a key.")
+@Command(name = "get", description = "Print the value of a key.")
 public final class GetCommand extends KvSubcommand {
     @Parameters(paramLabel = "KEY", description = "The key.")
     private String key = "";

@@ -1,5 +1,6 @@
 package dev.minos.cli.kv.internal;
 
+import dev.minos.fault.internal.support.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -117,9 +118,7 @@ record Holder(
     }
 
     private static void removed(Thread hook) throws InterruptedException {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException shuttingDown) {
+        if (!Threads.removeHook(hook)) {
             // It runs already, and what it ends may need the lock until then.
             hook.join();
         }

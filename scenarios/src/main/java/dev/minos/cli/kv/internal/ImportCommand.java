@@ -25,8 +25,6 @@ import picocli.CommandLine.Parameters;
 /** {@code minos kv import}. */
 @Command(
         name = "import",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Import the keys of a file from 'minos kv export'. Keys keep their expiry time" + " and get new versions.",
             "The whole file is validated before the first write, also against the nodes' size limits and the token's"

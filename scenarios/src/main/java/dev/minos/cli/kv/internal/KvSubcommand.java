@@ -27,6 +27,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** What the commands have in common: the connection, the two ways to print, and what a failure becomes. */
+@CommandLine.Command(mixinStandardHelpOptions = true, sortOptions = false)
 public abstract class KvSubcommand implements Callable<Integer> {
     /** The key is absent, a condition did not hold: an answer, and not the one that was hoped for. */
     static final int NO = 1;

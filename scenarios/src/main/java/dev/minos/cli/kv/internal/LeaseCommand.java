@@ -49,11 +49,7 @@ public final class LeaseCommand implements Runnable {
         return "Lease " + lease + " has expired, was revoked, or never existed.";
     }
 
-    @Command(
-            name = "grant",
-            mixinStandardHelpOptions = true,
-            sortOptions = false,
-            description = "Grant a lease and print its id.")
+    @Command(name = "grant", description = "Grant a lease and print its id.")
     static final class Grant extends KvSubcommand {
         @Parameters(paramLabel = "TTL", description = "Time to live without a keep-alive, such as 10s.")
         private String ttl = "";
@@ -74,8 +70,6 @@ public final class LeaseCommand implements Runnable {
 
     @Command(
             name = "keep-alive",
-            mixinStandardHelpOptions = true,
-            sortOptions = false,
             description = "Extend a lease at every third of its time to live, until stopped or the lease has ended.")
     static final class KeepAlive extends KvSubcommand {
         @Parameters(paramLabel = "ID", description = "The lease.")
@@ -104,11 +98,7 @@ public final class LeaseCommand implements Runnable {
         }
     }
 
-    @Command(
-            name = "show",
-            mixinStandardHelpOptions = true,
-            sortOptions = false,
-            description = "Print a lease's expiry time and keys.")
+    @Command(name = "show", description = "Print a lease's expiry time and keys.")
     static final class Show extends KvSubcommand {
         @Parameters(paramLabel = "ID", description = "The lease.")
         private long lease;
@@ -137,11 +127,7 @@ public final class LeaseCommand implements Runnable {
         }
     }
 
-    @Command(
-            name = "revoke",
-            mixinStandardHelpOptions = true,
-            sortOptions = false,
-            description = "Revoke a lease and remove its keys.")
+    @Command(name = "revoke", description = "Revoke a lease and remove its keys.")
     static final class Revoke extends KvSubcommand {
         @Parameters(paramLabel = "ID", description = "The lease.")
         private long lease;

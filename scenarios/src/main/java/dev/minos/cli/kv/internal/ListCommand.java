@@ -10,11 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code minos kv list}. */
-@Command(
-        name = "list",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
-        description = "Print KEY, a tab and VALUE, sorted by key; binary data as base64:…")
+@Command(name = "list", description = "Print KEY, a tab and VALUE, sorted by key; binary data as base64:…")
 public final class ListCommand extends KvSubcommand {
     @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "List only keys with this prefix.")
     private String prefix = "";

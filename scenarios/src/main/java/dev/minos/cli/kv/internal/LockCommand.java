@@ -15,8 +15,6 @@ import picocli.CommandLine.Parameters;
 /** {@code minos kv lock}. */
 @Command(
         name = "lock",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         synopsisHeading = "%nUsage: ",
         customSynopsis = "minos kv lock [OPTIONS] NAME -- COMMAND [ARGUMENTS]",
         description =

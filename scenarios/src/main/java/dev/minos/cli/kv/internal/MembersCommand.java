@@ -15,8 +15,6 @@ import picocli.CommandLine.Command;
 /** {@code minos kv members}. */
 @Command(
         name = "members",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "List the members of the cluster with their state and version, and joins in progress.")
 public final class MembersCommand extends KvSubcommand {
     private static final List<String> HEADINGS = List.of("ID", "ROLE", "STATE", "HTTP", "RAFT", "VERSION");

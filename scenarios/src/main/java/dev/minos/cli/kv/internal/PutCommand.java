@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code minos kv put}. */
-@Command(name = "put", mixinStandardHelpOptions = true, sortOptions = false, description = "Set a key.")
+@Command(name = "put", description = "Set a key.")
 public final class PutCommand extends KvSubcommand {
     @Parameters(index = "0", paramLabel = "KEY", description = "The key.")
     private String key = "";

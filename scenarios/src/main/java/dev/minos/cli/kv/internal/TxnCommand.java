@@ -22,8 +22,6 @@ import picocli.CommandLine.Parameters;
 /** {@code minos kv txn}. */
 @Command(
         name = "txn",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Run an atomic transaction: the compares, then the success or the failure list.",
         footer = {
             "",

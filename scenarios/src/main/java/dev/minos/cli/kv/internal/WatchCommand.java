@@ -16,11 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code minos kv watch}. */
-@Command(
-        name = "watch",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
-        description = "Print changes as they happen, until stopped.")
+@Command(name = "watch", description = "Print changes as they happen, until stopped.")
 public final class WatchCommand extends KvSubcommand {
     @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "Watch only keys with this prefix.")
     private String prefix = "";

@@ -1,5 +1,6 @@
 package dev.minos.system.described.internal.driver;
 
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.system.NodeStatus;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -51,9 +52,7 @@ public final class Primaries {
         }
         Query next = new Query(System.nanoTime(), new CompletableFuture<>());
         latest.put(node, next);
-        Thread thread = new Thread(() -> ask(source, node, next.answer), "minos-primary-" + node);
-        thread.setDaemon(true);
-        thread.start();
+        Threads.start("minos-primary-" + node, () -> ask(source, node, next.answer));
         return next;
     }
 

@@ -1,5 +1,6 @@
 package dev.minos.system.described.internal.external;
 
+import dev.minos.fault.internal.support.ForEach;
 import dev.minos.system.described.internal.external.FaultCommands.Change;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -41,17 +42,7 @@ final class Changes {
                 .map(Change::undo)
                 .distinct()
                 .toList();
-        IOException failure = null;
-        for (Command undo : undos) {
-            try {
-                undo(undo);
-            } catch (IOException e) {
-                failure = failure == null ? e : failure;
-            }
-        }
-        if (failure != null) {
-            throw failure;
-        }
+        ForEach.forEach(undos, this::undo);
     }
 
     private void undo(Command undo) throws IOException {

@@ -11,39 +11,34 @@ import org.jspecify.annotations.Nullable;
 /** How a value is written in an answer. */
 public enum Encoding {
     /** As it is. */
-    PLAIN {
-        @Override
-        String decode(String written) {
-            return written;
-        }
-    },
-    BASE64 {
-        @Override
-        String decode(String written) {
-            return new String(Base64.getDecoder().decode(written), StandardCharsets.UTF_8);
-        }
-    },
+    PLAIN,
+    BASE64,
     /** JSON within the text: a string with its quotes, for example; null is that of an absent key. */
-    JSON {
-        @Override
-        @Nullable
-        String decode(String written) {
-            try {
-                JsonNode json = MAPPER.readTree(written);
-                if (json.isMissingNode()) {
-                    throw new IllegalArgumentException("'" + written + "' is not JSON");
-                }
-                return json.isNull() ? null : json.isValueNode() ? json.asText() : json.toString();
-            } catch (JsonProcessingException e) {
-                throw new IllegalArgumentException("'" + written + "' is not JSON", e);
-            }
-        }
-    };
+    JSON;
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     /** The value, null that of an absent key; an {@link IllegalArgumentException} when it is not written like that. */
-    abstract @Nullable String decode(String written);
+    @Nullable
+    String decode(String written) {
+        return switch (this) {
+            case PLAIN -> written;
+            case BASE64 -> new String(Base64.getDecoder().decode(written), StandardCharsets.UTF_8);
+            case JSON -> fromJson(written);
+        };
+    }
+
+    private static @Nullable String fromJson(String written) {
+        try {
+            JsonNode json = MAPPER.readTree(written);
+            if (json.isMissingNode()) {
+                throw new IllegalArgumentException("'" + written + "' is not JSON");
+            }
+            return json.isNull() ? null : json.isValueNode() ? json.asText() : json.toString();
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException("'" + written + "' is not JSON", e);
+        }
+    }
 
     public String text() {
         return name().toLowerCase(Locale.ROOT);

@@ -4,7 +4,6 @@ import dev.minos.system.HttpExchange;
 import dev.minos.system.described.internal.driver.Template;
 import dev.minos.system.internal.preflight.Excerpt;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,7 +39,7 @@ public record RequestTemplate(
             Pattern.compile("auth|token|secret|password|cookie|api-?key", Pattern.CASE_INSENSITIVE);
 
     public RequestTemplate {
-        headers = Map.copyOf(new LinkedHashMap<>(headers));
+        headers = Map.copyOf(headers);
         answers = List.copyOf(answers);
         parts = Map.copyOf(parts);
     }

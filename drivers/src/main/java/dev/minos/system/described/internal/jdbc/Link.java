@@ -1,5 +1,6 @@
 package dev.minos.system.described.internal.jdbc;
 
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.system.described.internal.jdbc.ErrorRules.Stage;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -74,11 +75,7 @@ final class Link implements AutoCloseable {
 
     /** Only its thread uses its connection. */
     private final class Worker {
-        final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
-            Thread daemon = new Thread(task, "jdbc-" + node.get("id"));
-            daemon.setDaemon(true);
-            return daemon;
-        });
+        final ExecutorService thread = Executors.newSingleThreadExecutor(Threads.named("jdbc-" + node.get("id")));
         /** When the thread was last seen between two requests. */
         volatile long idleNanos = System.nanoTime();
 

@@ -2,6 +2,7 @@ package dev.minos.system.described.internal.process;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.fault.internal.support.Commands;
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.system.described.internal.process.ProgramException.Kind;
 import dev.minos.system.internal.message.Json;
 import dev.minos.system.internal.message.Lines;
@@ -51,12 +52,12 @@ final class Program {
     Program(Process process, ObjectNode init, Supplier<Duration> initPatience, Consumer<String> log) {
         this.process = process;
         this.initPatience = initPatience;
-        Lines.daemon("minos-client-stdout", () -> {
+        Threads.start("minos-client-stdout", () -> {
             // A program that fills the queue has sent lines that are no responses, and fails at the first of them.
             Lines.read(process.getInputStream(), output::offer);
             output.offer(END);
         });
-        this.stderrReader = Lines.daemon(
+        this.stderrReader = Threads.start(
                 "minos-client-stderr", () -> Lines.read(process.getErrorStream(), log.andThen(this::keep)));
         send(init);
     }

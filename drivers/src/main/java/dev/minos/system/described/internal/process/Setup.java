@@ -1,6 +1,7 @@
 package dev.minos.system.described.internal.process;
 
 import dev.minos.fault.internal.support.Commands;
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.described.internal.driver.Template;
 import dev.minos.system.described.internal.launch.Symptoms;
@@ -80,7 +81,7 @@ final class Setup {
         Process process = programs.start(
                 programs.builder(command.words(), nodes.names().get(0)).redirectErrorStream(true));
         Deque<String> output = new ConcurrentLinkedDeque<>();
-        Thread reader = Lines.daemon(
+        Thread reader = Threads.start(
                 "minos-setup-output",
                 () -> Lines.read(process.getInputStream(), line -> {
                     output.addLast(line);

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The commands of one request, as a system file writes them. A line is split into arguments before its placeholders are
@@ -62,12 +63,10 @@ record Commands(List<Line> lines, String location) {
             lines.add(line(yaml, key, lines.size(), text.strip(), names));
         }
         Commands commands = new Commands(lines, yaml.location(key));
-        String blocks = String.join(
-                " ",
-                lines.stream()
-                        .map(Line::name)
-                        .filter(List.of("WATCH", "MULTI", "EXEC")::contains)
-                        .toList());
+        String blocks = lines.stream()
+                .map(Line::name)
+                .filter(List.of("WATCH", "MULTI", "EXEC")::contains)
+                .collect(Collectors.joining(" "));
         if (!blocks.matches("((WATCH )*MULTI EXEC)?")) {
             throw yaml.mistake(key, "A request can have one MULTI, with any WATCH before it and one EXEC after it.");
         }

@@ -1,5 +1,6 @@
 package dev.minos.system.described.internal.zookeeper;
 
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.system.described.internal.driver.Nodes;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,11 +24,7 @@ final class Sessions implements AutoCloseable {
     private final Map<String, String> auth;
     private final Set<Session> open = new HashSet<>();
     private final Map<String, Session> idle = new HashMap<>();
-    private final ExecutorService closers = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "zookeeper-session-closer");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService closers = Executors.newCachedThreadPool(Threads.named("zookeeper-session-closer"));
     private boolean wasUsed;
 
     Sessions(Nodes nodes, Map<String, String> auth) {

@@ -5,6 +5,7 @@ import dev.minos.kv.http.internal.request.BadRequestException;
 import dev.minos.kv.http.internal.request.ClientTimeouts;
 import dev.minos.kv.http.internal.request.Level;
 import dev.minos.kv.http.internal.response.Replies;
+import dev.minos.kv.internal.support.Daemons;
 import dev.minos.kv.raft.GroupBackups;
 import dev.minos.kv.raft.RaftNode;
 import io.undertow.server.HttpServerExchange;
@@ -48,9 +49,7 @@ final class BackupHandler {
                         exchange, new BadRequestException(503, "this node is already sending " + AT_ONCE + " backups"));
                 return;
             }
-            Thread thread = new Thread(() -> send(exchange), "minos-backup");
-            thread.setDaemon(true);
-            thread.start();
+            Daemons.start("minos-backup", () -> send(exchange));
         });
     }
 

@@ -1,5 +1,6 @@
 package dev.minos.kv.http.internal.request;
 
+import dev.minos.kv.internal.support.Daemons;
 import dev.minos.kv.security.Tls;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,11 +27,7 @@ public final class PeerCalls {
     private static final int CONNECT_MILLIS = 1000;
     private static final int RESPONSE_MILLIS = 2000;
     private static final int MOST_BYTES = 1 << 20;
-    private static final Executor THREADS = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "minos-peer-call");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final Executor THREADS = Executors.newCachedThreadPool(Daemons.named("minos-peer-call"));
 
     private final @Nullable SSLSocketFactory sockets;
     private final @Nullable String token;

@@ -1,5 +1,6 @@
 package dev.minos.kv.raft.internal.group;
 
+import dev.minos.kv.internal.support.Daemons;
 import dev.minos.kv.raft.Failure;
 import dev.minos.kv.raft.WriteFailedException;
 import dev.minos.kv.store.Command;
@@ -55,11 +56,7 @@ public final class HeavyWrites {
     }
 
     public static ExecutorService thread(String name) {
-        return Executors.newSingleThreadExecutor(task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        });
+        return Executors.newSingleThreadExecutor(Daemons.named(name));
     }
 
     /** Calls {@code propose} when it is the command's turn, or fails definitely without calling it. */

@@ -8,6 +8,7 @@ import dev.minos.kv.internal.cluster.JoinStatus;
 import dev.minos.kv.internal.cluster.JoinStatus.Phase;
 import dev.minos.kv.internal.cluster.NodeDescription;
 import dev.minos.kv.internal.cluster.NodeProbe;
+import dev.minos.kv.internal.support.Daemons;
 import dev.minos.kv.raft.Failure;
 import dev.minos.kv.raft.Membership;
 import dev.minos.kv.raft.Peer;
@@ -91,24 +92,20 @@ public final class Join {
      * @param isInLog whether the leader's configuration has the node
      */
     public void start(Function<Peer, CompletableFuture<Void>> change, BooleanSupplier isInLog) {
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        run(change, isInLog);
-                        result.complete(null);
-                    } catch (ExecutionException | InterruptedException | RuntimeException e) {
-                        Throwable failure = explained(Failure.unwrap(e));
-                        log.atInfo()
-                                .addKeyValue("id", peer.id())
-                                .addKeyValue("reason", failure.getMessage())
-                                .addKeyValue("exception", failure.getClass().getSimpleName())
-                                .log("a join did not complete");
-                        result.completeExceptionally(failure);
-                    }
-                },
-                "minos-join-" + peer.id());
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("minos-join-" + peer.id(), () -> {
+            try {
+                run(change, isInLog);
+                result.complete(null);
+            } catch (ExecutionException | InterruptedException | RuntimeException e) {
+                Throwable failure = explained(Failure.unwrap(e));
+                log.atInfo()
+                        .addKeyValue("id", peer.id())
+                        .addKeyValue("reason", failure.getMessage())
+                        .addKeyValue("exception", failure.getClass().getSimpleName())
+                        .log("a join did not complete");
+                result.completeExceptionally(failure);
+            }
+        });
     }
 
     private void run(Function<Peer, CompletableFuture<Void>> change, BooleanSupplier isInLog)

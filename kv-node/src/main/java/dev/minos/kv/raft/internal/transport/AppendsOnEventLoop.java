@@ -1,5 +1,6 @@
 package dev.minos.kv.raft.internal.transport;
 
+import dev.minos.kv.internal.support.Daemons;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
@@ -19,11 +20,7 @@ public final class AppendsOnEventLoop implements ServerCallExecutorSupplier {
     private static final String APPEND =
             RaftServerProtocolServiceGrpc.getAppendEntriesMethod().getFullMethodName();
 
-    private static final Executor OTHERS = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "minos-raft-call");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final Executor OTHERS = Executors.newCachedThreadPool(Daemons.named("minos-raft-call"));
 
     private AppendsOnEventLoop() {}
 

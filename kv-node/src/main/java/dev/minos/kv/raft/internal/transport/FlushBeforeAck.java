@@ -1,5 +1,6 @@
 package dev.minos.kv.raft.internal.transport;
 
+import dev.minos.kv.internal.support.Daemons;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -24,12 +25,8 @@ import org.apache.ratis.util.ProtoUtils;
  */
 public record FlushBeforeAck(Function<RaftGroupId, RaftLog> logs) implements ServerInterceptor {
     /** One thread of their own: on a small machine the JDK would start another one for each look. */
-    private static final Executor SOON =
-            CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS, Executors.newSingleThreadExecutor(work -> {
-                Thread thread = new Thread(work, "minos-replies");
-                thread.setDaemon(true);
-                return thread;
-            }));
+    private static final Executor SOON = CompletableFuture.delayedExecutor(
+            1, TimeUnit.MILLISECONDS, Executors.newSingleThreadExecutor(Daemons.named("minos-replies")));
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(

@@ -2,6 +2,7 @@ package dev.minos.cli.bench.internal.targets;
 
 import dev.minos.cli.UsageException;
 import dev.minos.fault.internal.support.Commands;
+import dev.minos.fault.internal.support.Threads;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -71,7 +72,7 @@ public record Launcher(List<String> command) {
                 throw new IOException(name(arguments) + " did not finish within " + TIMEOUT.toMinutes() + " minutes.");
             }
         } finally {
-            remove(hook);
+            Threads.removeHook(hook);
         }
         if (process.exitValue() > LAST_VERDICT) {
             throw failure(arguments, process.exitValue(), log);
@@ -86,14 +87,6 @@ public record Launcher(List<String> command) {
     private String name(List<String> arguments) {
         Object program = command.size() == 1 ? Path.of(command.get(0)).getFileName() : "minos";
         return "'" + program + " " + String.join(" ", arguments) + "'";
-    }
-
-    private static void remove(Thread hook) {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException shuttingDown) {
-            // The hook is running.
-        }
     }
 
     private static String tail(Path log) throws IOException {
