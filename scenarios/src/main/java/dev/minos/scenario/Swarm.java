@@ -2,7 +2,6 @@ package dev.minos.scenario;
 
 import dev.minos.scenario.internal.generate.Nightly;
 import dev.minos.scenario.internal.generate.Repertoire;
-import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.system.ReadMode;
 import java.time.Duration;
 
@@ -25,7 +24,7 @@ public final class Swarm {
 
     /** Whether a scenario is a generated one, whose read modes stand for roles as those of built-in scenarios do. */
     static boolean hasDrawn(Scenario scenario) {
-        return scenario.description().equals(Workloads.DESCRIPTION)
+        return scenario.generated()
                 && scenario.workload().readModes().stream()
                         .allMatch(
                                 mode -> ReadMode.named(ReadMode.STANDARD, mode).isPresent());

@@ -149,6 +149,23 @@ final class FittingModesTest {
     }
 
     @Test
+    void aGeneratedScenarioIsFittedAlikeUnderAnyDescription() {
+        String text = """
+                name: drawn
+                description: %s
+                generated: true
+                workload: {keys: 1, clients: [{count: 1, mix: {write: 1, consistent-read: 1, default-read: 1}}]}
+                time: 1s
+                expect: {consistent: linearizable, default: any}
+                """;
+        for (String description : List.of("Random faults, clients and settings.", "The bug of last week.")) {
+            assertEquals(
+                    Map.of("quorum", LINEARIZABLE, "lease", LINEARIZABLE, "cached", ANY),
+                    expected(ScenarioFile.parse("finding.yaml", text.formatted(description)), QUORUM, LEASE, CACHED));
+        }
+    }
+
+    @Test
     void twoWordsForOneModeAddTheirWeights() {
         Scenario scenario = own("strongest-read: 2, quorum-read: 3", "quorum: any, strongest: linearizable");
         Scenario fitted = with(QUORUM).of(scenario).scenario();

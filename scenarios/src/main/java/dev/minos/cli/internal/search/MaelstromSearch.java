@@ -71,7 +71,10 @@ final class MaelstromSearch {
                 return scenario;
             }
             // The faults of a generated scenario wait for the first writes, and so for the first election.
-            Scenario store = ScenarioBuilder.of(scenario, draft -> draft.description = Workloads.DESCRIPTION);
+            Scenario store = ScenarioBuilder.of(scenario, draft -> {
+                draft.description = Workloads.DESCRIPTION;
+                draft.generated = true;
+            });
             // A share of requests that must be served is meant with Maelstrom's timeout.
             return episode.settings().availability() > 0
                     ? store

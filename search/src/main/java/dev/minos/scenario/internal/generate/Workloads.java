@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.generate;
 
 import dev.minos.fault.Plan;
 import dev.minos.scenario.ClientGroup;
+import dev.minos.scenario.Condition;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Scenario;
@@ -19,7 +20,6 @@ import java.util.TreeMap;
 
 /** Random variations of the built-in workloads. */
 public final class Workloads {
-    /** Marks a scenario whose read modes stand for roles, as those of built-in scenarios do. */
     public static final String DESCRIPTION = "Random faults, clients and settings.";
 
     private static final OperationKind READ = OperationKind.of("read");
@@ -112,6 +112,9 @@ public final class Workloads {
                 new TreeMap<>(expectations),
                 Map.of(),
                 List.of(),
-                null);
+                null,
+                List.of(),
+                Condition.WITHIN,
+                true);
     }
 }

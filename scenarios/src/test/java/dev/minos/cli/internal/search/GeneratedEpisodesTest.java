@@ -1,0 +1,48 @@
+package dev.minos.cli.internal.search;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.scenario.Catalogue;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.generate.ClusterSettings;
+import dev.minos.scenario.internal.generate.FaultFamily;
+import dev.minos.scenario.internal.generate.Generator;
+import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.generate.WorkloadSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The faults of an episode wait for the first writes only if it is marked as generated. */
+final class GeneratedEpisodesTest {
+    private static Scenario episode(WorkloadSource clients) {
+        Repertoire repertoire = new Repertoire(
+                Map.of("clients", clients),
+                FaultFamily.PARTITION.templates(),
+                Set.of(),
+                List.of(3),
+                Set.of(),
+                false,
+                true);
+        return new Generator(repertoire, 1)
+                .episode(1, ClusterSettings.plain(repertoire), Duration.ofSeconds(1), Duration.ZERO, 1)
+                .scenario();
+    }
+
+    @Test
+    void theEpisodesOfEveryBuiltInWorkloadAreMarked() {
+        WorkloadSource.builtIn(Catalogue::scenario)
+                .forEach((name, clients) -> assertTrue(episode(clients).generated(), name));
+    }
+
+    @Test
+    void ofMaelstromsWorkloadsOnlyThoseOfAStoreAreMarked() {
+        assertTrue(episode(new MaelstromSearch(List.of("--workload=lin-kv")).clients())
+                .generated());
+        assertFalse(episode(new MaelstromSearch(List.of("--workload=broadcast")).clients())
+                .generated());
+    }
+}
