@@ -29,6 +29,7 @@ final class ProcessEffectTest {
         NodeProcess process = fake(NodeProcess.class, method -> switch (method) {
             case "isAlive" -> isAlive.get();
             case "pid" -> 7L;
+            case "hashCode" -> 7;
             case "pause" -> {
                 isAlive.set(false);
                 throw new IllegalStateException("node n1 is not running");
