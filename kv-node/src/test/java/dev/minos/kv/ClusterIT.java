@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.kv.fixture.TestCluster;
+import dev.minos.testing.TakesLong;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -121,6 +122,7 @@ final class ClusterIT {
     }
 
     @Test
+    @TakesLong
     void aFarBehindNodeGetsASnapshot() throws Exception {
         try (TestCluster cluster =
                 TestCluster.embedded(directory, 3, "--snapshot-every", "20", "--segment-bytes", "16384")) {

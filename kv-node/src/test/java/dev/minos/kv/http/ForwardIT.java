@@ -27,6 +27,7 @@ final class ForwardIT {
     Path directory;
 
     @Test
+    @TakesLong
     void aClientOfOneFollowerHasEverything() throws Exception {
         try (TestCluster cluster = TestCluster.prepare(
                         directory,

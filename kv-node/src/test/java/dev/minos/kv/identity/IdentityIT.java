@@ -24,6 +24,7 @@ final class IdentityIT {
     Path directory;
 
     @Test
+    @TakesLong
     void anEmptyDiskIsRefusedUnderAnOldIdAndWelcomeUnderANewOne() throws Exception {
         try (TestCluster cluster = TestCluster.embedded(directory, 3)) {
             cluster.put("k", "1");

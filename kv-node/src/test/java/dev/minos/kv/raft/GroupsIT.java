@@ -91,6 +91,7 @@ final class GroupsIT {
     }
 
     @Test
+    @TakesLong
     void groupsWhoseFirstStartWasCutShortHaveTheirMembers() throws Exception {
         try (TestCluster cluster = TestCluster.embedded(directory, 3, "--groups", "2")) {
             cluster.stop(cluster.ids());

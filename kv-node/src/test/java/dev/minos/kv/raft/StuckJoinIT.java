@@ -26,6 +26,7 @@ final class StuckJoinIT {
     Path directory;
 
     @Test
+    @TakesLong
     void aJoinShowsInTheStatusAndCanBeCancelled() throws Exception {
         // A long election timeout keeps the leader, which alone knows of a join, on a loaded machine.
         try (TestCluster cluster = TestCluster.embedded(directory, 2, "--election-timeout", "2s..4s")) {

@@ -11,6 +11,7 @@ import dev.minos.kv.client.UnavailableException;
 import dev.minos.kv.client.Watch;
 import dev.minos.kv.fixture.TestCertificates;
 import dev.minos.kv.fixture.TestCluster;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -262,6 +263,7 @@ final class SecurityIT {
     }
 
     @Test
+    @TakesLong
     void aNodeJoinsWithTheNodesSecret() throws Exception {
         cluster.join("n3", cluster.follower());
         cluster.awaitJoined("n3");

@@ -9,6 +9,7 @@ import dev.minos.kv.fixture.TestCluster;
 import dev.minos.kv.internal.pem.PemFile;
 import dev.minos.kv.internal.pem.PemManagers;
 import dev.minos.kv.internal.pem.TestKeys;
+import dev.minos.testing.TakesLong;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +24,7 @@ final class TlsKeysIT {
     Path directory;
 
     @Test
+    @TakesLong
     void nodesWithPkcs1Sec1AndEd25519KeysFormACluster() throws Exception {
         List<TestKeys> keys = List.of(TestKeys.of("RSA"), TestKeys.of("EC"), TestKeys.of("Ed25519"));
         Path authorities = TestKeys.write(

@@ -10,6 +10,7 @@ import dev.minos.kv.fixture.TestCluster;
 import dev.minos.kv.security.Tokens;
 import dev.minos.testing.Await;
 import dev.minos.testing.Browser;
+import dev.minos.testing.TakesLong;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,7 @@ final class UiIT {
 
     /** Each node leads one group, so some writes go to another origin than the page's. */
     @Test
+    @TakesLong
     void keysAreBrowsedAndEditedWithTokensInSeveralGroups() throws Exception {
         Path tokens = Files.write(
                 directory.resolve("tokens"), List.of(line("operator", "write"), line("reader-secret", "read app/")));
