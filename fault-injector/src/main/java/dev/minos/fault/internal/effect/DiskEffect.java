@@ -65,7 +65,7 @@ public final class DiskEffect extends NodeEffect {
             }
         }
         if (notes.size() == aimedAt.size()) {
-            throw new CannotInjectException(notes.toString());
+            throw noneHit(notes);
         }
     }
 

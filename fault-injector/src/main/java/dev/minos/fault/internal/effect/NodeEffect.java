@@ -5,6 +5,8 @@ import dev.minos.fault.Cluster;
 import dev.minos.fault.Disk;
 import dev.minos.fault.Effect;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** An effect on some nodes of a cluster. */
 abstract class NodeEffect implements Effect {
@@ -19,6 +21,13 @@ abstract class NodeEffect implements Effect {
     @Override
     public List<String> nodes() {
         return aimedAt;
+    }
+
+    /** @param notes by node, why it was left alone */
+    static CannotInjectException noneHit(Map<String, String> notes) {
+        return new CannotInjectException(notes.entrySet().stream()
+                .map(note -> note.getKey() + ": " + note.getValue())
+                .collect(Collectors.joining("; ")));
     }
 
     final Disk diskOf(String node) throws CannotInjectException {

@@ -76,7 +76,7 @@ public final class ProcessEffect extends NodeEffect {
             }
         }
         if (hit.isEmpty()) {
-            throw new CannotInjectException(notes.toString());
+            throw noneHit(notes);
         }
         hasHit = true;
     }

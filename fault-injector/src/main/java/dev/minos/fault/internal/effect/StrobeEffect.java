@@ -42,7 +42,7 @@ public final class StrobeEffect extends NodeEffect {
             }
         }
         if (pids.isEmpty()) {
-            throw new CannotInjectException(notes.toString());
+            throw noneHit(notes);
         }
     }
 
