@@ -23,7 +23,9 @@ import com.tngtech.archunit.library.dependencies.SliceRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -68,7 +70,6 @@ final class ArchitectureTest {
             // Nodes in containers, whose links are filtered as those of hosts are.
             "system.internal.compose",
             "fault.ssh.internal.Shell",
-            "fault.ssh.internal.Shaper",
             // The table of faults.
             "fault.internal.kind",
             // Readers of formats.
@@ -77,7 +78,7 @@ final class ArchitectureTest {
             // Packages that exist as seams: for systems, and for the verdict of a run.
             "system.internal.spi",
             "scenario.internal.result",
-            // The roles of nodes, for the terminal and the pages.
+            // The roles and failures of nodes.
             "scenario.internal.status",
             // Reproducing and shrinking, for the commands.
             "scenario.internal.shrink",
@@ -88,32 +89,18 @@ final class ArchitectureTest {
             // "Did you mean"
             "yaml.internal.Suggestion",
             // Fitting a scenario to a system.
-            "scenario.internal.file.FaultLineCheck",
-            "scenario.internal.file.NodeOptionCheck",
             "scenario.internal.file.ScenarioBuilder",
-            "scenario.internal.file.ScenarioReader",
             // Searching and shrinking run their episodes on a warm cluster.
             "scenario.internal.reuse",
-            // The benchmark of the testbed runs its clients without a scenario.
-            "scenario.internal.client.ClientContext",
-            "scenario.internal.client.Clients",
-            "scenario.internal.client.RunState",
-            // Commands list workloads.
-            "scenario.internal.workload.WorkloadKinds",
-            // Options of 'minos maelstrom'.
-            "system.internal.maelstrom.Latency",
-            "system.internal.maelstrom.MaelstromSystem",
+            // A Maelstrom program, and the requests of its workloads.
             "system.internal.maelstrom.NodeProgram",
             "system.internal.maelstrom.Rpc",
-            "system.internal.maelstrom.Trace",
             // Commands start the preflight and print its exchanges.
-            "system.internal.preflight.Exchange",
-            "system.internal.preflight.Preflight",
             "system.internal.preflight.Probeable",
             // The page of 'minos check'.
-            "report.internal.history.CheckedHistory",
             "report.internal.history.HistoryReport",
-            "report.internal.section.VerdictMarkup",
+            // What the JUnit extension runs.
+            "testbed.internal.Testbed",
             // Man pages.
             "cli.internal.command.Subcommands");
 
@@ -121,6 +108,7 @@ final class ArchitectureTest {
             Pattern.compile("(?m)^import (?:static )?(dev\\.minos[a-z.]*\\.internal[a-z0-9.]*)\\.([A-Z]\\w*)");
 
     private static final String[] CHECKER = {"dev.minos.history..", "dev.minos.checker.."};
+    private static final int MOST_SEAMS = 24;
     private static final int MOST_CLASSES = 22;
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
@@ -150,21 +138,41 @@ final class ArchitectureTest {
                 && !isSeam(to.getName().replaceFirst("\\$.*", "")));
     }
 
+    @Test
+    void theSeamsAreFewAndAllInUse() throws IOException {
+        Set<String> unused = new HashSet<>(SEAMS);
+        Stream.concat(
+                        crossings().map(use -> use.getTargetClass().getName().replaceFirst("\\$.*", "")),
+                        internalImportsOnTop().stream())
+                .forEach(name -> unused.removeAll(entriesFor(name)));
+        assertEquals(Set.of(), unused);
+        assertTrue(SEAMS.size() <= MOST_SEAMS, SEAMS.size() + " seams");
+    }
+
     /** These depend on this module, so only their sources are at hand. Planted bugs alter the node's internals by design. */
     @Test
     void theModulesOnTopImportInternalsOnlyThroughTheSeams() throws IOException {
+        assertEquals(
+                List.of(),
+                internalImportsOnTop().stream().filter(name -> !isSeam(name)).toList());
+    }
+
+    private static List<String> internalImportsOnTop() throws IOException {
+        List<String> names = new ArrayList<>();
         for (String module : List.of("junit", "packaging")) {
             try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     Matcher imported = INTERNAL_IMPORT.matcher(Files.readString(file));
                     while (imported.find()) {
                         String name = imported.group(1) + "." + imported.group(2);
-                        boolean isOwn = Files.exists(source(module, name));
-                        assertTrue(isOwn || isSeam(name), file + " imports " + name);
+                        if (!Files.exists(source(module, name))) {
+                            names.add(name);
+                        }
                     }
                 }
             }
         }
+        return names;
     }
 
     @Test
@@ -287,13 +295,17 @@ final class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    private static void assertNoneBetweenModules(BiPredicate<JavaClass, JavaClass> isForbidden) {
-        Stream<Dependency> crossing = CLASSES.stream()
+    private static Stream<Dependency> crossings() {
+        return CLASSES.stream()
                 .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
                 .filter(use -> areInDifferentModules(use.getOriginClass(), use.getTargetClass()));
+    }
+
+    private static void assertNoneBetweenModules(BiPredicate<JavaClass, JavaClass> isForbidden) {
         assertEquals(
                 List.of(),
-                crossing.filter(use -> isForbidden.test(use.getOriginClass(), use.getTargetClass()))
+                crossings()
+                        .filter(use -> isForbidden.test(use.getOriginClass(), use.getTargetClass()))
                         .map(Dependency::getDescription)
                         .toList());
     }
@@ -308,8 +320,12 @@ final class ArchitectureTest {
     }
 
     private static boolean isSeam(String className) {
+        return entriesFor(className).stream().anyMatch(SEAMS::contains);
+    }
+
+    private static List<String> entriesFor(String className) {
         String name = className.substring("dev.minos.".length());
-        return SEAMS.contains(name) || SEAMS.contains(name.substring(0, name.lastIndexOf('.')));
+        return List.of(name, name.substring(0, name.lastIndexOf('.')));
     }
 
     private static String findModule(JavaClass type) {

@@ -1,7 +1,7 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.effect.SupersededException;
-import dev.minos.fault.internal.support.Services;
+import dev.minos.fault.internal.kind.Services;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

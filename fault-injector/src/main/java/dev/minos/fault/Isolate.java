@@ -1,7 +1,7 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.effect.LinkEffect;
-import dev.minos.fault.internal.support.Services;
+import dev.minos.fault.internal.kind.Services;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;

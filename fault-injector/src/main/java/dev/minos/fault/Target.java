@@ -1,7 +1,7 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.kind.Services;
 import dev.minos.fault.internal.support.Names;
-import dev.minos.fault.internal.support.Services;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;

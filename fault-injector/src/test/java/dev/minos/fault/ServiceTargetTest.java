@@ -3,7 +3,7 @@ package dev.minos.fault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.minos.fault.internal.support.Services;
+import dev.minos.fault.internal.kind.Services;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger;
 import dev.minos.scenario.internal.file.FaultLineCheck;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
-import dev.minos.scenario.internal.result.EarlierReleases;
+import dev.minos.scenario.internal.file.ScenarioReader;
 import dev.minos.scenario.internal.verdict.TrafficKinds;
 import dev.minos.system.SystemFactory;
 import java.time.Duration;
@@ -106,7 +106,7 @@ public record Scenario(
                 seed,
                 reach,
                 reachWithin,
-                EarlierReleases.wasGenerated(description));
+                ScenarioReader.wasGenerated(description));
     }
 
     /** A scenario without conditions for the whole run. */
@@ -192,7 +192,7 @@ public record Scenario(
     }
 
     /** Every fault that may come, by plan or by schedule. */
-    List<Fault> faults() {
+    public List<Fault> faults() {
         return Stream.concat(
                         plan.steps().stream().map(Plan.Step::fault),
                         schedule.stream()

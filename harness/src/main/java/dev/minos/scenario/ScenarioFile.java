@@ -32,7 +32,7 @@ public final class ScenarioFile {
     /**
      * Reads the scenario of a recorded run, whose flags may have removed nodes or time that its faults name or need.
      */
-    static Scenario readRecorded(Path file) throws IOException {
+    public static Scenario readRecorded(Path file) throws IOException {
         return ScenarioReader.readRecorded(yaml(file));
     }
 

@@ -1,7 +1,7 @@
 package dev.minos.scenario;
 
 import dev.minos.fault.Durations;
-import dev.minos.scenario.internal.result.EarlierReleases;
+import dev.minos.scenario.internal.file.ScenarioReader;
 import dev.minos.scenario.internal.workload.RegisterWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ public final class ScenarioYaml {
         List<String> lines = new ArrayList<>();
         lines.add("name: " + scenario.name());
         lines.add("description: " + quoted(scenario.description()));
-        if (scenario.generated() || EarlierReleases.wasGenerated(scenario.description())) {
+        if (scenario.generated() || ScenarioReader.wasGenerated(scenario.description())) {
             lines.add("generated: " + scenario.generated());
         }
         lines.add("nodes: " + scenario.nodes());

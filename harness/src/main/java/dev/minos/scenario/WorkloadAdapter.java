@@ -179,6 +179,11 @@ record WorkloadAdapter(WorkloadProvider provider, WorkloadDefinition definition)
         return definition.isOfRegisters;
     }
 
+    @Override
+    public boolean takesFreshKeys() {
+        return definition.takesFreshKeys;
+    }
+
     /** The built-in workloads keep their wording. */
     @Override
     @Deprecated

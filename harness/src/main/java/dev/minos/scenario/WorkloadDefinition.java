@@ -49,6 +49,7 @@ public final class WorkloadDefinition {
     Function<History, String> remark = history -> "";
     boolean isLinearizable;
     boolean isOfRegisters;
+    boolean takesFreshKeys;
 
     @Nullable
     Function<WorkloadRun, WorkloadClients> clients;
@@ -115,6 +116,15 @@ public final class WorkloadDefinition {
                 (history, context) ->
                         CheckResult.of(Linearizability.check(history.withReadsOf(context.mode()), context.options())));
         isOfRegisters = true;
+        return this;
+    }
+
+    /**
+     * Declares that its clients send only the requests that Minos defines, whose keys Minos can rename. The episodes of a
+     * search then share a cluster, each with keys of its own. Without this, every episode starts a new cluster.
+     */
+    public WorkloadDefinition freshKeys() {
+        takesFreshKeys = true;
         return this;
     }
 

@@ -185,6 +185,11 @@ public interface WorkloadKind {
         return false;
     }
 
+    /** Whether a search may run it on a cluster that has been used; see {@link WorkloadDefinition#freshKeys}. */
+    default boolean takesFreshKeys() {
+        return false;
+    }
+
     /** @deprecated Use {@link #operations}, which these verbs stand for. */
     @Deprecated(since = "0.3.0")
     default Set<OperationKind.Verb> verbs() {

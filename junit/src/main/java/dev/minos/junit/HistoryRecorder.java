@@ -6,11 +6,11 @@ import dev.minos.checker.Linearizability;
 import dev.minos.checker.Model;
 import dev.minos.checker.Models;
 import dev.minos.checker.Verdict;
-import dev.minos.cli.SingleRun;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import dev.minos.history.Operation;
+import dev.minos.scenario.internal.result.OperationPicture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -215,7 +215,7 @@ public final class HistoryRecorder {
     private String text(Counterexample example, History recorded) {
         List<String> lines = new ArrayList<>();
         lines.add("Not linearizable: " + example.sentence());
-        lines.addAll(SingleRun.picture(example));
+        lines.addAll(OperationPicture.draw(example));
         lines.add(kept(recorded));
         return String.join(System.lineSeparator(), lines);
     }

@@ -1,12 +1,12 @@
 package dev.minos.junit;
 
-import dev.minos.cli.SingleRun;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.internal.result.ViolationText;
 import dev.minos.system.Means;
+import dev.minos.testbed.internal.Testbed;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -36,7 +36,7 @@ final class ScenarioExtension implements BeforeTestExecutionCallback, ParameterR
     public void beforeTestExecution(ExtensionContext context) throws IOException, InterruptedException {
         MinosTest wanted = AnnotationSupport.findAnnotation(context.getRequiredTestMethod(), MinosTest.class)
                 .orElseThrow(() -> new IllegalStateException("only for tests with @MinosTest"));
-        Scenario scenario = adjusted(SingleRun.scenario(wanted.scenario(), wanted.system()), wanted);
+        Scenario scenario = adjusted(Testbed.scenario(wanted.scenario(), wanted.system()), wanted);
         String obstacle = Means.obstacle(scenario.needs());
         if (obstacle != null) {
             throw new TestAbortedException(
@@ -48,9 +48,10 @@ final class ScenarioExtension implements BeforeTestExecutionCallback, ParameterR
                 : wanted.seed();
         PrintWriter told = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         told.println("scenario " + scenario.name() + ", seed " + seed);
-        RunResult result = new SingleRun(scenario.withSeed(null), wanted.system(), seed, Path.of(wanted.out()), told)
-                .run("@MinosTest " + context.getRequiredTestClass().getName() + "."
-                        + context.getRequiredTestMethod().getName());
+        String command = "@MinosTest " + context.getRequiredTestClass().getName() + "."
+                + context.getRequiredTestMethod().getName();
+        RunResult result =
+                Testbed.run(scenario.withSeed(null), wanted.system(), seed, Path.of(wanted.out()), told, command);
         told.println(result.sentence());
         // What comes after the test may look at it, however it ends.
         context.getStore(NAMESPACE).put(RESULT, result);

@@ -14,7 +14,6 @@ import dev.minos.report.internal.overview.TopCounterexample;
 import dev.minos.report.internal.section.ModeFigures;
 import dev.minos.report.internal.section.RunOverview;
 import dev.minos.report.internal.section.RunSection;
-import dev.minos.report.internal.section.VerdictMarkup;
 import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.result.RunInfo;
@@ -104,7 +103,7 @@ public final class ReportPage {
                 Markup.when(isSuite, Markup.of("{}{}", top.markup(), index.matrix())),
                 skipped(),
                 sections);
-        String title = VerdictMarkup.outcome(summary.outcome()) + ": " + Formats.visible(name, 80) + " – Minos";
+        String title = Formats.outcome(summary.outcome()) + ": " + Formats.visible(name, 80) + " – Minos";
         String json = data.append('}').toString();
         return hasMessages
                 ? Page.of(title, main, json, "common.js", "operations.js", MessagesSection.SCRIPT, "report.js")

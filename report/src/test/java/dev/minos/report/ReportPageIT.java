@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.Histories;
 import dev.minos.history.History;
-import dev.minos.report.internal.history.CheckedHistory;
 import dev.minos.report.internal.history.HistoryReport;
+import dev.minos.report.internal.history.HistoryReport.CheckedHistory;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.result.RunRecord;

@@ -1,26 +1,16 @@
 package dev.minos.cli;
 
 import dev.minos.checker.Counterexample;
-import dev.minos.cli.internal.run.Links;
-import dev.minos.cli.internal.run.PreflightSystems;
-import dev.minos.cli.internal.run.RunCommand;
-import dev.minos.cli.internal.run.SystemChoice;
-import dev.minos.fault.namespace.NamespaceTestbed;
-import dev.minos.report.ReportPage;
-import dev.minos.scenario.Fitting;
-import dev.minos.scenario.Progress;
 import dev.minos.scenario.Reason;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.ScenarioRun;
-import dev.minos.scenario.Suite;
-import dev.minos.scenario.SuiteRun;
 import dev.minos.scenario.internal.result.OperationPicture;
+import dev.minos.testbed.internal.Testbed;
+import dev.minos.testbed.internal.UnusableException;
+import dev.minos.yaml.FileMistakeException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 
 /**
@@ -34,11 +24,11 @@ import java.util.List;
 public record SingleRun(Scenario scenario, String system, long seed, Path out, PrintWriter told) {
     /** A built-in scenario by its name, or a file's, for a system. */
     public static Scenario scenario(String nameOrFile, String system) throws IOException {
-        List<Scenario> named = RunCommand.named(nameOrFile, SystemChoice.of(system));
-        if (named.size() != 1) {
-            throw new UsageException("'" + nameOrFile + "' is a suite; name a single scenario.");
+        try {
+            return Testbed.scenario(nameOrFile, system);
+        } catch (UnusableException | FileMistakeException e) {
+            throw promised(e);
         }
-        return named.get(0);
     }
 
     /**
@@ -47,34 +37,17 @@ public record SingleRun(Scenario scenario, String system, long seed, Path out, P
      * @throws UsageException when this system supports no part of it, or its nodes need namespaces
      */
     public RunResult run(String command) throws IOException, InterruptedException {
-        SystemChoice choice = SystemChoice.of(system);
-        if (choice.needsNamespaces() && !NamespaceTestbed.inside()) {
-            throw new UsageException(
-                    system + " has 'network: namespace', which a JUnit test cannot provide: use 'minos run --system "
-                            + system + "'.");
-        }
-        Scenario fitted;
         try {
-            fitted = choice.fitted(scenario, told::println);
-        } catch (Fitting.UnfitException e) {
-            throw new UsageException("Nothing to run: " + e.getMessage() + ".");
+            return Testbed.run(scenario, system, seed, out, told, command);
+        } catch (UnusableException | FileMistakeException e) {
+            throw promised(e);
         }
-        RunDirectory directory = RunDirectory.create(out, fitted.name(), Instant.now(), seed);
-        ScenarioRun.Setup setup = new ScenarioRun.Setup(
-                seed,
-                null,
-                command,
-                new PreflightSystems(choice.systems(seed, Links.AS_NEEDED), told::println),
-                new Progress.Display(told, false));
-        Suite suite = new Suite(fitted.name(), fitted.description(), List.of(fitted));
-        RunResult result =
-                new SuiteRun(suite, setup, directory, ended -> {}).run().get(0);
-        try {
-            ReportPage.write(directory.path());
-        } catch (IOException e) {
-            told.println("The report could not be written: " + Reason.of(e));
-        }
-        return result;
+    }
+
+    private static RuntimeException promised(RuntimeException e) {
+        return e instanceof UnusableException
+                ? new UsageException(Reason.of(e))
+                : new UnreadableInputException(Reason.of(e));
     }
 
     /** The operations of a counterexample, a line each. */

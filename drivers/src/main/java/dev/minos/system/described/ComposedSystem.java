@@ -6,7 +6,6 @@ import dev.minos.system.NodeStatus;
 import dev.minos.system.Port;
 import dev.minos.system.described.internal.driver.Connector;
 import dev.minos.system.described.internal.driver.DescribedCluster;
-import dev.minos.system.described.internal.driver.DescribedTarget;
 import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.described.internal.driver.StoreAccess;
 import dev.minos.system.described.internal.driver.Template;
@@ -15,8 +14,6 @@ import dev.minos.system.described.internal.launch.Placeholders;
 import dev.minos.system.described.internal.launch.Statuses;
 import dev.minos.system.internal.compose.ComposeSystem;
 import dev.minos.system.internal.compose.Layout;
-import dev.minos.system.internal.preflight.DescriptionMismatchException;
-import dev.minos.system.internal.preflight.Preflight;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -24,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -78,11 +74,6 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
     @Override
     public StoreAccess access() {
         return access;
-    }
-
-    @Override
-    public boolean preflight(Preflight.Listener listener, BooleanSupplier stopped) throws DescriptionMismatchException {
-        return new DescribedTarget(access, this, stopped).preflight(listener, Preflight.Time.REAL);
     }
 
     @Override

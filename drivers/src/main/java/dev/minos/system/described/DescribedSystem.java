@@ -10,7 +10,6 @@ import dev.minos.system.ProcessSystem;
 import dev.minos.system.Rig;
 import dev.minos.system.described.internal.driver.Connector;
 import dev.minos.system.described.internal.driver.DescribedCluster;
-import dev.minos.system.described.internal.driver.DescribedTarget;
 import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.described.internal.driver.StoreAccess;
 import dev.minos.system.described.internal.launch.Launch;
@@ -19,7 +18,6 @@ import dev.minos.system.described.internal.launch.Placeholders;
 import dev.minos.system.described.internal.launch.Statuses;
 import dev.minos.system.described.internal.launch.Symptoms;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
-import dev.minos.system.internal.preflight.Preflight;
 import dev.minos.system.internal.spi.Lifecycle;
 import dev.minos.system.internal.spi.Lifecycle.Readiness;
 import java.io.IOException;
@@ -33,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -200,11 +197,6 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
     @Override
     public StoreAccess access() {
         return access;
-    }
-
-    @Override
-    public boolean preflight(Preflight.Listener listener, BooleanSupplier stopped) throws DescriptionMismatchException {
-        return new DescribedTarget(access, this, stopped).preflight(listener, Preflight.Time.REAL);
     }
 
     @Override

@@ -12,7 +12,6 @@ import dev.minos.system.ReadMode;
 import dev.minos.system.SystemClient;
 import dev.minos.system.described.internal.driver.Connector;
 import dev.minos.system.described.internal.driver.DescribedCluster;
-import dev.minos.system.described.internal.driver.DescribedTarget;
 import dev.minos.system.described.internal.driver.Endpoints;
 import dev.minos.system.described.internal.driver.StoreAccess;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
@@ -20,8 +19,6 @@ import dev.minos.system.described.internal.driver.WrittenKeys;
 import dev.minos.system.described.internal.external.ExternalFaults;
 import dev.minos.system.described.internal.external.Observer;
 import dev.minos.system.described.internal.launch.Statuses;
-import dev.minos.system.internal.preflight.DescriptionMismatchException;
-import dev.minos.system.internal.preflight.Preflight;
 import dev.minos.system.internal.spi.Lifecycle;
 import dev.minos.system.internal.spi.Lifecycle.Readiness;
 import dev.minos.system.internal.spi.UnbreakableCluster;
@@ -30,7 +27,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,11 +57,6 @@ public final class DrivenSystem extends UnbreakableCluster implements DescribedC
     @Override
     public StoreAccess access() {
         return access;
-    }
-
-    @Override
-    public boolean preflight(Preflight.Listener listener, BooleanSupplier stopped) throws DescriptionMismatchException {
-        return new DescribedTarget(access, this, stopped).preflight(listener, Preflight.Time.REAL);
     }
 
     @Override

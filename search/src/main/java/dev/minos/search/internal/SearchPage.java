@@ -3,7 +3,6 @@ package dev.minos.search.internal;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
-import dev.minos.report.internal.section.VerdictMarkup;
 import dev.minos.scenario.Conclusion;
 import java.io.File;
 import java.io.IOException;
@@ -53,8 +52,8 @@ public final class SearchPage {
                 """,
                 systems,
                 outcome.text(),
-                VerdictMarkup.mark(outcome),
-                VerdictMarkup.outcome(outcome),
+                Formats.mark(outcome),
+                Formats.outcome(outcome),
                 search.sentence(),
                 Markup.when(
                         outcome == Conclusion.EXPECTED,

@@ -7,7 +7,6 @@ import dev.minos.fault.Trouble;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.ssh.SshConnection;
-import dev.minos.fault.ssh.internal.Shaper;
 import dev.minos.fault.ssh.internal.Shell;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class ContainerFaults {
     static final String UNAVAILABLE = "is not available in containers";
 
-    private @Nullable Shaper shaper;
+    private @Nullable Function<Trouble, @Nullable String> shaping;
 
     /** What is missing for {@code --compose} itself; null if nothing. */
     public static @Nullable String engineObstacle() {
@@ -46,10 +46,10 @@ public final class ContainerFaults {
             return obstacle;
         }
         try {
-            if (shaper == null) {
-                shaper = Shaper.of(new Here(), List.of());
+            if (shaping == null) {
+                shaping = new Here().shapingObstacles();
             }
-            obstacle = shaper.obstacle(
+            obstacle = shaping.apply(
                     fault instanceof LinkFault link
                             ? link.trouble()
                             : new Trouble.Delay(Duration.ofMillis(1), Duration.ZERO));
@@ -82,7 +82,7 @@ public final class ContainerFaults {
         return new SshConnection.Output(result.code(), (result.out() + "\n" + result.err()).strip());
     }
 
-    /** Only for trying out queues, which {@link Shaper} does in a namespace of its own. */
+    /** Only for trying out queues, which {@link #shapingObstacles} does in a namespace of its own. */
     private record Here() implements Shell {
         @Override
         public String label() {

@@ -1,6 +1,6 @@
 package dev.minos.system.internal.compose;
 
-import dev.minos.fault.internal.support.Services;
+import dev.minos.fault.internal.kind.Services;
 import dev.minos.system.internal.spi.SystemFileException;
 import dev.minos.yaml.internal.Suggestion;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.history.RecordedEvent;
+import dev.minos.system.internal.maelstrom.NodeProgram.Trace;
 import dev.minos.system.internal.message.Json;
 import dev.minos.system.internal.preflight.Excerpt;
 import dev.minos.system.internal.spi.MessageSource;

@@ -6,6 +6,8 @@ import dev.minos.fault.NodeProcess;
 import dev.minos.fault.ProcessGuard;
 import dev.minos.fault.Waiting;
 import dev.minos.scenario.Clause;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.status.FailureSource;
 import dev.minos.system.Capability;
 import dev.minos.system.LogRules;
 import dev.minos.system.NodeStatus;
@@ -16,7 +18,6 @@ import dev.minos.system.UnexplainedResponses;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.spi.ActivitySource;
-import dev.minos.system.internal.spi.FailureSource;
 import dev.minos.system.internal.spi.FigureSource;
 import dev.minos.system.internal.spi.MaelstromTasks;
 import dev.minos.system.internal.spi.MessageSource;
@@ -33,18 +34,12 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster of Maelstrom node programs, all of whose messages pass through this process. No node reports a leader. */
-public final class MaelstromSystem
+final class MaelstromSystem
         implements SystemUnderTest, Cluster, FailureSource, MessageSource, FigureSource, ActivitySource {
-    public static final Set<Capability> CAPABILITIES = Set.of(Capability.CAS, Capability.TRANSACTIONS);
-
-    /** The file beside the nodes' directories that has the first failure with the end of the node's stderr. */
-    public static final String FAILURE_FILE = "failure.txt";
-
     private static final Duration INIT_PATIENCE = Duration.ofSeconds(10);
     /** Nodes that use less processor time than {@link #BUSY} in this time are waiting, not starting. */
     private static final Duration GLANCE = Duration.ofSeconds(2);
@@ -53,7 +48,8 @@ public final class MaelstromSystem
     private static final Duration FLUSH_PATIENCE = Duration.ofSeconds(1);
 
     private final NodeProgram program;
-    private final Setup setup;
+    private final Path directory;
+    private final ReadMode mode;
     private final ProcessGuard guard;
     private final MessageNetwork network;
     private final Router router;
@@ -65,34 +61,24 @@ public final class MaelstromSystem
     /** Only the first: all nodes run the same program, and one failure often causes the next. */
     private final AtomicReference<Node.@Nullable Failure> failure = new AtomicReference<>();
 
-    /**
-     * @param directory gets a directory for each node, with its stderr as {@code node.log}
-     * @param work the working directory of all nodes
-     * @param mode the only one; requests do not name it
-     */
-    public record Setup(int nodes, Path directory, Path work, ReadMode mode, long seed, Trace trace) {}
-
-    public MaelstromSystem(NodeProgram program, Setup setup) throws IOException {
+    MaelstromSystem(NodeProgram program, int size, RunDirectory run, ReadMode mode, long seed) throws IOException {
         this.program = program;
-        this.setup = setup;
+        this.directory = run.nodes();
+        this.mode = mode;
         this.guard = ProcessGuard.start();
-        SplittableRandom random = new SplittableRandom(setup.seed());
+        SplittableRandom random = new SplittableRandom(seed);
         this.network = new MessageNetwork(program.latency(), random.split());
-        this.journal = new Journal(setup.trace(), Journal.MAX_FILE_BYTES);
-        this.router = new Router(names(setup.nodes()), network, random.split(), journal);
+        this.journal = new Journal(program.trace(), Journal.MAX_FILE_BYTES);
+        this.router = new Router(NodeProgram.names(size), network, random.split(), journal);
         Map<String, Path> logs = new LinkedHashMap<>();
         for (String name : router.nodes()) {
-            Path log = setup.directory().resolve(name).resolve("node.log");
+            Path log = directory.resolve(name).resolve("node.log");
             logs.put(name, log);
-            NodeProcess.Spec spec = new NodeProcess.Spec(name, program.command(), Map.of(), setup.work(), log);
+            NodeProcess.Spec spec = new NodeProcess.Spec(
+                    name, program.command(), Map.of(), run.path().resolve("work"), log);
             nodes.put(name, new Node(spec, guard, router, journal, found -> failure.compareAndSet(null, found)));
         }
-        this.stderr = new StderrWatch(logs, setup.trace());
-    }
-
-    /** They count from 0, as in Maelstrom. */
-    public static List<String> names(int count) {
-        return IntStream.range(0, count).mapToObj(i -> "n" + i).toList();
+        this.stderr = new StderrWatch(logs, program.trace());
     }
 
     @Override
@@ -204,7 +190,7 @@ public final class MaelstromSystem
                 router, node, timeout, unexplained, () -> obstacle(node), mistake -> fail(node, mistake));
     }
 
-    /** Ends the run. The mistake is in words that complete "Node n0". */
+    @Override
     public void fail(String node, String mistake) {
         failure.compareAndSet(null, node(node).failure(mistake));
     }
@@ -266,12 +252,12 @@ public final class MaelstromSystem
 
     @Override
     public List<ReadMode> readModes() {
-        return List.of(setup.mode());
+        return List.of(mode);
     }
 
     @Override
     public Set<Capability> capabilities() {
-        return CAPABILITIES;
+        return NodeProgram.CAPABILITIES;
     }
 
     @Override
@@ -306,7 +292,7 @@ public final class MaelstromSystem
     /** It stays empty: which files of the working directory are whose is not known. */
     @Override
     public Path directory(String node) {
-        return setup.directory().resolve(node).resolve("data");
+        return directory.resolve(node).resolve("data");
     }
 
     @Override
@@ -319,7 +305,7 @@ public final class MaelstromSystem
             }
             Node.Failure first = failure.get();
             if (first != null) {
-                Files.writeString(setup.directory().resolve(FAILURE_FILE), first.text() + "\n");
+                Files.writeString(directory.resolve(NodeProgram.FAILURE_FILE), first.text() + "\n");
             }
         }
     }

@@ -5,6 +5,7 @@ import dev.minos.fault.Network;
 import dev.minos.fault.Rules;
 import dev.minos.fault.Trouble;
 import dev.minos.system.internal.maelstrom.Message.Passage;
+import dev.minos.system.internal.maelstrom.NodeProgram.Latency;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;

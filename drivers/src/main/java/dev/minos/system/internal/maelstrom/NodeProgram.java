@@ -3,17 +3,32 @@ package dev.minos.system.internal.maelstrom;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.minos.fault.Durations;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.system.Capability;
+import dev.minos.system.ReadMode;
+import dev.minos.system.SystemUnderTest;
 import dev.minos.system.described.internal.driver.Fields;
 import dev.minos.yaml.YamlMap;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A Maelstrom node program and the network that it runs on. A run keeps it as its {@code system.yaml}. */
-public record NodeProgram(Path bin, List<String> arguments, Latency latency) {
+public record NodeProgram(Path bin, List<String> arguments, Latency latency, Trace trace) {
+    public static final Set<Capability> CAPABILITIES = Set.of(Capability.CAS, Capability.TRANSACTIONS);
+
+    /** The file beside the nodes' directories that has the first failure with the end of the node's stderr. */
+    public static final String FAILURE_FILE = "failure.txt";
+
     private static final String BIN = "bin";
 
     public NodeProgram {
@@ -36,7 +51,8 @@ public record NodeProgram(Path bin, List<String> arguments, Latency latency) {
         return new NodeProgram(
                 Path.of(file.text(BIN)).toAbsolutePath(),
                 file.has("arguments") ? file.texts("arguments") : List.of(),
-                new Latency(file.duration("latency", Duration.ZERO), distribution));
+                new Latency(file.duration("latency", Duration.ZERO), distribution),
+                Trace.NONE);
     }
 
     /** What {@link #read} reads back. */
@@ -64,9 +80,74 @@ public record NodeProgram(Path bin, List<String> arguments, Latency latency) {
                         + " '#!/usr/bin/env python3'.";
     }
 
+    /** The names of nodes count from 0, as in Maelstrom. */
+    public static List<String> names(int count) {
+        return IntStream.range(0, count).mapToObj(i -> "n" + i).toList();
+    }
+
+    /** @param mode the only one; requests do not name it */
+    public SystemUnderTest cluster(int nodes, RunDirectory run, ReadMode mode, long seed) throws IOException {
+        return new MaelstromSystem(this, nodes, run, mode, seed);
+    }
+
     List<String> command() {
         List<String> command = new ArrayList<>(List.of(bin.toString()));
         command.addAll(arguments);
         return command;
+    }
+
+    /** The delay of every message that neither comes from a client nor goes to one. */
+    public record Latency(Duration mean, Distribution distribution) {
+
+        public enum Distribution {
+            CONSTANT,
+            /** Between zero and twice the mean. */
+            UNIFORM,
+            EXPONENTIAL;
+
+            public String text() {
+                return name().toLowerCase(Locale.ROOT);
+            }
+        }
+
+        long nextNanos(RandomGenerator random) {
+            double factor = switch (distribution) {
+                case CONSTANT -> 1;
+                case UNIFORM -> 2 * random.nextDouble();
+                case EXPONENTIAL -> random.nextExponential();
+            };
+            return Math.round(mean.toNanos() * factor);
+        }
+    }
+
+    /**
+     * What is printed while a run goes on.
+     *
+     * @param out takes lines from any thread
+     */
+    public record Trace(Set<Topic> topics, Consumer<String> out) {
+        public static final Trace NONE = new Trace(Set.of(), line -> {});
+
+        public enum Topic {
+            STDERR,
+            SEND,
+            RECEIVE
+        }
+
+        public Trace {
+            topics = Set.copyOf(topics);
+        }
+
+        void sent(Message message) {
+            if (topics.contains(Topic.SEND)) {
+                out.accept("send " + message.line());
+            }
+        }
+
+        void received(Message message) {
+            if (topics.contains(Topic.RECEIVE)) {
+                out.accept("recv " + message.line());
+            }
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.minos.system.internal.maelstrom;
 
 import dev.minos.fault.internal.support.Threads;
+import dev.minos.system.internal.maelstrom.NodeProgram.Trace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

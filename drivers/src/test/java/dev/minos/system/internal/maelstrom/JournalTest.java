@@ -13,6 +13,8 @@ import dev.minos.fault.Trouble;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.history.RecordedEvent;
 import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.system.internal.maelstrom.NodeProgram.Latency;
+import dev.minos.system.internal.maelstrom.NodeProgram.Trace;
 import dev.minos.system.internal.message.Json;
 import dev.minos.system.internal.spi.MessageSource;
 import dev.minos.testing.Await;

@@ -14,6 +14,8 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.Transaction;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
+import dev.minos.system.internal.maelstrom.NodeProgram.Latency;
+import dev.minos.system.internal.maelstrom.NodeProgram.Trace;
 import dev.minos.testing.Await;
 import java.io.IOException;
 import java.time.Duration;

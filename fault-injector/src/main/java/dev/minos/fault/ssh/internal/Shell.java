@@ -1,8 +1,12 @@
 package dev.minos.fault.ssh.internal;
 
+import dev.minos.fault.Trouble;
 import dev.minos.fault.ssh.SshConnection;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Runs commands in the network of one node: on its host, or in its container's network namespace. */
 public interface Shell {
@@ -34,6 +38,11 @@ public interface Shell {
     /** A TCP port that accepts connections even while the node is down; 0 if there is none. */
     default int daemonPort() {
         return 0;
+    }
+
+    /** Tries out queues in a namespace of its own. The result says why a trouble cannot be had here, or null. */
+    default Function<Trouble, @Nullable String> shapingObstacles() throws IOException {
+        return Shaper.of(this, List.of())::obstacle;
     }
 
     static Shell of(SshConnection ssh) {

@@ -12,7 +12,6 @@ import dev.minos.fault.Scarcity;
 import dev.minos.fault.Trouble;
 import dev.minos.fault.internal.kind.Mechanism.Help;
 import dev.minos.fault.internal.kind.Mechanism.InContainers;
-import dev.minos.fault.internal.support.Services;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;

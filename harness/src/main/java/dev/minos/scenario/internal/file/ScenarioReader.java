@@ -7,7 +7,6 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Step;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.Workload;
-import dev.minos.scenario.internal.result.EarlierReleases;
 import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
 import dev.minos.yaml.YamlMap;
@@ -101,9 +100,7 @@ public final class ScenarioReader {
                 seed(yaml),
                 ScheduleReader.conditions(yaml),
                 yaml.has("reach-within") ? Fields.positive(yaml, "reach-within") : Condition.WITHIN,
-                yaml.has("generated")
-                        ? yaml.truth("generated")
-                        : EarlierReleases.wasGenerated(yaml.text("description")));
+                yaml.has("generated") ? yaml.truth("generated") : wasGenerated(yaml.text("description")));
     }
 
     private static Timing timing(YamlMap yaml) {
@@ -185,5 +182,10 @@ public final class ScenarioReader {
             map.keys().forEach(key -> options.put(key, map.text(key)));
         }
         return options;
+    }
+
+    /** Whether a scenario of an earlier release, without the key {@code generated}, was drawn by a search. */
+    public static boolean wasGenerated(String description) {
+        return description.equals("Random faults, clients and settings.");
     }
 }

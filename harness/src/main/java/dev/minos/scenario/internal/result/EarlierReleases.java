@@ -54,11 +54,6 @@ public final class EarlierReleases {
                 .toList();
     }
 
-    /** Whether a scenario without the key {@code generated} was drawn by a search. */
-    public static boolean wasGenerated(String description) {
-        return description.equals("Random faults, clients and settings.");
-    }
-
     /** Release 0.1.0 wrote no {@code cause}. */
     static boolean missedItsViolation(String verdict) {
         return verdict.startsWith("This scenario is to show a violation by ");

@@ -2,10 +2,11 @@ package dev.minos.scenario.internal.reuse;
 
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
-import dev.minos.fault.Plan;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.kind.Remains;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.WorkloadKind;
+import dev.minos.system.Capability;
 import dev.minos.system.LogRules;
 import dev.minos.system.SystemFactory;
 import dev.minos.system.SystemUnderTest;
@@ -20,19 +21,13 @@ import java.util.stream.Stream;
 /**
  * Decides which scenarios may share a cluster. In a suite only the Raft log, the stored keys and the warm processes may
  * carry over, so that a scenario's result does not depend on its place. Episodes may inherit whatever a long run would.
- * Workloads are listed by name, so a new one gets a fresh cluster until it is added here.
+ * A workload gets a fresh cluster unless it declares that it takes fresh keys.
  */
 public final class ReusePolicy {
     /** Options that make a cluster's members or program change during a run. */
     private static final Set<String> STATEFUL_OPTIONS = Set.of(SystemFactory.UPGRADE_OPTION, "spares", "failpoints");
     /** Options with which a cluster does not end as it began. */
     private static final Set<String> ONE_WAY_OPTIONS = Set.of(SystemFactory.UPGRADE_OPTION, "spares");
-
-    static final String REGISTERS = "registers";
-    private static final String MAELSTROM = MaelstromTasks.WORKLOAD;
-    /** Workloads whose requests {@link KeySpace} knows. */
-    private static final Set<String> SEPARABLE_WORKLOADS = Set.of(
-            REGISTERS, "counter", "set", "lock", "watch", "pages", "list-append", "rw-register", "bank", MAELSTROM);
 
     private ReusePolicy() {}
 
@@ -46,13 +41,14 @@ public final class ReusePolicy {
     }
 
     private static boolean isShareable(Scenario scenario) {
-        return workload(scenario).equals(REGISTERS)
+        return hasPlainRegisters(scenario)
                 && !scenario.timing().endless()
                 && scenario.needs().isEmpty()
                 // The words may be logged only at start-up, or as a late effect of an earlier scenario.
                 && scenario.evidence().isEmpty()
                 && Collections.disjoint(scenario.nodeOptions().keySet(), STATEFUL_OPTIONS)
-                && faults(scenario).allMatch(fault -> FaultKind.of(fault).remains() == Remains.NOTHING);
+                && scenario.faults().stream()
+                        .allMatch(fault -> FaultKind.of(fault).remains() == Remains.NOTHING);
     }
 
     /** Whether an episode may run on the cluster of these, if that is whole again. */
@@ -61,15 +57,13 @@ public final class ReusePolicy {
         return first.nodes() == next.nodes()
                 && first.nodeOptions().equals(next.nodeOptions())
                 && Collections.disjoint(next.nodeOptions().keySet(), ONE_WAY_OPTIONS)
-                && SEPARABLE_WORKLOADS.contains(workload(first))
-                && SEPARABLE_WORKLOADS.contains(workload(next))
-                && !MaelstromTasks.hasOwnMessages(
-                        workload(next), next.workload().kind().settings())
+                && kind(first).takesFreshKeys()
+                && kind(next).takesFreshKeys()
                 && protocol(first).equals(protocol(next))
                 && !next.timing().endless()
                 && next.evidence().isEmpty()
                 // A store may remember the latest time that it has seen, and locks would expire by that.
-                && !(workload(next).equals("lock")
+                && !(kind(next).needs().contains(Capability.TTL)
                         && earlier.stream().anyMatch(one -> one.needs().contains(Need.CLOCK)));
     }
 
@@ -77,7 +71,7 @@ public final class ReusePolicy {
     private static List<String> protocol(Scenario scenario) {
         return Stream.of("task", "levels")
                 .filter(setting -> hasNumericKeys(scenario))
-                .map(setting -> scenario.workload().kind().settings().getOrDefault(setting, ""))
+                .map(setting -> kind(scenario).settings().getOrDefault(setting, ""))
                 .toList();
     }
 
@@ -86,7 +80,7 @@ public final class ReusePolicy {
         Set<Need> given =
                 startedFor.stream().flatMap(fault -> fault.needs().stream()).collect(Collectors.toSet());
         // Any network that can lose packets will do, and says so itself.
-        return faults(episode)
+        return episode.faults().stream()
                 .filter(fault -> !fault.needs().stream().allMatch(need -> need == Need.PACKETS || given.contains(need))
                         || fault.obstacle(system.cluster()) != null)
                 .toList();
@@ -99,15 +93,19 @@ public final class ReusePolicy {
     }
 
     static boolean hasNumericKeys(Scenario scenario) {
-        return workload(scenario).equals(MAELSTROM);
+        return kind(scenario).word().equals(MaelstromTasks.WORKLOAD);
     }
 
     static boolean watches(Scenario scenario) {
-        return workload(scenario).equals("watch");
+        return kind(scenario).needs().contains(Capability.WATCH);
     }
 
-    private static String workload(Scenario scenario) {
-        return scenario.workload().kind().word();
+    static boolean hasPlainRegisters(Scenario scenario) {
+        return kind(scenario).isOfRegisters() && kind(scenario).takesFreshKeys() && !hasNumericKeys(scenario);
+    }
+
+    private static WorkloadKind kind(Scenario scenario) {
+        return scenario.workload().kind();
     }
 
     /** The rules for a scenario after these: a line that their faults excuse may come late, as in one long run. */
@@ -128,14 +126,8 @@ public final class ReusePolicy {
     }
 
     private static Set<String> verbs(Scenario scenario) {
-        return faults(scenario).map(fault -> FaultKind.of(fault).verb()).collect(Collectors.toSet());
-    }
-
-    static Stream<Fault> faults(Scenario scenario) {
-        return Stream.concat(
-                scenario.plan().steps().stream().map(Plan.Step::fault),
-                scenario.schedule().stream()
-                        .flatMap(step -> step.faults().stream())
-                        .map(Fault::parse));
+        return scenario.faults().stream()
+                .map(fault -> FaultKind.of(fault).verb())
+                .collect(Collectors.toSet());
     }
 }

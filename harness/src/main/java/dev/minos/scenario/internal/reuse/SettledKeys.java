@@ -82,7 +82,7 @@ final class SettledKeys {
             unread.add(new Settled(episode.name(), key.name, keys.stored(read(key, mode)), null, key.pending));
         }
         // These reads become the truth for later episodes, so this episode's check must see them.
-        boolean isChecked = run.workload().kind().word().equals(ReusePolicy.REGISTERS)
+        boolean isChecked = ReusePolicy.hasPlainRegisters(episode)
                 && run.workload().readModes().contains(mode);
         Reader settling = new Reader(system, run, isChecked ? run.closingLog() : null);
         for (String node : system.members()) {

@@ -8,8 +8,8 @@ import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.status.FailureSource;
 import dev.minos.system.SystemUnderTest;
-import dev.minos.system.internal.spi.FailureSource;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -112,7 +112,7 @@ public final class WarmCluster implements AutoCloseable {
             kept = unsupported.stream().anyMatch(fault -> fault.needs().isEmpty()) ? List.of() : equipment;
         }
         discard();
-        equipment = Stream.concat(kept.stream(), ReusePolicy.faults(episode))
+        equipment = Stream.concat(kept.stream(), episode.faults().stream())
                 .filter(fault -> !fault.needs().isEmpty())
                 .toList();
         started++;
@@ -143,7 +143,7 @@ public final class WarmCluster implements AutoCloseable {
             if (faults.isEmpty()) {
                 return systems.make(scenario, directory);
             }
-            Plan all = new Plan(Stream.concat(faults.stream(), ReusePolicy.faults(scenario))
+            Plan all = new Plan(Stream.concat(faults.stream(), scenario.faults().stream())
                     .map(fault -> new Plan.Step(Duration.ZERO, Duration.ZERO, fault))
                     .toList());
             for (Trigger trigger : scenario.triggers()) {

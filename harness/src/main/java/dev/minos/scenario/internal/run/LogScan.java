@@ -1,6 +1,6 @@
 package dev.minos.scenario.internal.run;
 
-import dev.minos.fault.internal.support.Services;
+import dev.minos.fault.internal.kind.Services;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.internal.verdict.FaultVerbs;
 import dev.minos.system.LogRules;

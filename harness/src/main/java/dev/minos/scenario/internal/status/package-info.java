@@ -1,4 +1,4 @@
-/** The roles that nodes reported during a run, for pages and the terminal. Start at {@link NodeTrack}. Not API. */
+/** What became of the nodes during a run: the roles that they reported, and their failures. Not API. */
 @NullMarked
 package dev.minos.scenario.internal.status;
 

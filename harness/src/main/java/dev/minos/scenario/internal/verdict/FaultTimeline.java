@@ -3,7 +3,7 @@ package dev.minos.scenario.internal.verdict;
 import dev.minos.fault.FaultLog;
 import dev.minos.fault.Link;
 import dev.minos.fault.internal.kind.Impact;
-import dev.minos.fault.internal.support.Services;
+import dev.minos.fault.internal.kind.Services;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

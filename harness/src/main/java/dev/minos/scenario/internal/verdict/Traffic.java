@@ -74,7 +74,8 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
             gaps.add(Kind.FAULT_NOT_VERIFIED.saying("no fault took effect"));
         }
         WorkloadKind workload = scenario.workload().kind();
-        if (MaelstromTasks.hasOwnMessages(workload.word(), workload.settings())) {
+        // Nodes that get a task's own messages need not respond during a fault.
+        if (workload.word().equals(MaelstromTasks.WORKLOAD) && !workload.takesFreshKeys()) {
             if (!windows.isEmpty() && untried(windows).size() == whole.size()) {
                 gaps.add(Kind.IDLE_DURING_FAULTS.saying("while faults were active, no client sent a request"));
             }

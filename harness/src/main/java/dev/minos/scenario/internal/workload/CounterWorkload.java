@@ -61,6 +61,7 @@ public final class CounterWorkload implements WorkloadProvider {
                 .generator(List.of("add"), List.of("MODE-read"))
                 .clients(CounterWorkload::clients)
                 .linearizable("reads see every add exactly once", CounterWorkload::check)
+                .freshKeys()
                 .needs(Capability.CAS);
     }
 

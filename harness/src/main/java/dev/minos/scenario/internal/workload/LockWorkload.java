@@ -51,6 +51,7 @@ public final class LockWorkload implements WorkloadProvider {
                         "tokens increase, locks do not overlap, and writes with a stale token are rejected",
                         (history, context) -> FencingPromise.check(history))
                 .remark(FencingPromise::remark)
+                .freshKeys()
                 .needs(Capability.TTL, Capability.CAS)
                 .setting(TTL, ttl)
                 .setting(Exclusion.NAME, exclusion);

@@ -51,6 +51,7 @@ public final class PageWorkload implements WorkloadProvider {
                         PagePromise.PAGE,
                         "is an ordered snapshot, with no duplicate key and no key outside the requested range",
                         (history, context) -> PagePromise.checkShape(history))
+                .freshKeys()
                 .needs(Capability.RANGE)
                 .setting(LIMIT, limit);
     }

@@ -29,7 +29,8 @@ public final class RegisterWorkload implements WorkloadProvider {
                         "Reads, writes, deletes and compare-and-sets of single keys, checked for linearizability.")
                 .generator(List.of("write", "cas", RacingClient.OPERATION.name()), List.of("delete", "MODE-read"))
                 .clients(RegisterWorkload::clients)
-                .registers();
+                .registers()
+                .freshKeys();
     }
 
     private static WorkloadClients clients(WorkloadRun run) {

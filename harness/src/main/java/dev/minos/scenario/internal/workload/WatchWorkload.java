@@ -42,6 +42,7 @@ public final class WatchWorkload implements WorkloadProvider {
                         "delivers every change exactly once and in order, and no change that did not happen",
                         (history, context) -> WatchPromise.check(history))
                 .untested(WatchWorkload::untested)
+                .freshKeys()
                 .needs(Capability.WATCH, Capability.RANGE)
                 .setting(MAX_SILENCE, maxSilence);
         if (!maxSilence.isZero()) {

@@ -25,7 +25,7 @@ public abstract class ForwardingSystem implements SystemUnderTest {
         this.system = system;
     }
 
-    /** The system, or one that it wraps, as an optional interface such as {@link FailureSource}. Replaces {@code instanceof}. */
+    /** The system, or one that it wraps, as an optional interface such as {@link FigureSource}. Replaces {@code instanceof}. */
     public static <T> Optional<T> find(SystemUnderTest system, Class<T> type) {
         if (type.isInstance(system)) {
             return Optional.of(type.cast(system));

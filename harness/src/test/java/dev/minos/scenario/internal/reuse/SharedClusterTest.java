@@ -10,12 +10,12 @@ import dev.minos.scenario.FakeSystem;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
+import dev.minos.scenario.internal.status.FailureSource;
 import dev.minos.system.LogRules;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.SystemUnderTest;
-import dev.minos.system.internal.spi.FailureSource;
 import dev.minos.system.internal.spi.ForwardingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,6 +100,11 @@ final class SharedClusterTest {
             @Override
             public List<Clause> failures() {
                 return failures;
+            }
+
+            @Override
+            public void fail(String node, String mistake) {
+                throw new UnsupportedOperationException();
             }
         }
         SharedCluster shared = new SharedCluster((scenario, directory) -> new Reporting());

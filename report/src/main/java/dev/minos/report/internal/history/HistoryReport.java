@@ -1,14 +1,18 @@
 package dev.minos.report.internal.history;
 
+import dev.minos.history.History;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
-import dev.minos.report.internal.section.VerdictMarkup;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.result.RunVerdict;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.StringJoiner;
 
 /**
@@ -90,7 +94,7 @@ public final class HistoryReport {
         List<String> labels = sorted.stream().map(Entry::label).distinct().toList();
         String label = labels.size() == 1
                 ? worst.label()
-                : worst.outcome() == Conclusion.EXPECTED ? "Passed" : VerdictMarkup.outcome(worst.outcome());
+                : worst.outcome() == Conclusion.EXPECTED ? "Passed" : Formats.outcome(worst.outcome());
         Markup main = Markup.of(
                 """
                 <a class="skip" href="#verdict">Skip to the verdict</a>
@@ -104,7 +108,7 @@ public final class HistoryReport {
                 the command's output.</p></footer>
                 """,
                 worst.outcome().text(),
-                VerdictMarkup.mark(worst.outcome()),
+                Formats.mark(worst.outcome()),
                 label,
                 name,
                 single ? worst.summary() : counts(labels),
@@ -144,7 +148,7 @@ public final class HistoryReport {
                         entry.anchor(),
                         name(entry),
                         entry.outcome().text(),
-                        VerdictMarkup.mark(entry.outcome()),
+                        Formats.mark(entry.outcome()),
                         entry.label(),
                         entry.operations()))
                 .toList();
@@ -160,12 +164,48 @@ public final class HistoryReport {
                 "<h2><bdi>{}</bdi></h2><p class=\"badge badge-{}\"><span aria-hidden=\"true\">{}</span> {}</p>{}",
                 name(entry),
                 entry.outcome().text(),
-                VerdictMarkup.mark(entry.outcome()),
+                Formats.mark(entry.outcome()),
                 entry.label(),
                 entry.summary());
     }
 
     private static Markup article(Entry entry, Markup head) {
         return Markup.of("<article class=\"run\" id=\"{}\">{}{}</article>\n", entry.anchor(), head, entry.body());
+    }
+
+    /**
+     * One history and the result of its check.
+     *
+     * @param verdict has a single mode with an empty name if the history names none
+     * @param isOfRun whether a run's expectations apply
+     * @param warnings what weakens a good verdict
+     * @param notes how the file was read, and hints at the cause of a violation
+     * @param figures what the checker counted, in the order to show
+     */
+    public record CheckedHistory(
+            String file,
+            String format,
+            String model,
+            History history,
+            RunVerdict verdict,
+            boolean isOfRun,
+            List<String> warnings,
+            List<String> notes,
+            Map<String, Number> figures) {
+        public CheckedHistory {
+            warnings = List.copyOf(warnings);
+            notes = List.copyOf(notes);
+            figures = Collections.unmodifiableMap(new LinkedHashMap<>(figures));
+        }
+
+        /** The outcome in a word or two, such as "Linearizable" or "As expected". */
+        String label() {
+            if (isOfRun || verdict.conclusion() != Conclusion.EXPECTED) {
+                return Formats.outcome(verdict.conclusion());
+            }
+            return verdict.modes().stream().allMatch(mode -> mode.subject().linearizability())
+                    ? "Linearizable"
+                    : "Valid";
+        }
     }
 }

@@ -6,6 +6,7 @@ import dev.minos.report.internal.anomaly.WhySection;
 import dev.minos.report.internal.data.OperationGroups;
 import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.data.Violation;
+import dev.minos.report.internal.history.HistoryReport.CheckedHistory;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;

@@ -1,6 +1,8 @@
 package dev.minos.report.internal.html;
 
 import dev.minos.history.Values;
+import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.result.RunVerdict;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -150,5 +152,21 @@ public final class Formats {
         return n <= 1
                 ? String.join("", parts)
                 : String.join(", ", parts.subList(0, n - 1)) + " and " + parts.get(n - 1);
+    }
+
+    /** The outcome as a heading. */
+    public static String outcome(Conclusion conclusion) {
+        String words = RunVerdict.outcome(conclusion);
+        return Character.toUpperCase(words.charAt(0)) + words.substring(1);
+    }
+
+    /** A mark that tells outcomes apart without colour. */
+    public static String mark(Conclusion conclusion) {
+        return switch (conclusion) {
+            case EXPECTED -> "✓";
+            case VIOLATED -> "✗";
+            case FAILED -> "!";
+            case UNKNOWN -> "?";
+        };
     }
 }

@@ -22,9 +22,7 @@ public record ScenarioIndex(List<RunOverview> runs) {
                 .map(run -> Markup.of(
                         "<a href=\"#{}\">{}{}</a>",
                         run.anchor(),
-                        run.isAsExpected()
-                                ? ""
-                                : VerdictMarkup.mark(run.judgement().conclusion()) + " ",
+                        run.isAsExpected() ? "" : Formats.mark(run.judgement().conclusion()) + " ",
                         run.name()))
                 .toList();
         return Markup.of(
@@ -61,7 +59,7 @@ public record ScenarioIndex(List<RunOverview> runs) {
                         .map(mode -> cell(run.judgement().mode(mode), run.judgement()))
                         .toList(),
                 outcome.text(),
-                VerdictMarkup.mark(outcome),
+                Formats.mark(outcome),
                 run.judgement().outcome(),
                 Markup.when(lost > 0, Markup.of("<br><b>{}</b>", VerdictMarkup.lost(lost))));
     }

@@ -52,8 +52,8 @@ public final class Summary {
                 {}{}{}
                 """,
                 outcome.text(),
-                VerdictMarkup.mark(outcome),
-                VerdictMarkup.outcome(outcome),
+                Formats.mark(outcome),
+                Formats.outcome(outcome),
                 headline.title(),
                 Markup.when(runs.size() == 1, runs.get(0).basis()),
                 Markup.when(!headline.detail().isEmpty(), Markup.of("<p>{}</p>", headline.detail())),

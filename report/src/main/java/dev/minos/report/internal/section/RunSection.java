@@ -79,8 +79,8 @@ public final class RunSection {
                 outcome == Conclusion.VIOLATED || outcome == Conclusion.FAILED || !warnings.isEmpty() ? " open" : "",
                 overview.name(),
                 outcome.text(),
-                VerdictMarkup.mark(outcome),
-                VerdictMarkup.outcome(outcome),
+                Formats.mark(outcome),
+                Formats.outcome(outcome),
                 description(),
                 Markup.when(
                         !overview.isAsExpected(),

@@ -4,7 +4,6 @@ import dev.minos.checker.Anomaly;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.scenario.CheckContext;
-import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.ModeStatus;
@@ -164,21 +163,5 @@ public final class VerdictMarkup {
 
     public static String lost(long writes) {
         return Formats.count(writes, "acknowledged write") + " lost";
-    }
-
-    /** The outcome as a heading. */
-    public static String outcome(Conclusion conclusion) {
-        String words = RunVerdict.outcome(conclusion);
-        return Character.toUpperCase(words.charAt(0)) + words.substring(1);
-    }
-
-    /** A mark that tells outcomes apart without colour. */
-    public static String mark(Conclusion conclusion) {
-        return switch (conclusion) {
-            case EXPECTED -> "✓";
-            case VIOLATED -> "✗";
-            case FAILED -> "!";
-            case UNKNOWN -> "?";
-        };
     }
 }

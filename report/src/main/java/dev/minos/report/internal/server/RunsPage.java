@@ -101,7 +101,7 @@ public final class RunsPage {
                 path,
                 Formats.visible(entry.name(), 60),
                 entry.outcome().text(),
-                VerdictMarkup.mark(entry.outcome()),
+                Formats.mark(entry.outcome()),
                 RunVerdict.outcome(entry.outcome()),
                 entry.modes().stream().map(RunsPage::mode).toList(),
                 entry.answersPerSecond() < 0 ? "–" : Formats.count(Math.round(entry.answersPerSecond())),

@@ -3,13 +3,14 @@ package dev.minos.cli.cluster.internal;
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.run.ComposeOptions;
-import dev.minos.cli.internal.run.SystemChoice;
 import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.fault.Need;
 import dev.minos.fault.internal.support.Commands;
 import dev.minos.system.Means;
 import dev.minos.system.local.LocalCluster;
 import dev.minos.system.local.StateFile;
+import dev.minos.testbed.internal.ComposeProject;
+import dev.minos.testbed.internal.Places;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
@@ -84,7 +85,7 @@ public final class UpCommand implements Callable<Integer> {
             names = "--system",
             paramLabel = "NAME|FILE.yaml",
             description = "With --compose: the store that the project runs. Default: Minos' own nodes.")
-    private String system = SystemChoice.MINOS;
+    private String system = Places.MINOS;
 
     @Mixin
     private ComposeOptions compose = new ComposeOptions();
@@ -123,7 +124,11 @@ public final class UpCommand implements Callable<Integer> {
             out.flush();
         };
         try (LocalCluster cluster = compose.isGiven()
-                ? LocalCluster.start(compose.maker(SystemChoice.of(system)), null, StateFile.ofUser(), tell)
+                ? LocalCluster.start(
+                        ComposeProject.of(Places.of(system), compose.files(), compose.nodes())::make,
+                        null,
+                        StateFile.ofUser(),
+                        tell)
                 : LocalCluster.start(new LocalCluster.Plan(nodes, data, options, needs), StateFile.ofUser(), tell)) {
             Thread hook = new Thread(() -> closeQuietly(cluster), "cluster-down");
             Runtime.getRuntime().addShutdownHook(hook);
@@ -150,14 +155,13 @@ public final class UpCommand implements Callable<Integer> {
         describePage(cluster.address(cluster.nodes().get(0)));
         out.println((data == null ? "data and logs (deleted when the cluster stops) in " : "data and logs in ")
                 + cluster.directory());
-        out.println(
-                "ready; in another terminal: " + (system.equals(SystemChoice.MINOS) ? "minos kv put KEY VALUE, " : "")
-                        + "minos fault isolate leader, minos cluster down");
+        out.println("ready; in another terminal: " + (system.equals(Places.MINOS) ? "minos kv put KEY VALUE, " : "")
+                + "minos fault isolate leader, minos cluster down");
         out.flush();
     }
 
     private void describePage(String address) {
-        if (system.equals(SystemChoice.MINOS)) {
+        if (system.equals(Places.MINOS)) {
             spec.commandLine().getOut().println("web page: " + address + "/ui");
         }
     }

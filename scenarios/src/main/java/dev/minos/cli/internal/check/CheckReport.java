@@ -1,8 +1,8 @@
 package dev.minos.cli.internal.check;
 
 import dev.minos.cli.UsageException;
-import dev.minos.report.internal.history.CheckedHistory;
 import dev.minos.report.internal.history.HistoryReport;
+import dev.minos.report.internal.history.HistoryReport.CheckedHistory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

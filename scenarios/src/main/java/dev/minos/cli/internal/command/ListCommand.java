@@ -4,7 +4,8 @@ import dev.minos.cli.internal.list.CatalogueListing;
 import dev.minos.cli.internal.list.FaultListing;
 import dev.minos.cli.internal.list.SystemListing;
 import dev.minos.cli.internal.list.WorkloadListing;
-import dev.minos.cli.internal.run.SystemChoice;
+import dev.minos.testbed.internal.Place;
+import dev.minos.testbed.internal.Places;
 import java.io.IOException;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
@@ -66,8 +67,8 @@ final class ListCommand implements Runnable {
         if (system == null) {
             FaultListing.details(out());
         } else {
-            SystemChoice choice = SystemChoice.of(system);
-            FaultListing.ofSystem(out(), system, choice.fitting().capabilities(), choice::faultObstacle);
+            Place place = Places.of(system);
+            FaultListing.ofSystem(out(), system, place.fitting().capabilities(), place::obstacle);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.FaultLog;
 import dev.minos.fault.Injector;
 import dev.minos.scenario.RunDirectory;
+import dev.minos.testbed.internal.Place;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -12,11 +13,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The part of {@code minos probe} that concerns a file's fault commands. */
-record FaultProbe(SystemChoice system, PrintWriter terminal) {
+record FaultProbe(Place place, PrintWriter terminal) {
     /** One for each pair of commands. */
     private List<String> verbs() {
         return Stream.of("kill", "pause", "isolate")
-                .filter(verb -> system.faultObstacle(Fault.parse(verb + " n1")) == null)
+                .filter(verb -> place.obstacle(Fault.parse(verb + " n1")) == null)
                 .toList();
     }
 

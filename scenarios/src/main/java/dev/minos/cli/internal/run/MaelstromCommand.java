@@ -8,7 +8,10 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Suite;
 import dev.minos.scenario.internal.maelstrom.MaelstromOptions;
 import dev.minos.system.internal.maelstrom.NodeProgram;
-import dev.minos.system.internal.maelstrom.Trace;
+import dev.minos.system.internal.maelstrom.NodeProgram.Trace;
+import dev.minos.testbed.internal.Links;
+import dev.minos.testbed.internal.Place;
+import dev.minos.testbed.internal.Places;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -93,7 +96,7 @@ public final class MaelstromCommand implements Callable<Integer> {
         PrintWriter err = spec.commandLine().getErr();
         MaelstromOptions options = flags.options(err::println);
         OptionValues.requirePositive("--test-count", testCount);
-        SystemChoice system = new MaelstromChoice(program(bin, arguments, flags), new Trace(topics(), err::println));
+        Place place = Places.of(program(bin, arguments, flags, new Trace(topics(), err::println)));
         long first = seed == null ? ThreadLocalRandom.current().nextLong(1, 1_000_000_000) : seed;
         Running.Style style = new Running.Style(json, -1, Links.AS_NEEDED, false);
         int code = ExitCode.AS_EXPECTED;
@@ -101,7 +104,7 @@ public final class MaelstromCommand implements Callable<Integer> {
             Scenario whole = options.scenario(first + i);
             Scenario scenario = stopAtViolation ? whole.withStopAtViolation() : whole;
             Suite suite = new Suite(scenario.name(), scenario.description(), List.of(scenario));
-            code = Running.exitCode(new Running(spec, system, first + i, out.path(), style).perform(suite));
+            code = Running.exitCode(new Running(spec, place, first + i, out.path(), style).perform(suite));
         }
         return code;
     }
@@ -120,23 +123,17 @@ public final class MaelstromCommand implements Callable<Integer> {
         return first.equals("test") ? words.subList(1, words.size()) : words;
     }
 
-    /** The program as a system under test, with nothing traced. */
-    public static SystemChoice system(@Nullable Path bin, List<String> arguments, MaelstromFlags flags)
-            throws IOException {
-        return new MaelstromChoice(program(bin, arguments, flags), Trace.NONE);
-    }
-
     /** Links are resolved as in Maelstrom, so that a script finds the files beside it. */
-    private static NodeProgram program(@Nullable Path bin, List<String> arguments, MaelstromFlags flags)
+    public static NodeProgram program(@Nullable Path bin, List<String> arguments, MaelstromFlags flags, Trace trace)
             throws IOException {
         if (bin == null) {
             throw new UsageException("Name the node program with --bin PROGRAM.");
         }
-        String obstacle = new NodeProgram(bin, arguments, flags.latency()).obstacle();
+        String obstacle = new NodeProgram(bin, arguments, flags.latency(), trace).obstacle();
         if (obstacle != null) {
             throw new UsageException(obstacle);
         }
-        return new NodeProgram(bin.toRealPath(), arguments, flags.latency());
+        return new NodeProgram(bin.toRealPath(), arguments, flags.latency(), trace);
     }
 
     private Set<Trace.Topic> topics() {

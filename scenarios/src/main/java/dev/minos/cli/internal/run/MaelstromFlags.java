@@ -9,8 +9,8 @@ import dev.minos.scenario.internal.maelstrom.Settings;
 import dev.minos.scenario.internal.maelstrom.Task;
 import dev.minos.scenario.internal.maelstrom.Topology;
 import dev.minos.scenario.internal.result.Limits;
-import dev.minos.system.internal.maelstrom.Latency;
-import dev.minos.system.internal.maelstrom.MaelstromSystem;
+import dev.minos.system.internal.maelstrom.NodeProgram;
+import dev.minos.system.internal.maelstrom.NodeProgram.Latency;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -151,8 +151,8 @@ public final class MaelstromFlags {
         Task task = task();
         int nodes = nodes();
         within("--node-count", nodes, 1, MAX_NODES);
-        if (nodeCount == null && !names().isEmpty() && !names().equals(MaelstromSystem.names(nodes))) {
-            told.accept("the nodes are named " + String.join(", ", MaelstromSystem.names(nodes)));
+        if (nodeCount == null && !names().isEmpty() && !names().equals(NodeProgram.names(nodes))) {
+            told.accept("the nodes are named " + String.join(", ", NodeProgram.names(nodes)));
         }
         if (rate != 0) {
             within("--rate", rate, Settings.MIN_RATE, MAX_COUNT);

@@ -1,11 +1,9 @@
 package dev.minos.cli.internal.run;
 
-import dev.minos.cli.UnreadableInputException;
 import dev.minos.cli.UsageException;
 import dev.minos.scenario.Replay;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.internal.result.RunFiles;
-import dev.minos.yaml.FileMistakeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,11 +22,7 @@ final class NamedRun {
             throw new UsageException(run + " is not the directory of a single run." + inside(run));
         }
         RunFiles.lines(new RunDirectory(run).faults()); // Reports a damaged line as unreadable input, with its number.
-        try {
-            return Replay.of(new RunDirectory(run));
-        } catch (FileMistakeException e) {
-            throw new UnreadableInputException(String.valueOf(e.getMessage()));
-        }
+        return Replay.of(new RunDirectory(run));
     }
 
     /** The runs of a suite, for those who named the suite. */

@@ -12,9 +12,11 @@ import dev.minos.system.Capability;
 import dev.minos.system.NodeOutput;
 import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
-import dev.minos.system.internal.preflight.Exchange;
-import dev.minos.system.internal.preflight.Preflight;
+import dev.minos.system.described.SystemDescription;
 import dev.minos.system.internal.preflight.Probeable;
+import dev.minos.testbed.internal.Links;
+import dev.minos.testbed.internal.Place;
+import dev.minos.testbed.internal.Places;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -24,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -79,23 +82,23 @@ public final class ProbeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (!(SystemChoice.of(file) instanceof SystemChoice.Described described)) {
+        Place described = Places.of(file);
+        SystemDescription description = described.store().description();
+        if (description == null) {
             throw new UsageException("Only a system file can be probed, such as etcd or mine.yaml.");
         }
-        if (triesFaults && !described.description().hasFaultCommands()) {
+        if (triesFaults && !description.hasFaultCommands()) {
             throw new UsageException("--faults runs the commands under 'faults', and " + file + " has none.");
         }
-        SystemChoice choice = compose.around(hosts == null ? described : SystemChoice.on(hosts, described));
-        Scenario healthy = Catalogue.scenario("healthy").orElseThrow().withNodes(nodes(choice));
-        Relaunch relaunch = new Relaunch(spec);
-        relaunch.demandIf(choice.needsNamespaces());
-        if (relaunch.isDue()) {
-            return relaunch.call();
+        Place place = compose.around(Places.on(described, hosts));
+        Scenario healthy = Catalogue.scenario("healthy").orElseThrow().withNodes(nodes(place));
+        if (Relaunch.isDue(place, false, Stream.empty())) {
+            return Relaunch.call(spec);
         }
         RunDirectory directory = new RunDirectory(Files.createTempDirectory(Files.createDirectories(out), "probe-"));
-        try (SystemUnderTest system = choice.systems(1, Links.AS_NEEDED).make(healthy, directory)) {
+        try (SystemUnderTest system = place.make(healthy, directory, 1, Links.AS_NEEDED)) {
             probe(system, directory);
-            if (described.description().hasFaultCommands()) {
+            if (description.hasFaultCommands()) {
                 FaultProbe faults = new FaultProbe(described, spec.commandLine().getOut());
                 faults.list();
                 if (triesFaults) {
@@ -114,8 +117,8 @@ public final class ProbeCommand implements Callable<Integer> {
         return ExitCode.AS_EXPECTED;
     }
 
-    private int nodes(SystemChoice choice) {
-        int fixed = choice.fitting().nodes();
+    private int nodes(Place place) {
+        int fixed = place.fitting().nodes();
         if (fixed != 0) {
             if (nodes != null && nodes != fixed) {
                 throw new UsageException("--nodes is " + nodes + ", but " + file + " has 'nodes: " + fixed + "'.");
@@ -123,9 +126,7 @@ public final class ProbeCommand implements Callable<Integer> {
             return fixed;
         }
         if (nodes == null) {
-            return choice instanceof SystemChoice.OnHosts remote
-                    ? Math.min(3, remote.hosts().hosts().size())
-                    : 3;
+            return Math.min(3, place.mostNodes());
         }
         return OptionValues.within("--nodes", nodes, 1, RunCommand.MOST_NODES);
     }
@@ -144,7 +145,7 @@ public final class ProbeCommand implements Callable<Integer> {
                 system.capabilities().stream().map(Capability::name).sorted().toList();
         terminal.println("capabilities: " + (capabilities.isEmpty() ? "none" : String.join(", ", capabilities)));
         Printer printer = new Printer(terminal);
-        if (!((Probeable) system).preflight(printer, () -> false)) {
+        if (!((Probeable) system).probe(printer::exchanged, printer::warned, () -> false)) {
             system.fetchLogs();
             throw new IOException(whyAborted(system, directory));
         }
@@ -164,7 +165,7 @@ public final class ProbeCommand implements Callable<Integer> {
     }
 
     /** Prints every exchange, but one that repeats while the preflight waits only once. */
-    private static final class Printer implements Preflight.Listener {
+    private static final class Printer {
         private final PrintWriter terminal;
         private final Set<String> printed = new HashSet<>();
         private int exchanges;
@@ -174,16 +175,14 @@ public final class ProbeCommand implements Callable<Integer> {
             this.terminal = terminal;
         }
 
-        @Override
-        public void exchanged(Exchange exchange) {
+        void exchanged(String exchange) {
             exchanges++;
-            if (printed.add(exchange.text())) {
-                print(exchange.text());
+            if (printed.add(exchange)) {
+                print(exchange);
             }
         }
 
-        @Override
-        public void warned(String text) {
+        void warned(String text) {
             warnings++;
             print("warning: " + text);
         }

@@ -7,10 +7,14 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Replay;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
+import dev.minos.testbed.internal.Links;
+import dev.minos.testbed.internal.Place;
+import dev.minos.testbed.internal.Places;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -54,14 +58,13 @@ public final class ReplayCommand implements Callable<Integer> {
                     + " took effect, so there is nothing to replay; to try again: minos run "
                     + new RunDirectory(run).scenario());
         }
-        SystemChoice system = SystemChoice.ofRun(new RunDirectory(run), compose);
-        Relaunch relaunch = Relaunch.of(spec, system, replay);
-        if (relaunch.isDue()) {
-            return relaunch.call();
+        Place place = Places.ofRun(new RunDirectory(run), compose.files(), compose.nodes());
+        if (Relaunch.isDue(place, replay.packets(), Stream.of(replay.scenario().needs()))) {
+            return Relaunch.call(spec);
         }
         Running.Style style = Running.Style.plain(Links.of(replay));
         List<RunResult> results =
-                new Running(spec, system, replay.seed(), out.path(), style).perform(replay.times(times));
+                new Running(spec, place, replay.seed(), out.path(), style).perform(replay.times(times));
         replay.compared(results).forEach(spec.commandLine().getOut()::println);
         return Running.exitCode(results);
     }

@@ -1,6 +1,5 @@
 package dev.minos.cli.internal.run;
 
-import dev.minos.cli.UnreadableInputException;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.cli.internal.support.OutOption;
@@ -15,19 +14,19 @@ import dev.minos.scenario.internal.generate.Nightly;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.system.Build;
 import dev.minos.system.Capability;
-import dev.minos.yaml.FileMistakeException;
-import dev.minos.yaml.internal.Suggestion;
+import dev.minos.testbed.internal.Links;
+import dev.minos.testbed.internal.Place;
+import dev.minos.testbed.internal.Places;
+import dev.minos.testbed.internal.Testbed;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -115,10 +114,10 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--system",
             paramLabel = "minos|FILE.yaml|CLASS",
-            defaultValue = SystemChoice.MINOS,
+            defaultValue = Places.MINOS,
             description = "System under test: Minos' own nodes, or a store described by a system file"
                     + " (docs/reference/system.md).")
-    private String system = SystemChoice.MINOS;
+    private String system = Places.MINOS;
 
     @Option(
             names = "--no-preflight",
@@ -160,9 +159,9 @@ public final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        SystemChoice chosenSystem = chosenSystem();
+        Place place = place();
         long drawn = seed == null ? ThreadLocalRandom.current().nextLong(1, 1_000_000_000) : seed;
-        Suite suite = fitted(adjusted(suite(drawn, chosenSystem)), chosenSystem);
+        Suite suite = fitted(adjusted(suite(drawn, place)), place);
         long chosen = suite.scenarios().size() == 1 ? suite.scenarios().get(0).seedOr(drawn) : drawn;
         if (upgradeTo != null
                 && suite.scenarios().stream()
@@ -171,50 +170,34 @@ public final class RunCommand implements Callable<Integer> {
                     "--upgrade-to applies only to scenarios that upgrade nodes, such as 'rolling-upgrade'.");
         }
         OptionValues.named("network", network, NETWORKS, name -> name);
-        if (chosenSystem.needsNamespaces() && network.equals("proxy")) {
+        if (place.needsNamespaces() && network.equals("proxy")) {
             throw new UsageException(system + " needs network namespaces: omit --network proxy.");
         }
         if (pcap && network.equals("proxy")) {
             throw new UsageException("--pcap needs network namespaces: omit --network proxy.");
         }
-        boolean inNamespaces = network.equals("namespace") || pcap || chosenSystem.needsNamespaces();
-        Running.Style style = style(inNamespaces, canReuseClusters(chosenSystem));
-        Relaunch relaunch = new Relaunch(spec);
-        relaunch.demandIf(inNamespaces);
-        if (network.equals("auto") && !live && !chosenSystem.isElsewhere() && !chosenSystem.carriesMessages()) {
-            suite.scenarios().forEach(scenario -> relaunch.wishFor(scenario.needs()));
-        }
-        if (relaunch.isDue()) {
+        boolean inNamespaces = network.equals("namespace") || pcap || place.needsNamespaces();
+        // A capture belongs to one cluster.
+        Running.Style style = style(inNamespaces, place.sharesClusters() && !freshClusters && !pcap);
+        boolean mayEnter = network.equals("auto") && !live;
+        if (Relaunch.isDue(
+                place, inNamespaces, mayEnter ? suite.scenarios().stream().map(Scenario::needs) : Stream.empty())) {
             // What has been told of a suite that is drawn must be true inside, too.
             return seed == null && suite.name().equals(Swarm.SUITE)
-                    ? relaunch.call("--seed", Long.toString(drawn))
-                    : relaunch.call();
+                    ? Relaunch.call(spec, "--seed", Long.toString(drawn))
+                    : Relaunch.call(spec);
         }
-        Running running = new Running(spec, chosenSystem, chosen, out.path(), style);
+        Running running = new Running(spec, place, chosen, out.path(), style);
         return Running.exitCode(noPreflight ? running.perform(suite) : running.performAfterPreflight(suite));
     }
 
-    private SystemChoice chosenSystem() throws IOException {
-        SystemChoice store = compose.around(SystemChoice.of(system));
-        if (store instanceof ComposeChoice && (!network.equals("auto") || pcap)) {
-            throw new UsageException("--compose uses the containers' own network: omit --network and --pcap.");
+    private Place place() throws IOException {
+        Place place = compose.around(Places.of(system));
+        if ((!network.equals("auto") || pcap) && (compose.isGiven() || hosts != null)) {
+            throw new UsageException((compose.isGiven() ? "--compose uses the containers'" : "--hosts uses the hosts'")
+                    + " own network: omit --network and --pcap.");
         }
-        if (hosts == null) {
-            return store;
-        }
-        if (!network.equals("auto") || pcap) {
-            throw new UsageException("--hosts uses the hosts' own network: omit --network and --pcap.");
-        }
-        return SystemChoice.on(hosts, store);
-    }
-
-    /** Not for a user's class, which may keep state of its own, nor on other hosts; a capture belongs to one cluster. */
-    private boolean canReuseClusters(SystemChoice chosen) {
-        boolean isLocal = chosen instanceof SystemChoice.Minos
-                || chosen instanceof ComposeChoice
-                || (chosen instanceof SystemChoice.Described described
-                        && !described.description().isOnlyDriven());
-        return isLocal && !freshClusters && !pcap;
+        return Places.on(place, hosts);
     }
 
     private Running.Style style(boolean inNamespaces, boolean reusesClusters) {
@@ -230,59 +213,27 @@ public final class RunCommand implements Callable<Integer> {
         return new Running.Style(json, live ? port : -1, inNamespaces ? packets : Links.AS_NEEDED, reusesClusters);
     }
 
-    private Suite fitted(Suite suite, SystemChoice chosen) {
+    private Suite fitted(Suite suite, Place place) {
         // Inside namespaces the same was told before.
         Consumer<String> told =
                 NamespaceTestbed.inside() ? line -> {} : spec.commandLine().getErr()::println;
-        // Of a suite there is the part that fits; whoever names scenarios wants these.
-        boolean mayLeaveOut =
-                suite.scenarios().size() > 1 && Catalogue.suite(suite.name()).isPresent();
-        List<Scenario> fitted = new ArrayList<>();
-        Map<String, String> skipped = new LinkedHashMap<>();
-        String lastReason = "";
-        for (Scenario scenario : suite.scenarios()) {
-            try {
-                if (!chosen.carriesMessages()) {
-                    requireNamedNodes(scenario);
-                }
-                fitted.add(chosen.fitted(scenario, told));
-            } catch (Fitting.UnfitException e) {
-                lastReason = String.valueOf(e.getMessage());
-                if (!mayLeaveOut) {
-                    throw new UsageException("Nothing to run: " + lastReason + ".");
-                }
-                told.accept("skipped: " + lastReason);
-                skipped.put(scenario.name(), lastReason);
-            }
-        }
-        if (fitted.isEmpty()) {
-            throw new UsageException("No scenario of '" + suite.name() + "' can run: " + lastReason + ".");
-        }
+        Suite fitted = Testbed.fitted(suite, place, told);
         if (clients != null) {
-            fitted.stream()
+            fitted.scenarios().stream()
                     .filter(scenario -> scenario.breaks() && !scenario.isLivenessJudged())
                     .forEach(scenario -> told.accept(
                             scenario.name() + " without the availability check, which needs a client at every node"));
         }
-        return new Suite(suite.name(), suite.description(), fitted, skipped);
+        return fitted;
     }
 
-    /** With {@code --nodes} there may be fewer than the faults name. */
-    private static void requireNamedNodes(Scenario scenario) {
-        String problem = scenario.misfit();
-        if (problem != null) {
-            throw new Fitting.UnfitException("in " + scenario.name() + ", " + problem);
-        }
-    }
-
-    /** One suite is itself; everything else becomes a suite of its own. */
-    private Suite suite(long drawn, SystemChoice system) throws IOException {
+    private Suite suite(long drawn, Place place) throws IOException {
         List<String> wanted = names.isEmpty() ? List.of(DEFAULT_SUITE) : names;
         if (wanted.contains(Swarm.SUITE)) {
             if (wanted.size() > 1) {
                 throw new UsageException("'" + Swarm.SUITE + "' is generated as a whole; run it by itself.");
             }
-            Fitting fitting = system.fitting();
+            Fitting fitting = place.fitting();
             Repertoire repertoire = Repertoire.complete(Catalogue::scenario)
                     .forCluster(
                             fitting.nodes() == 0 && nodes != null
@@ -292,49 +243,7 @@ public final class RunCommand implements Callable<Integer> {
             return Nightly.suite(
                     repertoire, drawn, time == null ? Swarm.USUAL_TIME : OptionValues.duration("--time", time));
         }
-        if (wanted.size() == 1) {
-            Suite known = Catalogue.suite(wanted.get(0)).orElse(null);
-            if (known != null) {
-                return known;
-            }
-        }
-        List<Scenario> scenarios = new ArrayList<>();
-        for (String name : wanted) {
-            scenarios.addAll(named(name, system));
-        }
-        long distinct = scenarios.stream().map(Scenario::name).distinct().count();
-        if (distinct < scenarios.size()) {
-            throw new UsageException("A scenario is named twice.");
-        }
-        String name = scenarios.size() == 1 ? scenarios.get(0).name() : "custom";
-        return new Suite(name, "The scenarios named on the command line.", scenarios);
-    }
-
-    /** @param system decides which read modes and node options a file may name */
-    public static List<Scenario> named(String name, SystemChoice system) throws IOException {
-        if (name.endsWith(".yaml") || name.endsWith(".yml")) {
-            Path file = Path.of(name);
-            if (!Files.isReadable(file)) {
-                throw new UsageException("There is no file " + name + ".");
-            }
-            try {
-                return List.of(system.scenario(file));
-            } catch (FileMistakeException e) {
-                throw new UnreadableInputException(String.valueOf(e.getMessage()));
-            }
-        }
-        List<Scenario> suite = Catalogue.suite(name).map(Suite::scenarios).orElse(null);
-        if (suite != null) {
-            return suite;
-        }
-        return List.of(Catalogue.scenario(name).orElseThrow(() -> unknown(name)));
-    }
-
-    private static UsageException unknown(String name) {
-        List<String> known = new ArrayList<>();
-        Catalogue.suites().forEach(suite -> known.add(suite.name()));
-        Catalogue.scenarios().forEach(scenario -> known.add(scenario.name()));
-        return new UsageException("There is no scenario or suite '" + name + "'." + Suggestion.of(name, known));
+        return Testbed.suite(wanted, place);
     }
 
     private Suite adjusted(Suite suite) {

@@ -17,7 +17,10 @@ import dev.minos.scenario.SuiteRun;
 import dev.minos.scenario.Swarm;
 import dev.minos.scenario.internal.result.ViolationText;
 import dev.minos.system.UnexplainedResponses;
-import dev.minos.system.internal.maelstrom.MaelstromSystem;
+import dev.minos.system.internal.maelstrom.NodeProgram;
+import dev.minos.testbed.internal.Clusters;
+import dev.minos.testbed.internal.Links;
+import dev.minos.testbed.internal.Place;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -33,7 +36,7 @@ final class Running {
     private static final int MAX_UNEXPLAINED = 5;
 
     private final CommandSpec spec;
-    private final SystemChoice system;
+    private final Place place;
     private final long seed;
     private final Path out;
     private final Style style;
@@ -53,9 +56,9 @@ final class Running {
         }
     }
 
-    Running(CommandSpec spec, SystemChoice system, long seed, Path out, Style style) {
+    Running(CommandSpec spec, Place place, long seed, Path out, Style style) {
         this.spec = spec;
-        this.system = system;
+        this.place = place;
         this.seed = seed;
         this.out = out;
         this.style = style;
@@ -67,12 +70,12 @@ final class Running {
 
     /** What came of each scenario; the matrix and the page have been written. */
     List<RunResult> perform(Suite suite) throws IOException, InterruptedException {
-        return perform(suite, system.systems(seed, style.links()));
+        return perform(suite, new Clusters(place, seed, style.links(), null));
     }
 
     /** The same, but a system file is checked against the first cluster before any client starts. */
     List<RunResult> performAfterPreflight(Suite suite) throws IOException, InterruptedException {
-        return perform(suite, new PreflightSystems(system.systems(seed, style.links()), this::warn));
+        return perform(suite, new Clusters(place, seed, style.links(), this::warn));
     }
 
     private void warn(String text) {
@@ -191,7 +194,7 @@ final class Running {
 
     /** Also beside an anomaly, which the verdict names instead. A signal ends the nodes, too, and is no failure. */
     private void tellNodeFailure(RunResult result) {
-        Path file = new RunDirectory(result.directory()).nodes().resolve(MaelstromSystem.FAILURE_FILE);
+        Path file = new RunDirectory(result.directory()).nodes().resolve(NodeProgram.FAILURE_FILE);
         try {
             if (result.cause() != Cause.INTERRUPTED && Files.exists(file)) {
                 Files.readAllLines(file).forEach(line -> terminal.println("  " + line));
@@ -209,7 +212,7 @@ final class Running {
                     "",
                     count,
                     count == 1 ? "response" : "responses",
-                    system.carriesMessages() ? "the protocol does not allow" : "no rule matches");
+                    place.carriesMessages() ? "the protocol does not allow" : "no rule matches");
             unexplained.stream().limit(MAX_UNEXPLAINED).forEach(one -> terminal.printf("%-16s   %s%n", "", one.text()));
         }
     }

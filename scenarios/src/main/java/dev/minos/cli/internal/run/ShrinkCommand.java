@@ -16,6 +16,10 @@ import dev.minos.scenario.internal.shrink.FailureKind;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.scenario.internal.shrink.Reproducer;
 import dev.minos.scenario.internal.shrink.Reproduction;
+import dev.minos.testbed.internal.Clusters;
+import dev.minos.testbed.internal.Links;
+import dev.minos.testbed.internal.Place;
+import dev.minos.testbed.internal.Places;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -24,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -86,10 +91,10 @@ public final class ShrinkCommand implements Callable<Integer> {
         if (kinds.isEmpty()) {
             throw new UsageException("The store did not fail in " + run + ", so there is nothing to shrink.");
         }
-        SystemChoice system = SystemChoice.ofRun(original, compose);
-        Relaunch relaunch = Relaunch.of(spec, system, recorded);
-        if (relaunch.isDue()) {
-            return relaunch.call();
+        Place place = Places.ofRun(original, compose.files(), compose.nodes());
+        if (Relaunch.isDue(
+                place, recorded.packets(), Stream.of(recorded.scenario().needs()))) {
+            return Relaunch.call(spec);
         }
         PrintWriter terminal = spec.commandLine().getErr();
         int faults = recorded.scenario().plan().steps().size();
@@ -100,9 +105,9 @@ public final class ShrinkCommand implements Callable<Integer> {
             terminal.println("         this did not fail the run: its scenario expects or allows it");
         }
         RunDirectory directory = RunDirectory.create(out.path(), "shrink", Instant.now(), recorded.seed());
-        Reproducer.Workplace place =
-                new Reproducer.Workplace(setup(recorded, system, terminal), directory.path(), terminal::println);
-        Reproducer reproducer = Reproducer.of(original.path(), kind, List.of(), place);
+        Reproducer.Workplace workplace =
+                new Reproducer.Workplace(setup(recorded, place, terminal), directory.path(), terminal::println);
+        Reproducer reproducer = Reproducer.of(original.path(), kind, List.of(), workplace);
         try (Interruption interruption = Interruption.of(reproducer::interrupt)) {
             int code = conclude(reproducer.shrink(budget), directory, original, terminal);
             interruption.exitCode(code);
@@ -110,14 +115,14 @@ public final class ShrinkCommand implements Callable<Integer> {
         }
     }
 
-    private ScenarioRun.Setup setup(Replay recorded, SystemChoice system, PrintWriter terminal) {
+    private ScenarioRun.Setup setup(Replay recorded, Place place, PrintWriter terminal) {
         // A line for each phase of each run would bury the results.
         boolean isTerminal = Terminal.standardError(terminal).rewritable();
         return new ScenarioRun.Setup(
                 recorded.seed(),
                 "shrink",
                 String.join(" ", spec.commandLine().getParseResult().originalArgs()),
-                system.systems(recorded.seed(), Links.of(recorded)),
+                new Clusters(place, recorded.seed(), Links.of(recorded), null),
                 new Progress.Display(isTerminal ? terminal : new PrintWriter(Writer.nullWriter()), isTerminal));
     }
 

@@ -3,7 +3,6 @@ package dev.minos.cli.internal.search;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.run.MaelstromFlags;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.generate.Choices;
 import dev.minos.scenario.internal.generate.FaultFamily;
@@ -12,7 +11,6 @@ import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.maelstrom.MaelstromOptions;
 import dev.minos.scenario.internal.maelstrom.Settings;
 import dev.minos.scenario.internal.maelstrom.Task;
-import dev.minos.system.internal.spi.MaelstromTasks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,8 +64,7 @@ final class MaelstromSearch {
             MaelstromOptions episode = flags(drawn).options(line -> {});
             Scenario scenario =
                     (task.isOfASet() || isCounter() ? episode.with(ending(choices)) : episode).scenario(choices.seed());
-            WorkloadKind kind = scenario.workload().kind();
-            if (MaelstromTasks.hasOwnMessages(kind.word(), kind.settings())) {
+            if (!scenario.workload().kind().takesFreshKeys()) {
                 return scenario;
             }
             // The faults of a generated scenario wait for the first writes, and so for the first election.

@@ -4,20 +4,16 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.cli.UnreadableInputException;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.run.ComposeOptions;
-import dev.minos.cli.internal.run.Links;
 import dev.minos.cli.internal.run.MaelstromCommand;
-import dev.minos.cli.internal.run.PreflightSystems;
 import dev.minos.cli.internal.run.Relaunch;
-import dev.minos.cli.internal.run.RunCommand;
-import dev.minos.cli.internal.run.SystemChoice;
 import dev.minos.cli.internal.support.Interruption;
 import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.cli.internal.support.Terminal;
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Reason;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.generate.FaultFamily;
+import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.search.internal.Entry;
 import dev.minos.search.internal.Journal;
@@ -26,6 +22,13 @@ import dev.minos.search.internal.Search;
 import dev.minos.search.internal.SearchDirectory;
 import dev.minos.search.internal.SearchRecord;
 import dev.minos.search.internal.SearchedSystem;
+import dev.minos.system.internal.maelstrom.NodeProgram;
+import dev.minos.testbed.internal.Clusters;
+import dev.minos.testbed.internal.Links;
+import dev.minos.testbed.internal.Place;
+import dev.minos.testbed.internal.Places;
+import dev.minos.testbed.internal.SearchedPlace;
+import dev.minos.testbed.internal.Testbed;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -42,6 +45,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -75,7 +79,7 @@ public final class SearchCommand implements Callable<Integer> {
             names = "--system",
             paramLabel = "minos|FILE.yaml|CLASS",
             description = "System under test, as for 'minos run'. Default: minos.")
-    private String system = SystemChoice.MINOS;
+    private String system = Places.MINOS;
 
     @Mixin
     private ComposeOptions compose = new ComposeOptions();
@@ -191,20 +195,15 @@ public final class SearchCommand implements Callable<Integer> {
             OptionValues.within("--nodes", nodes, 1, MAX_NODES);
         }
         MaelstromSearch maelstrom = bin == null ? null : new MaelstromSearch(maelstromOptions());
-        SystemChoice chosen = system(maelstrom);
-        Scope.Wish wish = new Scope.Wish(workloads(chosen, maelstrom), excluded(chosen));
-        if (jobs > 1 && (chosen.isElsewhere() || ChosenSystem.isExternal(chosen))) {
+        Place place = system(maelstrom);
+        Scope.Wish wish = new Scope.Wish(workloads(place, maelstrom), excluded(place));
+        if (jobs > 1 && !place.isLocal() && !place.carriesMessages()) {
             throw new UsageException("--jobs needs clusters that Minos starts on this machine.");
         }
-        Relaunch relaunch = new Relaunch(spec);
-        relaunch.demandIf(chosen.needsNamespaces());
-        if (!chosen.isElsewhere() && !chosen.carriesMessages() && !ChosenSystem.isExternal(chosen)) {
-            FaultFamily.allTemplates().stream()
-                    .filter(fault -> !wish.excluded().containsKey(FaultFamily.of(fault)))
-                    .forEach(fault -> relaunch.wishFor(fault.needs()));
-        }
-        if (relaunch.isDue()) {
-            return relaunch.call();
+        Stream<FaultTemplate> wished = FaultFamily.allTemplates().stream()
+                .filter(fault -> !wish.excluded().containsKey(FaultFamily.of(fault)));
+        if (Relaunch.isDue(place, false, wished.map(FaultTemplate::needs))) {
+            return Relaunch.call(spec);
         }
         long drawn = seed == null ? ThreadLocalRandom.current().nextLong(1, 1_000_000_000) : seed;
         String command = String.join(" ", spec.commandLine().getParseResult().originalArgs());
@@ -216,7 +215,7 @@ public final class SearchCommand implements Callable<Integer> {
                 stopAtViolation,
                 jobs);
         try {
-            return search(settings, chosen, wish, new Entry.Start(name(chosen), "minos " + command, drawn, shard));
+            return search(settings, place, wish, new Entry.Start(name(), "minos " + command, drawn, shard));
         } catch (SearchedSystem.UnfitException e) {
             throw new UsageException(String.valueOf(e.getMessage()));
         } catch (Journal.Damaged e) {
@@ -224,15 +223,14 @@ public final class SearchCommand implements Callable<Integer> {
         }
     }
 
-    private int search(Search.Settings settings, SystemChoice chosen, Scope.Wish wish, Entry.Start start)
+    private int search(Search.Settings settings, Place place, Scope.Wish wish, Entry.Start start)
             throws IOException, InterruptedException {
         CommandLine line = spec.commandLine();
-        ScenarioRun.Systems plain = chosen.systems(start.seed(), Links.AS_NEEDED);
         try (SearchTerminal terminal = new SearchTerminal(
                 json ? Terminal.standardError(line.getErr()) : Terminal.standardOutput(line.getOut()),
                 settings.time())) {
-            ScenarioRun.Systems systems = noPreflight ? plain : new PreflightSystems(plain, terminal::line);
-            SearchedSystem searched = ChosenSystem.of(chosen, systems, nodes);
+            Clusters systems = new Clusters(place, start.seed(), Links.AS_NEEDED, noPreflight ? null : terminal::line);
+            SearchedSystem searched = SearchedPlace.of(place, systems, nodes);
             Scope scope = new Scope(searched, wish);
             SearchDirectory directory = new SearchDirectory(out, start);
             terminal.begin(start, scope.entry(), directory.earlier());
@@ -306,32 +304,32 @@ public final class SearchCommand implements Callable<Integer> {
         return words;
     }
 
-    private SystemChoice system(@Nullable MaelstromSearch maelstrom) throws IOException {
+    private Place system(@Nullable MaelstromSearch maelstrom) throws IOException {
         if (maelstrom == null && !others.isEmpty()) {
             throw new CommandLine.UnmatchedArgumentException(spec.commandLine(), others);
         }
-        if (maelstrom != null && !system.equals(SystemChoice.MINOS)) {
+        if (maelstrom != null && !system.equals(Places.MINOS)) {
             throw new UsageException("--bin names the system under test: omit --system.");
         }
-        SystemChoice store = compose.around(
+        Place store = compose.around(
                 maelstrom == null
-                        ? SystemChoice.of(system)
-                        : MaelstromCommand.system(bin, programArguments(), maelstrom.flags(List.of())));
-        return hosts == null ? store : SystemChoice.on(hosts, store);
+                        ? Places.of(system)
+                        : Places.of(MaelstromCommand.program(
+                                bin, programArguments(), maelstrom.flags(List.of()), NodeProgram.Trace.NONE)));
+        return Places.on(store, hosts);
     }
 
     /** For its directory. */
-    private String name(SystemChoice chosen) {
-        if (chosen instanceof SystemChoice.Own) {
+    private String name() {
+        if (bin == null && hosts == null && !system.matches(".*\\.ya?ml")) {
             return system.substring(system.lastIndexOf('.') + 1);
         }
         return String.valueOf((bin == null ? Path.of(system) : bin).getFileName())
                 .replaceFirst("\\.ya?ml$", "");
     }
 
-    private Map<String, WorkloadSource> workloads(SystemChoice chosen, @Nullable MaelstromSearch maelstrom)
-            throws IOException {
-        if (chosen.carriesMessages()) {
+    private Map<String, WorkloadSource> workloads(Place place, @Nullable MaelstromSearch maelstrom) throws IOException {
+        if (place.carriesMessages()) {
             MaelstromSearch clients = maelstrom == null ? new MaelstromSearch(maelstromOptions()) : maelstrom;
             return Map.of(workloads.isEmpty() ? "lin-kv" : workloads.get(0), clients.clients());
         }
@@ -343,20 +341,20 @@ public final class SearchCommand implements Callable<Integer> {
                 throw new UsageException(
                         "There is no workload '" + name + "'." + Suggestion.of(name, List.copyOf(builtIn.keySet())));
             }
-            Scenario own = source == null ? RunCommand.named(name, chosen).get(0) : null;
+            Scenario own = source == null ? Testbed.named(name, place).get(0) : null;
             named.put(name, own == null ? source : (size, failover, choices) -> own.withNodes(size));
         }
         return named.isEmpty() ? builtIn : named;
     }
 
-    private Map<FaultFamily, String> excluded(SystemChoice chosen) {
+    private Map<FaultFamily, String> excluded(Place place) {
         Map<FaultFamily, String> excluded = new EnumMap<>(FaultFamily.class);
         if (!faults.isEmpty()) {
             Arrays.stream(FaultFamily.values()).forEach(family -> excluded.put(family, "not named by --faults"));
             faults.forEach(name -> excluded.remove(family(name)));
         } else {
             excluded.put(FaultFamily.DAMAGE, "few stores promise to survive it; name it with --with");
-            excluded.putAll(chosen.carriesMessages() ? MaelstromSearch.BEYOND_THE_CONTRACT : Map.of());
+            excluded.putAll(place.carriesMessages() ? MaelstromSearch.BEYOND_THE_CONTRACT : Map.of());
         }
         with.forEach(name -> excluded.remove(family(name)));
         without.forEach(name -> excluded.put(family(name), "excluded by --without"));

@@ -6,6 +6,8 @@ import dev.minos.cli.UsageException;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.scenario.Reason;
 import dev.minos.system.internal.spi.SystemFileException;
+import dev.minos.testbed.internal.UnusableException;
+import dev.minos.yaml.FileMistakeException;
 import java.io.IOException;
 
 /** How an exception is told to people: one sentence and an exit code, never a stack trace (unless {@code MINOS_DEBUG} is set). */
@@ -14,10 +16,11 @@ public record Failure(String sentence, int exitCode) {
         if (System.getenv("MINOS_DEBUG") != null) {
             exception.printStackTrace();
         }
-        if (exception instanceof UsageException) {
+        if (exception instanceof UsageException || exception instanceof UnusableException) {
             return new Failure(Reason.of(exception), ExitCode.USAGE);
         }
         if (exception instanceof UnreadableInputException
+                || exception instanceof FileMistakeException
                 || exception instanceof HistoryFormatException
                 || exception instanceof SystemFileException) {
             return new Failure(Reason.of(exception), ExitCode.UNREADABLE_INPUT);

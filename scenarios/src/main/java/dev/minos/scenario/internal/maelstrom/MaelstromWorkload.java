@@ -72,6 +72,7 @@ public final class MaelstromWorkload implements WorkloadProvider {
         if (protocol != null) {
             return protocol.define(workload, settings);
         }
+        workload.freshKeys();
         TransactionModel model = settings.task().model();
         if (model == null) {
             return workload.generator(List.of("write", "cas"), List.of("MODE-read"))

@@ -7,8 +7,8 @@ import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadRun;
+import dev.minos.scenario.internal.status.FailureSource;
 import dev.minos.system.Reply;
-import dev.minos.system.internal.maelstrom.MaelstromSystem;
 import dev.minos.system.internal.maelstrom.Rpc;
 import dev.minos.system.internal.spi.ForwardingSystem;
 import java.time.Duration;
@@ -65,7 +65,7 @@ final class ReplicatedClients implements WorkloadClients {
         for (String node : run.system().nodes()) {
             Reply reply = inform(session.at(node));
             if (reply.outcome() != Outcome.OK && !run.isInterrupted()) {
-                ForwardingSystem.find(run.system(), MaelstromSystem.class)
+                ForwardingSystem.find(run.system(), FailureSource.class)
                         .ifPresent(system ->
                                 system.fail(node, "did not respond to topology with topology_ok: " + reply.error()));
                 return;

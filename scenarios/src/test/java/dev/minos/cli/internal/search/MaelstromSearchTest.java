@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.cli.internal.run.SystemChoice;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.scenario.Catalogue;
@@ -14,6 +13,8 @@ import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.testbed.internal.Place;
+import dev.minos.testbed.internal.Places;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -98,7 +99,7 @@ final class MaelstromSearchTest {
 
     @Test
     void otherSystemsLeaveOutAFaultOfTheBusiestNode() throws IOException {
-        SystemChoice own = SystemChoice.of(SystemChoice.MINOS);
+        Place own = Places.of(Places.MINOS);
         Scenario scenario = Catalogue.scenario("isolated-leader")
                 .orElseThrow()
                 .following("mine", Plan.parse(List.of("0s +1s isolate busiest", "2s +1s isolate n1")));

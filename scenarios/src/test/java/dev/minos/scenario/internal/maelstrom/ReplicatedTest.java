@@ -12,7 +12,7 @@ import dev.minos.scenario.CheckContext;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.internal.result.Limits;
 import dev.minos.system.Guarantee;
-import dev.minos.system.internal.maelstrom.MaelstromSystem;
+import dev.minos.system.internal.maelstrom.NodeProgram;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -68,12 +68,12 @@ final class ReplicatedTest {
     void everyTopologyIsSymmetricAndHasItsShape() {
         for (Topology topology : Topology.values()) {
             for (int nodes = 1; nodes <= 25; nodes++) {
-                Map<String, List<String>> all = topology.neighbours(MaelstromSystem.names(nodes));
+                Map<String, List<String>> all = topology.neighbours(NodeProgram.names(nodes));
                 all.forEach((node, others) -> others.forEach(other -> assertTrue(!other.equals(node)
                         && all.getOrDefault(other, List.of()).contains(node))));
             }
         }
-        List<String> seven = MaelstromSystem.names(7);
+        List<String> seven = NodeProgram.names(7);
         assertEquals(List.of("n1", "n5", "n3"), Topology.GRID.neighbours(seven).get("n4"));
         assertEquals(List.of("n5", "n1"), Topology.GRID.neighbours(seven).get("n2"));
         assertEquals(

@@ -206,7 +206,7 @@ public final class Generator {
         // Clients that give up early notice the end of the failover at once.
         Scenario clients = source(mainWorkload()).draw(cluster.nodes(), usual / 12, choices);
         WorkloadKind kind = clients.workload().kind();
-        if (MaelstromTasks.hasOwnMessages(kind.word(), kind.settings())) {
+        if (kind.word().equals(MaelstromTasks.WORKLOAD) && !kind.takesFreshKeys()) {
             return null;
         }
         String target = repertoire.reportsLeader()
@@ -221,8 +221,7 @@ public final class Generator {
     /** A Maelstrom store reports no leader, but its messages show one. */
     private static boolean aimsAtBusiest(Scenario clients) {
         WorkloadKind kind = clients.workload().kind();
-        return kind.word().equals(MaelstromTasks.WORKLOAD)
-                && !MaelstromTasks.hasOwnMessages(kind.word(), kind.settings());
+        return kind.word().equals(MaelstromTasks.WORKLOAD) && kind.takesFreshKeys();
     }
 
     private record Faults(List<String> lines, List<FaultTemplate> templates) {

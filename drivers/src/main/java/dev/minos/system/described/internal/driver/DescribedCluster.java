@@ -6,17 +6,26 @@ import dev.minos.system.ReadMode;
 import dev.minos.system.SystemClient;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.UnexplainedResponses;
+import dev.minos.system.internal.preflight.DescriptionMismatchException;
+import dev.minos.system.internal.preflight.Preflight;
 import dev.minos.system.internal.preflight.Probeable;
 import dev.minos.system.internal.spi.WriteModes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** The part of a system that follows from its file and driver. An implementation adds how the nodes run and fail. */
 public interface DescribedCluster extends SystemUnderTest, Probeable, WriteModes {
     /** Not API. */
     StoreAccess access();
+
+    @Override
+    default boolean preflight(Preflight.Listener listener, BooleanSupplier stopped)
+            throws DescriptionMismatchException {
+        return new DescribedTarget(access(), this, stopped).preflight(listener, Preflight.Time.REAL);
+    }
 
     @Override
     default String name() {

@@ -4,7 +4,7 @@ import dev.minos.history.Outcome;
 import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadRun;
-import dev.minos.system.internal.spi.FailureSource;
+import dev.minos.scenario.internal.status.FailureSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

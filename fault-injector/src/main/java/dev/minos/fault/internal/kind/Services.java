@@ -1,9 +1,6 @@
-package dev.minos.fault.internal.support;
+package dev.minos.fault.internal.kind;
 
 import dev.minos.fault.Fault;
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.Mechanism;
-import dev.minos.fault.internal.kind.Targets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package dev.minos.cli.internal.run;
+package dev.minos.testbed.internal;
 
 import static dev.minos.testing.Forwarding.assertForwardsEveryMethod;
 
@@ -10,10 +10,5 @@ final class ForwardingSystemsTest {
     @Test
     void forwardsEveryMethod() throws ReflectiveOperationException {
         assertForwardsEveryMethod(ScenarioRun.Systems.class, systems -> new ForwardingSystems(systems) {});
-    }
-
-    @Test
-    void thePreflightHidesNothingOfTheSystemsThatItChecks() throws ReflectiveOperationException {
-        assertForwardsEveryMethod(ScenarioRun.Systems.class, systems -> new PreflightSystems(systems, warning -> {}));
     }
 }

@@ -1,13 +1,17 @@
-package dev.minos.system.internal.spi;
+package dev.minos.scenario.internal.status;
 
 import dev.minos.scenario.Clause;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.ForwardingSystem;
 import java.util.List;
 
 /** A system under test that finds failures of its nodes itself. The first one ends the run as violated. */
 public interface FailureSource {
     /** Those so far. Any thread may call it. */
     List<Clause> failures();
+
+    /** Ends the run for a mistake that a client has found, in words that complete "Node n0". */
+    void fail(String node, String mistake);
 
     /** Empty for a system that is no source of failures. */
     static List<Clause> failuresOf(SystemUnderTest system) {

@@ -1,4 +1,4 @@
-package dev.minos.cli.internal.run;
+package dev.minos.testbed.internal;
 
 import dev.minos.scenario.Replay;
 
@@ -12,11 +12,7 @@ public enum Links {
     CAPTURED;
 
     /** As in the run that is done again. */
-    static Links of(Replay replay) {
+    public static Links of(Replay replay) {
         return replay.packets() ? PACKETS : AS_NEEDED;
-    }
-
-    boolean arePackets() {
-        return this != AS_NEEDED;
     }
 }

@@ -1,0 +1,79 @@
+package dev.minos.testbed.internal;
+
+import dev.minos.fault.Alias;
+import dev.minos.fault.CannotInjectException;
+import dev.minos.fault.Fault;
+import dev.minos.fault.Need;
+import dev.minos.fault.Scope;
+import dev.minos.fault.Trigger;
+import dev.minos.scenario.Fitting;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.fit.FaultSupport;
+import dev.minos.scenario.internal.maelstrom.MaelstromWorkload;
+import dev.minos.system.Rig;
+import dev.minos.system.SystemUnderTest;
+import dev.minos.system.hosts.HostsFile;
+import dev.minos.system.internal.maelstrom.NodeProgram;
+import java.io.IOException;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Maelstrom's network: Minos carries every message of the nodes, so their faults need no namespaces. */
+record CarriedMessages(Store store) implements Place {
+    @Override
+    public SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Links links) throws IOException {
+        return store.make(scenario, directory, seed, Rig.plain());
+    }
+
+    @Override
+    public boolean carriesMessages() {
+        return true;
+    }
+
+    @Override
+    public @Nullable String obstacle(Set<Need> needs) {
+        return Set.of(Need.PACKETS).containsAll(needs) ? null : "Maelstrom nodes have no disk or clock faults";
+    }
+
+    @Override
+    public Scenario fitted(Scenario scenario, Consumer<String> told) {
+        if (!scenario.workload().kind().word().equals(MaelstromWorkload.WORD)) {
+            throw new Fitting.UnfitException("a Maelstrom node program needs the workload 'maelstrom', which "
+                    + scenario.name() + " does not have; use 'minos maelstrom'");
+        }
+        Place.require(scenario, fault -> obstacle(fault, NodeProgram.names(scenario.nodes())));
+        for (Trigger trigger : scenario.triggers()) {
+            String obstacle = FaultSupport.obstacle(trigger, NodeProgram.CAPABILITIES);
+            if (obstacle != null) {
+                throw new Fitting.UnfitException("a step of " + scenario.name() + " " + obstacle);
+            }
+        }
+        return scenario;
+    }
+
+    private static @Nullable String obstacle(Fault fault, List<String> nodes) {
+        String obstacle = FaultSupport.obstacle(fault, NodeProgram.CAPABILITIES);
+        try {
+            if (obstacle == null) {
+                // Which node an alias means shows only in the run.
+                fault.resolve(new Scope(
+                        nodes,
+                        () -> null,
+                        new Random(0),
+                        alias -> nodes.get(alias.equals(Alias.IT) ? 0 : nodes.size() - 1)));
+            }
+            return obstacle;
+        } catch (CannotInjectException e) {
+            return "cannot be applied: " + e.getMessage();
+        }
+    }
+
+    @Override
+    public Place on(HostsFile hosts) {
+        throw new UnusableException("Maelstrom node programs run on this machine: omit --hosts.");
+    }
+}

@@ -1,0 +1,52 @@
+package dev.minos.testbed.internal;
+
+import dev.minos.fault.Need;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.Scenario;
+import dev.minos.system.Means;
+import dev.minos.system.Rig;
+import dev.minos.system.SystemUnderTest;
+import dev.minos.system.described.SystemDescription;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Processes that Minos starts on this machine, joined by proxies or by network namespaces. */
+record LocalProcesses(Store store) implements Place {
+    @Override
+    public SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Links links) throws IOException {
+        Rig rig = Rig.of(scenario.needs());
+        Path capture = links == Links.CAPTURED ? directory.packets() : null;
+        boolean packets = links != Links.AS_NEEDED || needsNamespaces();
+        return store.make(scenario, directory, seed, packets ? rig.withPackets(capture) : rig);
+    }
+
+    @Override
+    public boolean isLocal() {
+        return true;
+    }
+
+    @Override
+    public boolean needsNamespaces() {
+        SystemDescription description = store.description();
+        return description != null && description.needsNamespaces();
+    }
+
+    @Override
+    public boolean sharesClusters() {
+        return store.isReusable();
+    }
+
+    @Override
+    public @Nullable String obstacle(Set<Need> needs) {
+        return Means.obstacle(needs);
+    }
+
+    @Override
+    public Scenario fitted(Scenario scenario, Consumer<String> told) {
+        store.check(scenario, told);
+        return Place.super.fitted(scenario, told);
+    }
+}

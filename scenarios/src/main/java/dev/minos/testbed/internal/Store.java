@@ -1,0 +1,180 @@
+package dev.minos.testbed.internal;
+
+import dev.minos.scenario.Fitting;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioFile;
+import dev.minos.scenario.WorkloadKind;
+import dev.minos.scenario.internal.maelstrom.MaelstromWorkload;
+import dev.minos.system.Build;
+import dev.minos.system.MinosFactory;
+import dev.minos.system.ReadMode;
+import dev.minos.system.Rig;
+import dev.minos.system.SystemFactory;
+import dev.minos.system.SystemUnderTest;
+import dev.minos.system.described.ComposedSystem;
+import dev.minos.system.described.DescribedSystem;
+import dev.minos.system.described.SystemDescription;
+import dev.minos.system.internal.compose.Layout;
+import dev.minos.system.internal.maelstrom.NodeProgram;
+import dev.minos.system.internal.minos.ComposedMinos;
+import dev.minos.system.internal.spi.DeclaredSystem;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** What is tested: its read modes and capabilities, and how its nodes are started and asked. */
+public interface Store {
+    /** What it declares. */
+    Fitting fitting();
+
+    /** A cluster on this rig that has not started. The directory gets what {@link Places#ofRun} needs. */
+    SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Rig rig) throws IOException;
+
+    /** Reads a scenario file; a read mode that the store lacks is a mistake in the file. */
+    default Scenario read(Path file) throws IOException {
+        return ScenarioFile.read(file, fitting().readModes());
+    }
+
+    /** Checks the node options of a scenario before anything starts. */
+    default void check(Scenario scenario, Consumer<String> told) {}
+
+    /** Its system file; null if it has none. */
+    default @Nullable SystemDescription description() {
+        return null;
+    }
+
+    /** Whether all of its state is in its nodes, so that a cluster can serve another scenario. */
+    default boolean isReusable() {
+        return true;
+    }
+
+    /** @param nodes as {@code --compose-nodes} gives them */
+    default ComposeProject.Contents inContainers(List<String> nodes) {
+        throw new UnusableException(ComposeProject.UNSUPPORTED);
+    }
+
+    /** Minos' own nodes. */
+    record Minos() implements Store {
+        private static final SystemFactory FACTORY = new MinosFactory();
+
+        @Override
+        public Fitting fitting() {
+            return new Fitting(FACTORY);
+        }
+
+        @Override
+        public SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Rig rig) throws IOException {
+            return FACTORY.make(scenario.nodes(), directory.nodes(), scenario.nodeOptions(), seed, rig);
+        }
+
+        @Override
+        public Scenario read(Path file) throws IOException {
+            return ScenarioFile.readForMinos(file);
+        }
+
+        @Override
+        public void check(Scenario scenario, Consumer<String> told) {
+            String upgrade = scenario.nodeOptions().getOrDefault(Build.UPGRADE, "");
+            try {
+                if (!upgrade.isBlank()) {
+                    told.accept(scenario.name() + " restarts nodes from "
+                            + Build.at(upgrade).classPath().split(File.pathSeparator, 2)[0] + " ...");
+                }
+            } catch (IllegalArgumentException e) {
+                throw new UnusableException(String.valueOf(e.getMessage()));
+            }
+        }
+
+        @Override
+        public ComposeProject.Contents inContainers(List<String> nodes) {
+            return new ComposeProject.Contents(
+                    new Layout.Store(Places.MINOS, Map.of("http", 8080), nodes),
+                    ComposedMinos.CAPABILITIES,
+                    ComposedMinos::new);
+        }
+    }
+
+    /** A store that a system file describes. */
+    record Described(SystemDescription description) implements Store {
+        @Override
+        public Fitting fitting() {
+            return new Fitting(
+                    description.readModes(), description.capabilities(), description.options(), description.nodes());
+        }
+
+        @Override
+        public SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Rig rig) throws IOException {
+            keep(directory, rig.hosts() == null ? description.obstacle() : null, description.text());
+            return new DescribedSystem(
+                    description, scenario.nodes(), directory.nodes(), scenario.nodeOptions(), seed, rig);
+        }
+
+        @Override
+        public ComposeProject.Contents inContainers(List<String> nodes) {
+            return new ComposeProject.Contents(
+                    ComposedSystem.store(description, nodes),
+                    description.capabilities(),
+                    site -> new ComposedSystem(description, site));
+        }
+    }
+
+    /** A store that its user's own class starts and asks. */
+    record Own(String name, SystemFactory factory) implements Store {
+        @Override
+        public Fitting fitting() {
+            return new Fitting(factory);
+        }
+
+        @Override
+        public SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Rig rig) throws IOException {
+            Files.writeString(directory.systemClass(), name + "\n");
+            return DeclaredSystem.of(
+                    factory.make(scenario.nodes(), directory.nodes(), scenario.nodeOptions(), seed, rig), factory);
+        }
+
+        @Override
+        public boolean isReusable() {
+            return false;
+        }
+    }
+
+    /** A Maelstrom node program. */
+    record Program(NodeProgram program) implements Store {
+        @Override
+        public Fitting fitting() {
+            ReadMode mode = MaelstromWorkload.mode(WorkloadKind.of(new MaelstromWorkload()));
+            return new Fitting(List.of(mode), NodeProgram.CAPABILITIES, Set.of());
+        }
+
+        @Override
+        public SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Rig rig) throws IOException {
+            keep(directory, program.obstacle(), program.text());
+            WorkloadKind kind = scenario.workload().kind();
+            if (!kind.word().equals(MaelstromWorkload.WORD)) {
+                throw new IOException("A Maelstrom node program needs the workload 'maelstrom'.");
+            }
+            return program.cluster(scenario.nodes(), directory, MaelstromWorkload.mode(kind), seed);
+        }
+
+        /** The place checks the names of nodes. */
+        @Override
+        public Scenario read(Path file) throws IOException {
+            return ScenarioFile.readRecorded(file);
+        }
+    }
+
+    /** Keeps the text as the run's system file, unless there is an obstacle to the run. */
+    static void keep(RunDirectory directory, @Nullable String obstacle, String text) throws IOException {
+        if (obstacle != null) {
+            throw new IOException(obstacle);
+        }
+        Files.writeString(directory.system(), text);
+    }
+}

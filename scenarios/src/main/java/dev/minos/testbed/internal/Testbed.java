@@ -1,0 +1,127 @@
+package dev.minos.testbed.internal;
+
+import dev.minos.fault.namespace.NamespaceTestbed;
+import dev.minos.report.ReportPage;
+import dev.minos.scenario.Catalogue;
+import dev.minos.scenario.Fitting;
+import dev.minos.scenario.Progress;
+import dev.minos.scenario.Reason;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.Suite;
+import dev.minos.scenario.SuiteRun;
+import dev.minos.yaml.internal.Suggestion;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Selects scenarios by name, fits them to a place, and runs a single one for a program. */
+public final class Testbed {
+    private Testbed() {}
+
+    /** One suite is itself; all other names become a suite of their own. */
+    public static Suite suite(List<String> names, Place place) throws IOException {
+        Suite known = names.size() == 1 ? Catalogue.suite(names.get(0)).orElse(null) : null;
+        if (known != null) {
+            return known;
+        }
+        List<Scenario> scenarios = new ArrayList<>();
+        for (String name : names) {
+            scenarios.addAll(named(name, place));
+        }
+        if (scenarios.stream().map(Scenario::name).distinct().count() < scenarios.size()) {
+            throw new UnusableException("A scenario is named twice.");
+        }
+        String name = scenarios.size() == 1 ? scenarios.get(0).name() : "custom";
+        return new Suite(name, "The scenarios named on the command line.", scenarios);
+    }
+
+    /** @param place decides which read modes and node options a file may name */
+    public static List<Scenario> named(String name, Place place) throws IOException {
+        if (name.endsWith(".yaml") || name.endsWith(".yml")) {
+            return List.of(place.read(UnusableException.unlessReadable(Path.of(name))));
+        }
+        return Catalogue.suite(name)
+                .map(Suite::scenarios)
+                .orElseGet(() -> List.of(Catalogue.scenario(name).orElseThrow(() -> unknown(name))));
+    }
+
+    private static UnusableException unknown(String name) {
+        List<String> known = new ArrayList<>();
+        Catalogue.suites().forEach(suite -> known.add(suite.name()));
+        Catalogue.scenarios().forEach(scenario -> known.add(scenario.name()));
+        return new UnusableException("There is no scenario or suite '" + name + "'." + Suggestion.of(name, known));
+    }
+
+    /** Of a built-in suite there is the part that fits; whoever names scenarios wants all of them. */
+    public static Suite fitted(Suite suite, Place place, Consumer<String> told) {
+        boolean mayLeaveOut =
+                suite.scenarios().size() > 1 && Catalogue.suite(suite.name()).isPresent();
+        List<Scenario> fitted = new ArrayList<>();
+        Map<String, String> skipped = new LinkedHashMap<>();
+        String lastReason = "";
+        for (Scenario scenario : suite.scenarios()) {
+            try {
+                // With --nodes there may be fewer than the faults name.
+                String problem = place.carriesMessages() ? null : scenario.misfit();
+                if (problem != null) {
+                    throw new Fitting.UnfitException("in " + scenario.name() + ", " + problem);
+                }
+                fitted.add(place.fitted(scenario, told));
+            } catch (Fitting.UnfitException e) {
+                lastReason = String.valueOf(e.getMessage());
+                if (!mayLeaveOut) {
+                    throw new UnusableException("Nothing to run: " + lastReason + ".");
+                }
+                told.accept("skipped: " + lastReason);
+                skipped.put(scenario.name(), lastReason);
+            }
+        }
+        if (fitted.isEmpty()) {
+            throw new UnusableException("No scenario of '" + suite.name() + "' can run: " + lastReason + ".");
+        }
+        return new Suite(suite.name(), suite.description(), fitted, skipped);
+    }
+
+    /** A built-in scenario by its name, or a file's, for the system that {@code --system} would name so. */
+    public static Scenario scenario(String nameOrFile, String system) throws IOException {
+        List<Scenario> named = named(nameOrFile, Places.of(system));
+        if (named.size() != 1) {
+            throw new UnusableException("'" + nameOrFile + "' is a suite; name a single scenario.");
+        }
+        return named.get(0);
+    }
+
+    /** Runs a scenario in this process, which cannot enter namespaces, and writes its report below {@code out}. */
+    public static RunResult run(Scenario scenario, String system, long seed, Path out, PrintWriter told, String command)
+            throws IOException, InterruptedException {
+        Place place = Places.of(system);
+        if (place.needsNamespaces() && !NamespaceTestbed.inside()) {
+            throw new UnusableException(
+                    system + " has 'network: namespace', which a JUnit test cannot provide: use 'minos run --system "
+                            + system + "'.");
+        }
+        Suite suite =
+                fitted(new Suite(scenario.name(), scenario.description(), List.of(scenario)), place, told::println);
+        RunDirectory directory = RunDirectory.create(out, suite.name(), Instant.now(), seed);
+        Clusters clusters = new Clusters(place, seed, Links.AS_NEEDED, told::println);
+        ScenarioRun.Setup setup =
+                new ScenarioRun.Setup(seed, null, command, clusters, new Progress.Display(told, false));
+        RunResult result =
+                new SuiteRun(suite, setup, directory, ended -> {}).run().get(0);
+        try {
+            ReportPage.write(directory.path());
+        } catch (IOException e) {
+            told.println("The report could not be written: " + Reason.of(e));
+        }
+        return result;
+    }
+}
