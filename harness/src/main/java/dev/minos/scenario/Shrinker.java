@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 public final class Shrinker {
     private static final Pattern NODE = Pattern.compile("\\bn\\d+\\b");
     /** Where the leader stands already, or would mean something else. */
-    private static final Pattern FIXED = Pattern.compile("\\b(leader|transfer)\\b");
+    private static final Pattern FIXED = Pattern.compile("(?<![^\\s,<>|])(leader|transfer)(?![^\\s,<>|])");
 
     private final Trial trial;
     private final int mostTrials;

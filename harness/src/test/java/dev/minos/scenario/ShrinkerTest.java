@@ -67,6 +67,13 @@ final class ShrinkerTest {
     }
 
     @Test
+    void theNameOfAFileIsNoRole() throws IOException, InterruptedException {
+        Plan plan = Plan.parse(List.of("1s +500ms truncate n2 **/leader-epoch-checkpoint"));
+        Shrinker.Shrunk shrunk = new Shrinker(candidate -> !candidate.steps().isEmpty(), PLENTY).shrink(plan);
+        assertEquals(List.of("truncate leader **/leader-epoch-checkpoint"), faults(shrunk.plan()));
+    }
+
+    @Test
     void whatNeedsNoFaultShrinksToNone() throws IOException, InterruptedException {
         assertEquals(
                 List.of(),
