@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.checker.Generators.Draft;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.KeyDecider;
-import dev.minos.checker.internal.minimize.OldWrites;
+import dev.minos.checker.internal.minimize.AllOldWrites;
 import dev.minos.checker.internal.minimize.ShrinkSteps;
 import dev.minos.checker.internal.minimize.SubHistory;
 import dev.minos.checker.internal.search.BruteForce;
@@ -60,7 +60,7 @@ final class CounterexampleProperties {
                 case 0 -> ShrinkSteps.cut(fates, random.nextInt(history.events.length));
                 case 1 -> fates.relax(random.nextInt(history.size));
                 case 2 -> ShrinkSteps.tidy(fates);
-                default -> OldWrites.drop(fates);
+                default -> AllOldWrites.drop(fates);
             }
             assertFalse(violated(fates.history()), history::toString);
         }

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param name the operation without its mode
  */
 public record OperationKind(Verb verb, @Nullable String mode, String name) {
-    private static final String READ = "-read";
 
     /** The operations of the built-in workloads. */
     public enum Verb {
@@ -64,15 +63,6 @@ public record OperationKind(Verb verb, @Nullable String mode, String name) {
                 .filter(verb -> word(verb).equals(name) && (verb == Verb.READ) == (mode != null))
                 .findFirst()
                 .orElse(Verb.OTHER);
-    }
-
-    /** An operation of a built-in workload; null for any other word. */
-    static @Nullable OperationKind parse(String word) {
-        if (word.endsWith(READ) && word.length() > READ.length()) {
-            return of("read").inMode(word.substring(0, word.length() - READ.length()));
-        }
-        OperationKind operation = of(word);
-        return operation.verb() == Verb.OTHER ? null : operation;
     }
 
     static String word(Verb verb) {

@@ -1,5 +1,6 @@
 package dev.minos.scenario;
 
+import static dev.minos.scenario.Operations.kind;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -83,10 +83,6 @@ final class GeneratorTest {
 
     private static ClientGroup only(String kind) {
         return new ClientGroup(1, 0, Map.of(kind(kind), 1));
-    }
-
-    private static OperationKind kind(String word) {
-        return Objects.requireNonNull(OperationKind.parse(word));
     }
 
     /** Draws each operation from the group's mix, as the harness does. */

@@ -1,5 +1,6 @@
 package dev.minos.scenario;
 
+import static dev.minos.scenario.Operations.kind;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -13,7 +14,6 @@ import dev.minos.scenario.internal.verdict.TrafficCount;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 final class TrafficCountTest {
@@ -68,9 +68,5 @@ final class TrafficCountTest {
         assertNull(traffic.detour(List.of(kill, cut), 200_000));
         assertNull(traffic.detour(List.of(kill, cut), Observed.NOT_COUNTED));
         assertNull(traffic.detour(List.of(kill), 0));
-    }
-
-    private static OperationKind kind(String word) {
-        return Objects.requireNonNull(OperationKind.parse(word));
     }
 }

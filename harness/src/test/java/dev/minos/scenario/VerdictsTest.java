@@ -15,7 +15,6 @@ import dev.minos.scenario.internal.verdict.Traffic;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -374,7 +373,7 @@ final class VerdictsTest {
     }
 
     private static Scenario scenario(Expectation expectation) {
-        OperationKind read = Objects.requireNonNull(OperationKind.parse("consistent-read"));
+        OperationKind read = Operations.kind("consistent-read");
         return new Scenario(
                 "s",
                 "A scenario.",

@@ -210,8 +210,7 @@ final class WorkloadKindsTest {
     }
 
     private static ClientGroup group(int clients, int rate, String... words) {
-        Map<OperationKind, Integer> mix = Stream.of(words)
-                .collect(Collectors.toMap(word -> Objects.requireNonNull(OperationKind.parse(word)), word -> 1));
+        Map<OperationKind, Integer> mix = Stream.of(words).collect(Collectors.toMap(Operations::kind, word -> 1));
         return new ClientGroup(clients, rate, mix);
     }
 }

@@ -42,9 +42,9 @@ public final class OldWrites {
         this.fates = fates;
         this.h = fates.whole();
         int moments = h.events.length + 1;
-        this.answer = filled(moments, NEVER);
-        this.demanded = filled(moments, NOBODY);
-        this.otherAnswer = filled(moments, NEVER);
+        this.answer = IntList.filled(moments, NEVER);
+        this.demanded = IntList.filled(moments, NOBODY);
+        this.otherAnswer = IntList.filled(moments, NEVER);
         this.setters = new int[h.values];
         findAnswers();
         this.demanders = new int[h.values][];
@@ -60,24 +60,9 @@ public final class OldWrites {
         this.earliestDiffering = earliestFrom(differing);
     }
 
-    /** Drops them from {@code fates}; true if there were any. */
-    public static boolean drop(SubHistory fates) {
-        int[] old = of(fates);
-        for (int op : old) {
-            fates.drop(op);
-        }
-        return old.length > 0;
-    }
-
     /** Those that can go, all or any of them, in the order of completion. */
     static int[] of(SubHistory fates) {
         return new OldWrites(fates).find();
-    }
-
-    private static int[] filled(int size, int value) {
-        int[] out = new int[size];
-        Arrays.fill(out, value);
-        return out;
     }
 
     private void findAnswers() {
@@ -133,7 +118,7 @@ public final class OldWrites {
     }
 
     private int[] earliestFrom(int[] byCompletion) {
-        int[] out = filled(byCompletion.length + 1, NEVER);
+        int[] out = IntList.filled(byCompletion.length + 1, NEVER);
         for (int i = byCompletion.length - 1; i >= 0; i--) {
             out[i] = Math.min(out[i + 1], h.invoked[byCompletion[i]]);
         }

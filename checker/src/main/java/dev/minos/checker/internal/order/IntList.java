@@ -22,4 +22,10 @@ public final class IntList {
     public int[] toArray() {
         return Arrays.copyOf(items, size);
     }
+
+    public static int[] filled(int size, int item) {
+        int[] out = new int[size];
+        Arrays.fill(out, item);
+        return out;
+    }
 }

@@ -45,18 +45,12 @@ public final class OrderCheck {
         this.order = order;
         this.states = new int[order.length + 1];
         this.nextSame = new int[order.length + 1];
-        this.cursor = filled(history.values);
-        this.waiting = filled(history.values);
-        this.refusing = history.hasNegatives() ? filled(history.values) : new int[0];
+        this.cursor = IntList.filled(history.values, NONE);
+        this.waiting = IntList.filled(history.values, NONE);
+        this.refusing = history.hasNegatives() ? IntList.filled(history.values, NONE) : new int[0];
         this.nextWaiting = new int[history.size];
         this.done = new boolean[history.size];
         this.linearization = new int[history.size];
-    }
-
-    private static int[] filled(int size) {
-        int[] out = new int[size];
-        Arrays.fill(out, NONE);
-        return out;
     }
 
     /** YES with the linearization, or UNKNOWN: that this order fails says nothing of other orders. */
@@ -93,7 +87,7 @@ public final class OrderCheck {
 
     /** Each mutator's place in the order, or nothing if a required one is missing or one comes twice. */
     private int[] positions() {
-        int[] positions = filled(h.size);
+        int[] positions = IntList.filled(h.size, NONE);
         for (int j = 0; j < order.length; j++) {
             if (positions[order[j]] != NONE) {
                 return new int[0];

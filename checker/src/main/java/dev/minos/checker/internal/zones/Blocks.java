@@ -6,6 +6,7 @@ import static dev.minos.checker.KeyHistory.KEEP;
 
 import dev.minos.checker.Finding;
 import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.order.IntList;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -45,9 +46,9 @@ final class Blocks {
     Blocks(KeyHistory history, Reduction reduction) {
         this.h = history;
         this.reduction = reduction;
-        this.consumer = filled(h.values);
-        this.observedFirst = filled(h.values);
-        this.observedLast = filled(h.values);
+        this.consumer = IntList.filled(h.values, NONE);
+        this.observedFirst = IntList.filled(h.values, NONE);
+        this.observedLast = IntList.filled(h.values, NONE);
         int most = collect() + 1;
         this.head = new int[most];
         this.first = new int[most];
@@ -59,12 +60,6 @@ final class Blocks {
         if (contradiction == null) {
             build();
         }
-    }
-
-    private static int[] filled(int size) {
-        int[] out = new int[size];
-        Arrays.fill(out, NONE);
-        return out;
     }
 
     /** NO if a block contradicts real time within itself, else null. */

@@ -76,29 +76,29 @@ final class ShrinkStepsTest {
     @Test
     void oldWritesAndDeletesThatNobodyAsksForGo() {
         SubHistory fates = all(write(1, 0, 1), write(0, 2, 3), write(2, 4, 5), read(0, 6, 7), read(2, 8, 9));
-        assertTrue(OldWrites.drop(fates));
+        assertTrue(AllOldWrites.drop(fates));
         assertEquals("--kkk", letters(fates));
-        assertFalse(OldWrites.drop(fates), "nothing is left to drop");
+        assertFalse(AllOldWrites.drop(fates), "nothing is left to drop");
         SubHistory seen = all(write(1, 0, 1), read(1, 0, 1), write(2, 4, 5), read(0, 6, 7));
-        assertFalse(OldWrites.drop(seen), "somebody saw 1");
+        assertFalse(AllOldWrites.drop(seen), "somebody saw 1");
         assertEquals("kkkk", letters(seen));
         SubHistory early = all(write(1, 0, 1), read(0, 2, 3), write(2, 4, 5), read(0, 6, 7));
-        assertTrue(OldWrites.drop(early), "nobody asks for 1");
+        assertTrue(AllOldWrites.drop(early), "nobody asks for 1");
         assertEquals("-kkk", letters(early));
         SubHistory open = all(write(1, 0, 5), write(2, 4, 8), read(0, 9, 10));
-        assertFalse(OldWrites.drop(open), "1 had not ended when 2 began");
+        assertFalse(AllOldWrites.drop(open), "1 had not ended when 2 began");
         SubHistory differs = all(write(1, 0, 1), write(3, 2, 3), write(2, 4, 5), refused(2, 9, 10));
-        assertTrue(OldWrites.drop(differs));
+        assertTrue(AllOldWrites.drop(differs));
         assertEquals("--kk", letters(differs));
     }
 
     @Test
     void oldWritesOfWhatIsAskedForLaterGoButForTheLast() {
         SubHistory again = all(write(1, 0, 1), write(1, 2, 3), write(2, 4, 5), write(3, 6, 7), read(1, 8, 9));
-        assertTrue(OldWrites.drop(again));
+        assertTrue(AllOldWrites.drop(again));
         assertEquals("-k-kk", letters(again), "one stays to be shown");
         SubHistory before = all(write(1, 0, 1), read(1, 2, 3), write(1, 4, 5), write(2, 6, 7), read(2, 8, 9));
-        assertTrue(OldWrites.drop(before), "who saw 1 was done before it was written again");
+        assertTrue(AllOldWrites.drop(before), "who saw 1 was done before it was written again");
         assertEquals("kk-kk", letters(before));
         SubHistory during = all(write(1, 0, 1), write(1, 2, 5), read(1, 4, 7), write(2, 6, 9), read(2, 10, 11));
         assertEquals(0, OldWrites.of(during).length, "the read may stand between the two");
@@ -123,7 +123,7 @@ final class ShrinkStepsTest {
                         case 0 -> ShrinkSteps.cut(fates, random.nextInt(history.events.length));
                         case 1 -> fates.relax(random.nextInt(history.size));
                         case 2 -> ShrinkSteps.tidy(fates);
-                        default -> OldWrites.drop(fates);
+                        default -> AllOldWrites.drop(fates);
                     }
                     assertTrue(BruteForce.linearizable(fates.history(), SearchBudget.unlimited()), history::toString);
                 }
