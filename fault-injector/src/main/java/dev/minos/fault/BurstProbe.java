@@ -77,13 +77,11 @@ public final class BurstProbe {
                 }
                 return new Network.Burst(link, true, took, since(ended.get()));
             }
-        } catch (IOException tooLongOrBroken) {
+        } catch (IOException | ExecutionException tooLongOrBroken) {
             return Network.Burst.lost(link, since(begin));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while measuring " + link, e);
-        } catch (ExecutionException e) {
-            return Network.Burst.lost(link, since(begin));
         }
     }
 

@@ -62,9 +62,8 @@ public sealed interface DiskTrouble {
             String glob = DiskFault.ANY_FILE;
             int percent = 100;
             for (String word : words) {
-                Operation operation = operation(word);
-                if (operation != null) {
-                    operations.add(operation);
+                if (word.matches("read|write|fsync")) {
+                    operations.add(Operation.valueOf(word.toUpperCase(Locale.ROOT)));
                 } else if (word.matches("\\d{1,3}%")) {
                     percent = Integer.parseInt(word.substring(0, word.length() - 1));
                 } else if (glob.equals(DiskFault.ANY_FILE)) {
@@ -75,15 +74,6 @@ public sealed interface DiskTrouble {
                 }
             }
             return new Faulty(operations.isEmpty() ? List.of(Operation.values()) : operations, glob, percent);
-        }
-
-        private static @Nullable Operation operation(String word) {
-            for (Operation operation : Operation.values()) {
-                if (operation.text().equals(word)) {
-                    return operation;
-                }
-            }
-            return null;
         }
 
         /** Whether the fault may affect this request. A null path is a file that is affected regardless of the glob. */

@@ -1,10 +1,10 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.support.Bundled;
 import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.internal.support.Threads;
 import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStreamWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -146,14 +146,10 @@ public final class ProcessGuard implements AutoCloseable {
                 killRegistered();
             }
         }
-        boolean interrupted = false;
         try {
             // On a busy machine it may take longer; it goes on and ends by itself.
             boolean ignored = last.waitFor(5, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
-            interrupted = true;
-        }
-        if (interrupted) {
             Thread.currentThread().interrupt();
         }
         Threads.removeHook(hook);
@@ -201,17 +197,9 @@ public final class ProcessGuard implements AutoCloseable {
         });
     }
 
-    private List<String> command() throws IOException {
-        return Commands.detached(List.of("/bin/sh", "-c", script(), "minos-guard", MARK + "=" + id, Proc.session()));
-    }
-
-    private static String script() throws IOException {
-        try (InputStream in = ProcessGuard.class.getResourceAsStream("guard.sh")) {
-            if (in == null) {
-                throw new IOException("guard.sh is missing from the jar");
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
+    private List<String> command() {
+        String script = Bundled.text(ProcessGuard.class, "guard.sh");
+        return Commands.detached(List.of("/bin/sh", "-c", script, "minos-guard", MARK + "=" + id, Proc.session()));
     }
 
     private static BufferedWriter writerTo(Process process) {

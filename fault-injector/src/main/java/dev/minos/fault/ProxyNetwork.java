@@ -4,6 +4,7 @@ import dev.minos.fault.internal.proxy.LinkState;
 import dev.minos.fault.internal.proxy.Prober;
 import dev.minos.fault.internal.proxy.Route;
 import dev.minos.fault.internal.proxy.SelectorLoop;
+import dev.minos.fault.internal.support.Names;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -78,7 +79,7 @@ public final class ProxyNetwork implements Network {
     private void openDoors() throws IOException {
         loop.call(() -> {
             for (Link link : states.keySet()) {
-                door(new Door(link.from(), link.to(), target(link.to())));
+                door(new Door(link.from(), link.to(), Names.at(nodes, link.to())));
                 prober.watch(link, door(new Door(link.from(), link.to(), prober.address())));
             }
         });
@@ -87,7 +88,7 @@ public final class ProxyNetwork implements Network {
 
     @Override
     public InetSocketAddress address(String from, String to) {
-        return address(from, to, target(to));
+        return address(from, to, Names.at(nodes, to));
     }
 
     /**
@@ -225,13 +226,5 @@ public final class ProxyNetwork implements Network {
             throw new IllegalArgumentException("there is no link " + link + " in this network");
         }
         return state;
-    }
-
-    private InetSocketAddress target(String node) {
-        InetSocketAddress address = nodes.get(node);
-        if (address == null) {
-            throw new IllegalArgumentException("there is no node " + node + " in this network");
-        }
-        return address;
     }
 }

@@ -89,7 +89,7 @@ public final class Schedules {
         Duration least = rhythm.hold().dividedBy(2);
         Duration at = around(rhythm.quiet(), random);
         while (at.plus(least).compareTo(time) <= 0) {
-            Duration hold = shorter(least.plus(around(least, random)), time.minus(at));
+            Duration hold = Collections.min(List.of(least.plus(around(least, random)), time.minus(at)));
             steps.add(new Plan.Step(at, hold, draw(faults, random)));
             at = at.plus(hold).plus(around(rhythm.quiet(), random)).plusMillis(1);
         }
@@ -183,9 +183,5 @@ public final class Schedules {
 
     private static Duration millis(double nanos) {
         return Duration.ofMillis(Math.round(nanos / 1e6));
-    }
-
-    private static Duration shorter(Duration a, Duration b) {
-        return a.compareTo(b) <= 0 ? a : b;
     }
 }

@@ -2,7 +2,6 @@ package dev.minos.kv;
 
 import dev.minos.kv.http.Durations;
 import dev.minos.kv.http.OnFollower;
-import dev.minos.kv.http.Sizes;
 import dev.minos.kv.internal.startup.ConfigFile;
 import dev.minos.kv.internal.startup.ExitCode;
 import dev.minos.kv.internal.startup.LimitOptions;
@@ -279,7 +278,7 @@ public final class NodeMain implements Callable<Integer> {
                     join.stream().map(text -> address("--join", text)).toList(),
                     data,
                     groups == null ? 0 : new KeyGroups(groups).number(),
-                    size("--cache", cache),
+                    LimitOptions.bytes("--cache", cache),
                     election.get(0),
                     election.get(1),
                     consistentReads(),
@@ -312,14 +311,6 @@ public final class NodeMain implements Callable<Integer> {
     private static Duration time(String flag, String text) {
         try {
             return Durations.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(flag + ": " + e.getMessage(), e);
-        }
-    }
-
-    private static long size(String flag, String text) {
-        try {
-            return Sizes.parse(text);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(flag + ": " + e.getMessage(), e);
         }

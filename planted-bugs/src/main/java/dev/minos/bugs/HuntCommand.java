@@ -56,11 +56,7 @@ public final class HuntCommand implements Callable<Integer> {
     @Option(names = "--list", description = "List the planted bugs.")
     private boolean list;
 
-    @Option(
-            names = "--out",
-            paramLabel = "DIR",
-            defaultValue = "runs/hunts",
-            description = "Directory for the runs. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--out", paramLabel = "DIR", description = "Directory for the runs. Default: ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs/hunts");
 
     private final PrintWriter people = new PrintWriter(System.out, true, StandardCharsets.UTF_8);

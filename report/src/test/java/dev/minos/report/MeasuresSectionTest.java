@@ -53,7 +53,9 @@ final class MeasuresSectionTest {
 
     private String section(String verdict) throws IOException {
         Files.writeString(directory.resolve("verdict.json"), verdict);
-        return new MeasuresSection(Run.read(directory)).markup().html();
+        return new MeasuresSection(Run.read(directory, Run.Source.STORED))
+                .markup()
+                .html();
     }
 
     private String html(History history) throws IOException {

@@ -106,7 +106,6 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--nil-read",
             paramLabel = "absent|any",
-            defaultValue = "absent",
             description = "Meaning of a read that returned nil: the key was absent, or any value, as in Knossos."
                     + " Default: ${DEFAULT-VALUE}.")
     private String nilRead = "absent";
@@ -140,14 +139,12 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--engine",
             paramLabel = "E",
-            defaultValue = "auto",
             description = "Engine: auto, zones, versions, search, knossos or all. Default: ${DEFAULT-VALUE}.")
     private String engine = "auto";
 
     @Option(
             names = "--format",
             paramLabel = "F",
-            defaultValue = "auto",
             description =
                     "File format: auto, jsonl, json, csv, jepsen-edn, jepsen-log, jepsen-txt, porcupine-kv or plume."
                             + " Default: ${DEFAULT-VALUE}.")
@@ -163,7 +160,6 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            defaultValue = "60s",
             description =
                     "Time limit for each verdict; keys not decided by then are unknown. Default: ${DEFAULT-VALUE}.")
     private String timeout = "60s";

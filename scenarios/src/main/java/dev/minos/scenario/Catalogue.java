@@ -1,11 +1,8 @@
 package dev.minos.scenario;
 
+import dev.minos.fault.internal.support.Bundled;
 import dev.minos.system.ReadMode;
 import dev.minos.yaml.YamlMap;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,13 +79,6 @@ public final class Catalogue {
     }
 
     private static String resource(String name) {
-        try (InputStream in = Catalogue.class.getResourceAsStream(ROOT + name)) {
-            if (in == null) {
-                throw new IllegalArgumentException("there is no " + ROOT + name);
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Bundled.text(Catalogue.class, ROOT + name);
     }
 }

@@ -1,9 +1,6 @@
 package dev.minos.system.described;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.minos.fault.internal.support.Bundled;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,13 +39,6 @@ public final class ShippedSystems {
 
     private static SystemDescription read(String name) {
         String file = name + ".yaml";
-        try (InputStream in = ShippedSystems.class.getResourceAsStream(ROOT + file)) {
-            if (in == null) {
-                throw new IllegalStateException(ROOT + file + " is not on the class path");
-            }
-            return SystemFile.parse(file, new String(in.readAllBytes(), StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return SystemFile.parse(file, Bundled.text(ShippedSystems.class, ROOT + file));
     }
 }

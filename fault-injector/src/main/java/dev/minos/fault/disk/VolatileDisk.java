@@ -142,32 +142,17 @@ public final class VolatileDisk implements Disk {
 
     @Override
     public void impose(DiskTrouble trouble) {
-        lock.lock();
-        try {
-            troubles.add(trouble);
-        } finally {
-            lock.unlock();
-        }
+        change(() -> troubles.add(trouble));
     }
 
     @Override
     public void lift(DiskTrouble trouble) {
-        lock.lock();
-        try {
-            troubles.remove(trouble);
-        } finally {
-            lock.unlock();
-        }
+        change(() -> troubles.remove(trouble));
     }
 
     @Override
     public Collection<DiskTrouble> troubles() {
-        lock.lock();
-        try {
-            return troubles.inForce();
-        } finally {
-            lock.unlock();
-        }
+        return locked(() -> troubles.inForce());
     }
 
     @Override
@@ -190,13 +175,7 @@ public final class VolatileDisk implements Disk {
 
     private Loss fail(@Nullable Random random) throws IOException {
         session.end();
-        Loss loss;
-        lock.lock();
-        try {
-            loss = random == null ? drop() : tear(random);
-        } finally {
-            lock.unlock();
-        }
+        Loss loss = locked(() -> random == null ? drop() : tear(random));
         session = mount();
         return loss;
     }
@@ -262,12 +241,7 @@ public final class VolatileDisk implements Disk {
 
     @Override
     public boolean isUsed() {
-        lock.lock();
-        try {
-            return !tree.files().isEmpty();
-        } finally {
-            lock.unlock();
-        }
+        return locked(() -> !tree.files().isEmpty());
     }
 
     @Override
@@ -290,13 +264,10 @@ public final class VolatileDisk implements Disk {
 
     @Override
     public void releaseFsync() {
-        lock.lock();
-        try {
+        change(() -> {
             letGo();
             session.release();
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     @Override
@@ -340,22 +311,12 @@ public final class VolatileDisk implements Disk {
 
     @Override
     public long met(DiskTrouble trouble) {
-        lock.lock();
-        try {
-            return troubles.met(trouble);
-        } finally {
-            lock.unlock();
-        }
+        return locked(() -> troubles.met(trouble));
     }
 
     @Override
     public String counters() {
-        lock.lock();
-        try {
-            return troubles.counters();
-        } finally {
-            lock.unlock();
-        }
+        return locked(() -> troubles.counters());
     }
 
     @Override
@@ -372,6 +333,28 @@ public final class VolatileDisk implements Disk {
             tree.close();
             probeBytes.delete();
             Files.deleteIfExists(store);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private interface Access<T, E extends Exception> {
+        T get() throws E;
+    }
+
+    private <T, E extends Exception> T locked(Access<T, E> access) throws E {
+        lock.lock();
+        try {
+            return access.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void change(Runnable change) {
+        lock.lock();
+        try {
+            change.run();
         } finally {
             lock.unlock();
         }

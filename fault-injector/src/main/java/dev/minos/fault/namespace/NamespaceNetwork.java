@@ -75,7 +75,7 @@ public final class NamespaceNetwork implements Network {
     private final Lan lan;
     private final Map<String, NetworkNamespace> namespaces = new LinkedHashMap<>();
     private final List<Closeable> resources = new ArrayList<>();
-    private final Rules rules = new Rules((link, troubles) -> treat(link, troubles));
+    private final Rules rules = new Rules((link, troubles) -> this.fabric.treat(link, troubles));
     private Fabric fabric;
 
     private NamespaceNetwork(Settings settings) throws IOException {
@@ -155,10 +155,6 @@ public final class NamespaceNetwork implements Network {
     @Override
     public synchronized void lift(Rule rule) throws IOException {
         rules.lift(rule);
-    }
-
-    private void treat(Link link, List<Trouble> troubles) throws IOException {
-        fabric.treat(link, troubles);
     }
 
     @Override

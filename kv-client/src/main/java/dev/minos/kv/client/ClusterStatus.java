@@ -56,26 +56,17 @@ public record ClusterStatus(
                 Boolean.TRUE.equals(status.get("ready")),
                 optional(status, "version"),
                 optional(status, "cluster"),
-                objects(status, "members").stream()
+                ClientJson.objects(status, "members").stream()
                         .map(one -> new Member(
                                 text(one, "id"), text(one, "role"), text(one, "raft"), optional(one, "http")))
                         .toList(),
-                objects(status, "joins").stream()
+                ClientJson.objects(status, "joins").stream()
                         .map(one -> new Join(
                                 text(one, "id"),
                                 text(one, "raft"),
                                 (int) ClientJson.number(one, "group"),
                                 text(one, "phase")))
                         .toList());
-    }
-
-    private static List<Map<?, ?>> objects(Map<?, ?> object, String name) {
-        return object.get(name) instanceof List<?> list
-                ? list.stream()
-                        .filter(Map.class::isInstance)
-                        .<Map<?, ?>>map(Map.class::cast)
-                        .toList()
-                : List.of();
     }
 
     private static String text(Map<?, ?> object, String name) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.OptionSpec;
  * Man pages in roff, from picocli's model of the commands. Picocli's own generator writes AsciiDoc, and converting that
  * would put a Ruby interpreter into the build.
  */
-final class ManPages {
+record ManPages(String version, LocalDate date) {
     private static final String GENERAL = """
             .SH "EXIT STATUS"
             .TP
@@ -52,14 +52,6 @@ final class ManPages {
             .B XDG_CACHE_HOME
             Holds class archives and native libraries. Default: $HOME/.cache.
             """;
-
-    private final String version;
-    private final LocalDate date;
-
-    ManPages(String version, LocalDate date) {
-        this.version = version;
-        this.date = date;
-    }
 
     /** A page for the command and for each visible command below it, by file name. */
     Map<String, String> of(CommandLine command) {

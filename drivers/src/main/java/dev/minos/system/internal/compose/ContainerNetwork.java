@@ -6,6 +6,7 @@ import dev.minos.fault.Trouble;
 import dev.minos.fault.ssh.RemoteNetwork;
 import dev.minos.fault.ssh.SshConnection;
 import dev.minos.fault.ssh.internal.Shell;
+import dev.minos.system.internal.spi.Lifecycle.Action;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -44,10 +45,6 @@ final class ContainerNetwork implements Network {
     private final ReadWriteLock namespaces = new ReentrantReadWriteLock(true);
 
     private volatile @Nullable RemoteNetwork filters;
-
-    interface Action {
-        void run() throws IOException;
-    }
 
     private interface Use<T> {
         T of(RemoteNetwork network) throws IOException;

@@ -167,9 +167,9 @@ record Service(String name, ObjectNode json) {
     }
 
     static List<JsonNode> elements(JsonNode list) {
-        List<JsonNode> elements = new ArrayList<>();
-        list.forEach(elements::add);
-        return list.isValueNode() && !list.isNull() ? List.of(list) : elements;
+        return list.isValueNode() && !list.isNull()
+                ? List.of(list)
+                : list.valueStream().toList();
     }
 
     /** The entries of a list, or a single value. */

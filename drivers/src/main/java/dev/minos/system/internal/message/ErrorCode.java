@@ -30,10 +30,6 @@ public enum ErrorCode {
         this.number = number;
     }
 
-    public int number() {
-        return number;
-    }
-
     public static Optional<ErrorCode> of(long number) {
         return Arrays.stream(values()).filter(code -> code.number == number).findFirst();
     }

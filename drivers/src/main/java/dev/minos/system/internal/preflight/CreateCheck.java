@@ -6,11 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks the creation of a missing key and of one that exists. */
 record CreateCheck(Session session, Observer observer) {
-    void run() throws DescriptionMismatchException {
-        session.require(this::attempt);
-    }
 
-    private @Nullable Finding attempt() {
+    @Nullable
+    Finding attempt() {
         String key = session.freshKey();
         String value = session.freshValue();
         Exchange create = session.send(session.home(), new Request.Cas(key, null, value));

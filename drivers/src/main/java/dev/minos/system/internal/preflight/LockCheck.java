@@ -9,11 +9,8 @@ record LockCheck(Session session) {
     /** The lock outlasts the check, unless the store takes a number of seconds for milliseconds. */
     private static final Duration TTL = Duration.ofSeconds(30);
 
-    void run() throws DescriptionMismatchException {
-        session.require(this::attempt);
-    }
-
-    private @Nullable Finding attempt() {
+    @Nullable
+    Finding attempt() {
         String key = session.freshKey();
         Exchange first = acquire(key);
         long token = first.reply().version();

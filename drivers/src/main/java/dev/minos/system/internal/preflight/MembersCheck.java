@@ -8,11 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks that the list of members has every node. Adding and removing one would disturb the cluster. */
 record MembersCheck(Session session, RaftControl control) {
-    void run() throws DescriptionMismatchException {
-        session.require(this::attempt);
-    }
 
-    private @Nullable Finding attempt() {
+    @Nullable
+    Finding attempt() {
         String mistake;
         try {
             List<String> missing = new ArrayList<>(session.nodes());

@@ -62,7 +62,7 @@ public final class Preflight {
             }
             RaftControl membership = target.membership();
             if (membership != null) {
-                new MembersCheck(session, membership).run();
+                session.require(new MembersCheck(session, membership)::attempt);
             }
             return true;
         } catch (CancellationException aborted) {
@@ -75,7 +75,7 @@ public final class Preflight {
     private static void checkSingleKeys(ProbeTarget target, Session session) throws DescriptionMismatchException {
         Observer observer = new ReadWriteCheck(session).run();
         for (String mode : target.writeModes()) {
-            new WriteModeCheck(session, observer, mode).run();
+            session.require(new WriteModeCheck(session, observer, mode)::attempt);
         }
         if (target.has(Capability.DELETE)) {
             new DeleteCheck(session, observer).run();
@@ -84,16 +84,16 @@ public final class Preflight {
             new CasCheck(session, observer).run();
         }
         if (target.creates()) {
-            new CreateCheck(session, observer).run();
+            session.require(new CreateCheck(session, observer)::attempt);
         }
         if (target.has(Capability.RANGE)) {
-            new RangeCheck(session, observer).run();
+            session.require(new RangeCheck(session, observer)::attempt);
         }
         if (target.has(Capability.TTL)) {
-            new LockCheck(session).run();
+            session.require(new LockCheck(session)::attempt);
         }
         if (target.has(Capability.WATCH)) {
-            new WatchCheck(session, target).run();
+            session.require(new WatchCheck(session, target)::attempt);
         }
         new OtherNodesCheck(session).run();
     }

@@ -11,11 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks the range scan of each mode: prefix, start, limit, values and versions. */
 record RangeCheck(Session session, Observer observer) {
-    void run() throws DescriptionMismatchException {
-        session.require(this::attempt);
-    }
 
-    private @Nullable Finding attempt() throws DescriptionMismatchException {
+    @Nullable
+    Finding attempt() throws DescriptionMismatchException {
         String stem = session.freshKey();
         String prefix = stem + ".";
         // The neighbours of the range, of which the first is a prefix of the prefix.

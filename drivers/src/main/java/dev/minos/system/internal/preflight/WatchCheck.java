@@ -15,11 +15,8 @@ import org.jspecify.annotations.Nullable;
 record WatchCheck(Session session, ProbeTarget target) {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-    void run() throws DescriptionMismatchException {
-        session.require(this::attempt);
-    }
-
-    private @Nullable Finding attempt() throws DescriptionMismatchException {
+    @Nullable
+    Finding attempt() throws DescriptionMismatchException {
         String stem = session.freshKey();
         String prefix = stem + ".";
         Exchange first = session.write(prefix + "a", session.freshValue());

@@ -10,11 +10,8 @@ record WriteModeCheck(Session session, Observer observer, String mode) {
     /** A weak mode may acknowledge a write long before it applies it. */
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-    void run() throws DescriptionMismatchException {
-        session.require(this::attempt);
-    }
-
-    private @Nullable Finding attempt() {
+    @Nullable
+    Finding attempt() {
         String key = session.freshKey();
         String value = session.freshValue();
         Exchange write = session.send(session.home(), new WriteModes.Write(key, value, mode));

@@ -63,7 +63,7 @@ final class BodiesTest {
     @Test
     void onlyAFailedConditionIsAnObservation() {
         for (ErrorCode code : ErrorCode.values()) {
-            int number = code.number();
+            int number = code.body("").path("code").asInt();
             assertEquals(number == 20 || number == 22, error(CAS, number).decided(), code.text());
             assertEquals(number == 21 || number == 22, error(CREATE, number).decided(), code.text());
             assertEquals(number == 22 || number == 30, error(TXN, number).decided(), code.text());

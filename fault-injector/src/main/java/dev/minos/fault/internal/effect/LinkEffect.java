@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 
 /** A rule on a network, proven by probes over each of its links. */
 public class LinkEffect extends RuleEffect {
@@ -70,7 +71,7 @@ public class LinkEffect extends RuleEffect {
         // Who looks at a cut link only as long as a slow one is silent has seen nothing.
         Duration delay = rule.links().stream()
                 .map(link -> Network.Rule.longestDelay(List.of(link), rules))
-                .reduce(Duration.ZERO, LinkEffect::longer);
+                .reduce(Duration.ZERO, BinaryOperator.maxBy(Duration::compareTo));
         Map<Link, Network.Probe> probes = new TreeMap<>();
         for (Map.Entry<Boolean, SortedSet<Link>> part : bySilence.entrySet()) {
             probes.putAll(network.probe(part.getValue(), delay.plus(part.getKey() ? SILENCE : ifOpen)));
@@ -97,10 +98,6 @@ public class LinkEffect extends RuleEffect {
     private static boolean isMoot(Link link, Expected now, List<Network.Rule> rules) {
         return now.reach() == Network.Reach.RESET
                 && Expected.of(link.reversed(), rules).reach() == Network.Reach.SILENT;
-    }
-
-    private static Duration longer(Duration a, Duration b) {
-        return a.compareTo(b) >= 0 ? a : b;
     }
 
     /** What a probe of a link should see under the rules in force. */

@@ -13,21 +13,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** What streams over the links of a rule show of a throttle, and of ends that are slow: a probe of one number shows neither. */
-public final class ThrottleEvidence {
+public record ThrottleEvidence(Network network, Network.Rule rule) {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     /** What a throttled link takes for the burst, about; long enough to be no accident, short enough not to be in the way. */
     private static final double SECONDS = 0.4;
 
     private static final int LEAST_BYTES = 64;
     private static final int MOST_BYTES = 1 << 20;
-
-    private final Network network;
-    private final Network.Rule rule;
-
-    public ThrottleEvidence(Network network, Network.Rule rule) {
-        this.network = network;
-        this.rule = rule;
-    }
 
     /** Whether such a look says anything of the rule's trouble, on this network. */
     boolean isWorthIt() {

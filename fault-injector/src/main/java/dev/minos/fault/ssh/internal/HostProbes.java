@@ -22,7 +22,7 @@ import java.util.function.Function;
  * What gets from one host to another: shells send, and the receiver's packet filter counts what it lets through. The nodes go
  * on talking meanwhile, so only what goes to the discard port is counted.
  */
-public final class HostProbes {
+public record HostProbes(Network network, Function<String, Host> hosts, Function<Link, Filtering> filterings) {
     private static final long GLANCE_NANOS = 20_000_000;
     private static final long QUIET_NANOS = 500_000_000;
     private static final int DATAGRAM_BYTES = 1_000;
@@ -32,16 +32,6 @@ public final class HostProbes {
 
     /** @param number its place in every host's list of peers */
     public record Host(Shell ssh, Firewall firewall, int number) {}
-
-    private final Network network;
-    private final Function<String, Host> hosts;
-    private final Function<Link, Filtering> filterings;
-
-    public HostProbes(Network network, Function<String, Host> hosts, Function<Link, Filtering> filterings) {
-        this.network = network;
-        this.hosts = hosts;
-        this.filterings = filterings;
-    }
 
     public Map<Link, Probe> probe(Set<Link> links, Duration patience) throws IOException {
         Map<Link, Probe> probes = new ConcurrentSkipListMap<>();

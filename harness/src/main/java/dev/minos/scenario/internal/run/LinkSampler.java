@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.run;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.minos.fault.Grudges;
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
 import dev.minos.fault.internal.support.Threads;
@@ -9,7 +10,6 @@ import dev.minos.scenario.internal.output.RunJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -44,16 +44,9 @@ final class LinkSampler implements AutoCloseable {
         thread = Threads.daemon("links", this::watch);
     }
 
-    static List<Link> links(List<String> nodes) {
-        List<Link> links = new ArrayList<>();
-        for (String from : nodes) {
-            nodes.stream().filter(to -> !to.equals(from)).forEach(to -> links.add(new Link(from, to)));
-        }
-        return links;
-    }
-
     static LinkSampler start(Network network, List<String> nodes, Path file, LongSupplier nanos) throws IOException {
-        LinkSampler sampler = new LinkSampler(network, links(nodes), nanos, SampleFile.create(file));
+        LinkSampler sampler =
+                new LinkSampler(network, List.copyOf(Grudges.links(nodes, nodes)), nanos, SampleFile.create(file));
         sampler.thread.start();
         return sampler;
     }

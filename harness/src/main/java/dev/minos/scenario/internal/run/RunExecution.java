@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.run;
 
 import dev.minos.fault.FaultLog;
+import dev.minos.fault.Grudges;
 import dev.minos.fault.Injector;
 import dev.minos.fault.Network;
 import dev.minos.history.History;
@@ -206,7 +207,7 @@ public final class RunExecution {
             return Observed.NOT_COUNTED;
         }
         Network network = system.cluster().network();
-        return LinkSampler.links(system.nodes()).stream()
+        return Grudges.links(system.nodes(), system.nodes()).stream()
                 .mapToLong(link -> network.traffic(link).bytes())
                 .sum();
     }

@@ -170,11 +170,9 @@ public record FailureKind(
                 hit.forEach(wiped::remove);
             } else if (phase.equals("installed") && (remains == Remains.DAMAGED_FILES || remains == Remains.NO_FILES)) {
                 (remains == Remains.NO_FILES ? wiped : damaged).addAll(hit);
-                if (2
-                                * Stream.concat(damaged.stream(), wiped.stream())
-                                        .distinct()
-                                        .count()
-                        >= size) {
+                Set<String> harmed = new HashSet<>(damaged);
+                harmed.addAll(wiped);
+                if (2 * harmed.size() >= size) {
                     return true;
                 }
             } else if (phase.equals("installed") && remains == Remains.OLD_FILES) {

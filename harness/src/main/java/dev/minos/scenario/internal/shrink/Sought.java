@@ -18,9 +18,6 @@ import java.util.TreeSet;
  * @param isWrongData whether clients see it, so that a run need not wait for a cluster that does not recover
  */
 public record Sought(Set<String> modes, boolean isWrongData, Criterion criterion) {
-    public Sought(Set<String> modes, Criterion criterion) {
-        this(modes, !modes.isEmpty(), criterion);
-    }
 
     /** Whether a run shows it. */
     public interface Criterion {

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +88,7 @@ public final class Joining {
                 }
             }
             pauses.pause(pause);
-            pause = min(pause.multipliedBy(2), LONGEST_PAUSE);
+            pause = Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
             long now = newcomer.received();
             if (now != lastReceived || newcomer.isMember()) {
                 lastReceived = now;
@@ -99,10 +100,6 @@ public final class Joining {
             }
         }
         throw refused("--join: the cluster did not add this node and sent it nothing for a minute: " + lastAnswer);
-    }
-
-    private static Duration min(Duration a, Duration b) {
-        return a.compareTo(b) < 0 ? a : b;
     }
 
     private boolean isTakenIn(String address) throws KvNode.StartException, InterruptedException {

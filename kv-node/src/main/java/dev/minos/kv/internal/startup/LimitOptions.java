@@ -57,7 +57,7 @@ public final class LimitOptions {
         return (int) Math.min(Integer.MAX_VALUE, bytes(flag, text));
     }
 
-    private static long bytes(String flag, String text) {
+    public static long bytes(String flag, String text) {
         try {
             return Sizes.parse(text);
         } catch (IllegalArgumentException e) {

@@ -16,16 +16,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Says what the testbed knows of the moment of an operation: which faults hit its node, and who led. */
-final class FaultContext {
+record FaultContext(List<FaultWindow> faults, List<NodeTrack> tracks) {
     private static final Set<Role> CULPRITS = Set.of(Role.STALE_OBSERVATION, Role.CULPRIT);
-
-    private final List<FaultWindow> faults;
-    private final List<NodeTrack> tracks;
-
-    FaultContext(List<FaultWindow> faults, List<NodeTrack> tracks) {
-        this.faults = faults;
-        this.tracks = tracks;
-    }
 
     /**
      * The operation that a counterexample turns on: the one whose role says so, else a read that was answered by a node that

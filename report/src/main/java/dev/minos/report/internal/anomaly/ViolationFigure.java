@@ -14,24 +14,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** One anomaly: its name and description, its evidence, and its operations as a picture and as a table. */
-public final class ViolationFigure {
+/**
+ * One anomaly: its name and description, its evidence, and its operations as a picture and as a table.
+ *
+ * @param operations those of the violation that the history has, in the order of their invocations
+ */
+public record ViolationFigure(Run run, Violation violation, List<Operation> operations) {
     /** A picture of more operations explains nothing. */
     public static final int MAX_DRAWN = 40;
 
     private static final int MAX_EVIDENCE = 200;
     private static final int MAX_INDEXES = 12;
-
-    private final Run run;
-    private final Violation violation;
-    private final List<Operation> operations;
-
-    /** @param operations those of the violation that the history has, in the order of their invocations */
-    ViolationFigure(Run run, Violation violation, List<Operation> operations) {
-        this.run = run;
-        this.violation = violation;
-        this.operations = operations;
-    }
 
     /** All operations of a history of at most {@link #MAX_DRAWN}, none of them singled out. */
     public static Markup ofWholeHistory(Run run) {

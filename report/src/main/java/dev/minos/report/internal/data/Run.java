@@ -66,10 +66,6 @@ public record Run(
         RECHECK
     }
 
-    public static Run read(Path directory) throws IOException {
-        return read(directory, Source.STORED);
-    }
-
     public static Run read(Path directory, Source source) throws IOException {
         RecordedRun recorded = new RecordedRun(directory);
         RunInfo info = RunInfo.read(directory);

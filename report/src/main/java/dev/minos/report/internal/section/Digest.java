@@ -15,7 +15,7 @@ public record Digest(RunOverview run, List<String> kinds, List<String> labels, d
     private static final int SLICES = 60;
 
     public static Digest of(Path runDirectory) throws IOException {
-        Run run = Run.read(runDirectory);
+        Run run = Run.read(runDirectory, Run.Source.STORED);
         RunSection section = new RunSection(run, Availability.read(runDirectory));
         Traffic traffic = section.traffic();
         return new Digest(section.overview(), traffic.kinds(), traffic.labels(), run.servedSeconds(), answered(run));

@@ -9,19 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Each kind of operation in each part of the run: how many, availability and latency, for the whole run and for each fault's window. */
-final class NumbersSection {
+record NumbersSection(Traffic traffic, Availability availability, Markup warning) {
     /** With more fault windows than this the table of the windows is folded. */
     private static final int WINDOWS_OPEN = 4;
-
-    private final Traffic traffic;
-    private final Availability availability;
-    private final Markup warning;
-
-    NumbersSection(Traffic traffic, Availability availability, Markup warning) {
-        this.availability = availability;
-        this.warning = warning;
-        this.traffic = traffic;
-    }
 
     Markup markup() {
         List<Markup> whole = new ArrayList<>();

@@ -20,13 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** All runs and suites below a directory, newest first, as far as their small files tell of them. */
-public final class RunsIndex {
-    private final Path root;
-
-    public RunsIndex(Path root) {
-        this.root = root;
-    }
-
+public record RunsIndex(Path root) {
     /**
      * One run or suite.
      *

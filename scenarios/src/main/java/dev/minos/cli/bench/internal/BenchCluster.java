@@ -4,6 +4,7 @@ import dev.minos.fault.LocalProcess;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.ProcessGuard;
 import dev.minos.system.Ports;
+import dev.minos.system.internal.spi.Lifecycle;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -132,11 +133,6 @@ abstract class BenchCluster implements AutoCloseable {
         return Map.of();
     }
 
-    /** A condition to wait for. */
-    interface Condition {
-        boolean holds() throws IOException;
-    }
-
     /** Who leads, as soon as somebody does: on a busy machine nodes that are ready may elect anew. */
     final String awaitLeader() throws IOException, InterruptedException {
         AtomicReference<@Nullable String> found = new AtomicReference<>();
@@ -147,7 +143,7 @@ abstract class BenchCluster implements AutoCloseable {
         return Objects.requireNonNull(found.get());
     }
 
-    final void await(String what, Condition condition) throws IOException, InterruptedException {
+    final void await(String what, Lifecycle.Condition condition) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.holds()) {
             if (System.nanoTime() - deadline > 0) {

@@ -31,7 +31,6 @@ public final class CommandsBenchCommand implements Callable<Integer> {
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            defaultValue = "15",
             description = "Number of runs of each command. Default: ${DEFAULT-VALUE}.")
     private int rounds = 15;
 

@@ -44,31 +44,24 @@ public final class KvBenchCommand implements Callable<Integer> {
             description = "Numbers of closed-loop clients. Default: ${DEFAULT-VALUE}.")
     private List<Integer> clients = List.of(1, 16, 64);
 
-    @Option(
-            names = "--nodes",
-            paramLabel = "N",
-            defaultValue = "3",
-            description = "Number of nodes. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--nodes", paramLabel = "N", description = "Number of nodes. Default: ${DEFAULT-VALUE}.")
     private int nodes = 3;
 
     @Option(
             names = "--time",
             paramLabel = "3s",
-            defaultValue = "3s",
             description = "Duration of each measurement. Default: ${DEFAULT-VALUE}.")
     private String time = "3s";
 
     @Option(
             names = "--warm-up",
             paramLabel = "20s",
-            defaultValue = "20s",
             description = "Warm-up before each request type. Default: ${DEFAULT-VALUE}.")
     private String warmUp = "20s";
 
     @Option(
             names = "--trials",
             paramLabel = "N",
-            defaultValue = "20",
             description = "Number of times the leader is killed. Default: ${DEFAULT-VALUE}.")
     private int trials = 20;
 
@@ -84,7 +77,6 @@ public final class KvBenchCommand implements Callable<Integer> {
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            defaultValue = "3",
             description = "Number of fresh clusters per store in the part young. Default: ${DEFAULT-VALUE}.")
     private int rounds = 3;
 

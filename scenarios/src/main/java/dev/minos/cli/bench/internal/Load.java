@@ -14,19 +14,9 @@ import org.jspecify.annotations.Nullable;
  * Clients in closed loops: each has a thread and a connection, and sends the next request when it has the answer to the
  * last. What clients did before the measured time began, or answers that came after it was over, does not count.
  */
-final class Load {
+record Load(BenchCluster cluster, Duration warmUp, Duration measured) {
     /** Keys that are written and read. */
     static final int KEYS = 10_000;
-
-    private final BenchCluster cluster;
-    private final Duration warmUp;
-    private final Duration measured;
-
-    Load(BenchCluster cluster, Duration warmUp, Duration measured) {
-        this.cluster = cluster;
-        this.warmUp = warmUp;
-        this.measured = measured;
-    }
 
     /** What is measured once. */
     record Cell(String store, String protocol, Operation operation, int clients) {}

@@ -2,15 +2,11 @@ package dev.minos.cli.bench.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.minos.fault.internal.support.InParallel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
@@ -54,23 +50,12 @@ record Requests(InetSocketAddress node) {
 
     private void sendWhile(IntPredicate goOn, IntFunction<Request> requests) throws IOException, InterruptedException {
         AtomicInteger next = new AtomicInteger();
-        Callable<Boolean> client = () -> {
-            try (Wire wire = new Wire(node, BenchCluster.PATIENCE)) {
+        InParallel.forEach(Collections.nCopies(CLIENTS, node), address -> {
+            try (Wire wire = new Wire(address, BenchCluster.PATIENCE)) {
                 for (int number = next.getAndIncrement(); goOn.test(number); number = next.getAndIncrement()) {
                     send(wire, requests.apply(number));
                 }
             }
-            return true;
-        };
-        ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
-        try {
-            for (Future<Boolean> done : threads.invokeAll(Collections.nCopies(CLIENTS, client))) {
-                done.get();
-            }
-        } catch (ExecutionException e) {
-            throw new IOException("A request of the benchmark failed: " + e.getCause() + ".", e);
-        } finally {
-            threads.shutdownNow();
-        }
+        });
     }
 }

@@ -45,7 +45,6 @@ public final class TestbedBenchCommand implements Callable<Integer> {
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            defaultValue = "3",
             description = "Number of runs for healthy and restart. Default: ${DEFAULT-VALUE}.")
     private int rounds = 3;
 
@@ -67,14 +66,12 @@ public final class TestbedBenchCommand implements Callable<Integer> {
     @Option(
             names = "--time",
             paramLabel = "10s",
-            defaultValue = "10s",
             description = "Measured time of each recording figure. Default: ${DEFAULT-VALUE}.")
     private String time = "10s";
 
     @Option(
             names = "--warm-up",
             paramLabel = "5s",
-            defaultValue = "5s",
             description = "Warm-up before each recording figure. Default: ${DEFAULT-VALUE}.")
     private String warmUp = "5s";
 

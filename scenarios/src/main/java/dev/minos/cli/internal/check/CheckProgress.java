@@ -1,5 +1,6 @@
 package dev.minos.cli.internal.check;
 
+import dev.minos.fault.internal.support.Threads;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -86,11 +87,7 @@ public final class CheckProgress implements AutoCloseable {
 
     @SuppressWarnings("FutureReturnValueIgnored") // it ends with the executor
     private synchronized void startTicking() {
-        ticker = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread thread = new Thread(task, "check-progress");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ticker = Executors.newSingleThreadScheduledExecutor(Threads.named("check-progress"));
         ticker.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 

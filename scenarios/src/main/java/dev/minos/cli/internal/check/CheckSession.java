@@ -10,20 +10,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Checks files, and prints each result as soon as it and those before it are known. One thread. */
-public final class CheckSession {
-    private final HistoryJudge judge;
-    private final Output output;
-    private final @Nullable CheckReport report;
-
+public record CheckSession(
+        HistoryJudge judge, Output output, @Nullable CheckReport report) {
     /** Where and how results are printed. */
     public record Output(PrintWriter out, PrintWriter err, boolean json, boolean witness) {}
 
     /** @param report null without {@code --report} */
-    public CheckSession(HistoryJudge judge, Output output, @Nullable CheckReport report) {
-        this.judge = judge;
-        this.output = output;
-        this.report = report;
-    }
 
     /** Returns the exit code. */
     public int run(List<Path> files) {

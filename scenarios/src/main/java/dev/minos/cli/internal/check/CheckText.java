@@ -12,14 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What was found of a file, as a person reads it. It avoids {@code String.format}, whose locale data is slow to load. */
-public final class CheckText {
+public record CheckText(PrintWriter out) {
     private static final int KEYS_NAMED = 5;
-
-    private final PrintWriter out;
-
-    public CheckText(PrintWriter out) {
-        this.out = out;
-    }
 
     public void print(JudgedHistory judged) {
         out.println(judged.file() + ": " + count(judged.operations(), "operation") + ", " + count(judged.keys(), "key")

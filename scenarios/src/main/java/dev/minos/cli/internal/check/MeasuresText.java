@@ -14,13 +14,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** The measures of {@code minos check --measure} of one mode, as a person reads them (docs/design/measures.md). */
-final class MeasuresText {
-    private final PrintWriter out;
-
-    MeasuresText(PrintWriter out) {
-        this.out = out;
-    }
-
+record MeasuresText(PrintWriter out) {
     void print(ModeConsistency measured) {
         ReadStaleness reads = measured.staleness();
         line("stale reads", staleness(reads), null);

@@ -23,17 +23,12 @@ final class ServeCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(
-            names = "--port",
-            paramLabel = "PORT",
-            defaultValue = "8420",
-            description = "Port. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--port", paramLabel = "PORT", description = "Port. Default: ${DEFAULT-VALUE}.")
     private int port = 8420;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            defaultValue = "runs",
             description = "Directory that holds the runs. Default: ${DEFAULT-VALUE}.")
     private Path runs = Path.of("runs");
 

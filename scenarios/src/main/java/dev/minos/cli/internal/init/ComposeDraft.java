@@ -79,7 +79,7 @@ public final class ComposeDraft {
                                 "(?m)^compose: \\{", Matcher.quoteReplacement("compose: {nodes: " + nodes + ", "));
     }
 
-    private static String fromTemplate(Layout layout) throws IOException {
+    private static String fromTemplate(Layout layout) {
         String text = Template.SYSTEM.text();
         return text.substring(0, text.indexOf("# TODO: the command"))
                 + "# TODO: check the services that are the nodes, and the port on which each serves clients in its container.\n"

@@ -3,8 +3,8 @@ package dev.minos.cli.internal.init;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.minos.cli.UsageException;
+import dev.minos.fault.internal.support.Bundled;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -37,8 +37,8 @@ public enum Template {
         write(wanted, text(), "", out);
     }
 
-    String text() throws IOException {
-        return new String(resource(kind() + ".yaml"), UTF_8);
+    String text() {
+        return Bundled.text(Template.class, kind() + ".yaml");
     }
 
     /** @param options for the command of the next step */
@@ -51,7 +51,8 @@ public enum Template {
         out.println("wrote " + file);
 
         Path schema = file.resolveSibling(kind() + ".schema.json");
-        byte[] current = resource(schemaDirectory + schema.getFileName());
+        byte[] current = Bundled.text(Template.class, schemaDirectory + schema.getFileName())
+                .getBytes(UTF_8);
         if (create(schema, current)) {
             out.println("wrote " + schema + " (for completion and checks in editors)");
         } else if (!Files.isRegularFile(schema) || !Arrays.equals(current, Files.readAllBytes(schema))) {
@@ -102,14 +103,5 @@ public enum Template {
     static String shellWord(Path file) {
         String text = file.toString().startsWith("-") ? "./" + file : file.toString();
         return text.matches("[\\w./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
-    }
-
-    private static byte[] resource(String name) throws IOException {
-        try (InputStream in = Template.class.getResourceAsStream(name)) {
-            if (in == null) {
-                throw new IOException("This build of Minos lacks the resource " + name + ".");
-            }
-            return in.readAllBytes();
-        }
     }
 }

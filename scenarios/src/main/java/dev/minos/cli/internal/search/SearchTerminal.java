@@ -1,6 +1,7 @@
 package dev.minos.cli.internal.search;
 
 import dev.minos.cli.internal.support.Terminal;
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.search.internal.Entry;
 import dev.minos.search.internal.Search;
 import dev.minos.search.internal.SearchRecord;
@@ -25,11 +26,8 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
     private final PrintWriter out;
     private final boolean rewritable;
     private final long deadline;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "search-progress");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(Threads.named("search-progress"));
     private String counts = "";
 
     SearchTerminal(Terminal terminal, Duration time) {

@@ -2,8 +2,8 @@ package dev.minos.cli.kv.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.minos.fault.internal.support.Bundled;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -38,10 +37,8 @@ final class CommandGuard implements AutoCloseable {
         if (Files.isExecutable(SETSID)) {
             words.add(SETSID.toString());
         }
-        try (InputStream script = CommandGuard.class.getResourceAsStream("command-guard.sh")) {
-            String text = new String(Objects.requireNonNull(script).readAllBytes(), UTF_8);
-            words.addAll(List.of("/bin/sh", "-c", text, "minos-command-guard", mark));
-        }
+        String text = Bundled.text(CommandGuard.class, "command-guard.sh");
+        words.addAll(List.of("/bin/sh", "-c", text, "minos-command-guard", mark));
         ProcessBuilder builder = new ProcessBuilder(words)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD);

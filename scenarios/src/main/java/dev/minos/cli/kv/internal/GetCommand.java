@@ -22,7 +22,6 @@ public final class GetCommand extends KvSubcommand {
     @Option(
             names = "--level",
             paramLabel = "consistent|default|stale",
-            defaultValue = "consistent",
             description = "Read mode. Default: ${DEFAULT-VALUE}.")
     private String level = "consistent";
 

@@ -18,7 +18,6 @@ public final class ListCommand extends KvSubcommand {
     @Option(
             names = "--level",
             paramLabel = "consistent|default|stale",
-            defaultValue = "consistent",
             description = "Read mode of each range scan of 500 keys. Default: ${DEFAULT-VALUE}.")
     private String level = "consistent";
 

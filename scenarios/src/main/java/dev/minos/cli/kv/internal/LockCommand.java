@@ -30,14 +30,12 @@ public final class LockCommand extends KvSubcommand {
     @Option(
             names = "--ttl",
             paramLabel = "10s",
-            defaultValue = "10s",
             description = "Time until the lock of a crashed owner expires. Default: ${DEFAULT-VALUE}.")
     private String ttl = "10s";
 
     @Option(
             names = "--wait",
             paramLabel = "1m",
-            defaultValue = "1m",
             description = "Maximum time to wait for the lock. Default: ${DEFAULT-VALUE}.")
     private String wait = "1m";
 

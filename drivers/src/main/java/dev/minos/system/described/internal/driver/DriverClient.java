@@ -4,6 +4,7 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.internal.preflight.Exchange;
+import java.io.IOException;
 import java.util.function.Supplier;
 
 /** A client that can also show the preflight what it sent and received. */
@@ -15,6 +16,13 @@ public interface DriverClient extends SystemClient {
         }
 
         /** For a request that the file does not describe, and that was therefore not sent. */
+        /** A definite failure: the request never left the client. */
+        public static Completion notSent(Request request, String node, String location, IOException why) {
+            String error = "not sent: " + why.getMessage();
+            Exchange.Response none = Exchange.Response.none(error);
+            return of(new Exchange(request, node, location, "nothing", none, null, Reply.fail(error, null)));
+        }
+
         public static Completion unsupported(Request request, String node) {
             return of(Exchange.unsupported(request, node));
         }

@@ -2,6 +2,7 @@ package dev.minos.system.described.internal.driver;
 
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.system.NodeStatus;
+import dev.minos.system.internal.spi.Lifecycle.StatusSource;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
@@ -24,23 +25,18 @@ import org.jspecify.annotations.Nullable;
 public final class Primaries {
     private final Map<String, Query> latest = new HashMap<>();
 
-    /** Asks a node, within a few seconds. */
-    interface Source {
-        NodeStatus status(String node) throws IOException;
-    }
-
     /** @param status null if the node did not respond */
     private record Answer(@Nullable NodeStatus status, long nanos) {}
 
     private record Query(long startedNanos, CompletableFuture<Answer> answer) {}
 
     /** Prefers the client's own node, then the primary that this names, then the first other node that says it leads. */
-    PrimaryClient.Finder finder(Source source, List<String> nodes, String home) {
+    PrimaryClient.Finder finder(StatusSource source, List<String> nodes, String home) {
         return new Search(source, nodes, home);
     }
 
     /** At most one query of a node is under way. */
-    private synchronized Query query(Source source, String node, long notBeforeNanos) {
+    private synchronized Query query(StatusSource source, String node, long notBeforeNanos) {
         Query query = latest.get(node);
         if (query != null) {
             Answer answer = query.answer.getNow(null);
@@ -56,7 +52,7 @@ public final class Primaries {
         return next;
     }
 
-    private static void ask(Source source, String node, CompletableFuture<Answer> answer) {
+    private static void ask(StatusSource source, String node, CompletableFuture<Answer> answer) {
         try {
             answer.complete(new Answer(source.status(node), System.nanoTime()));
         } catch (IOException unreachable) {
@@ -67,13 +63,13 @@ public final class Primaries {
     }
 
     private final class Search implements PrimaryClient.Finder {
-        private final Source source;
+        private final StatusSource source;
         private final List<String> nodes;
         private final String home;
         /** A node that led before this client connected, or before its last failure, may be a replica by now. */
         private long notBeforeNanos = System.nanoTime();
 
-        Search(Source source, List<String> nodes, String home) {
+        Search(StatusSource source, List<String> nodes, String home) {
             this.source = source;
             this.nodes = nodes;
             this.home = home;

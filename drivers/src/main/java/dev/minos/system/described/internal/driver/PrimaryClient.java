@@ -1,6 +1,5 @@
 package dev.minos.system.described.internal.driver;
 
-import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.internal.preflight.Exchange;
 import java.io.IOException;
@@ -55,15 +54,7 @@ public final class PrimaryClient implements DriverClient {
         try {
             primary = finder.primary(System.nanoTime() + timeout.toNanos());
         } catch (IOException e) {
-            String error = "not sent: " + e.getMessage();
-            return Completion.of(new Exchange(
-                    request,
-                    home,
-                    routing.location(),
-                    "nothing",
-                    Exchange.Response.none(error),
-                    null,
-                    Reply.fail(error, null)));
+            return Completion.notSent(request, home, routing.location(), e);
         }
         Completion completion = clients.computeIfAbsent(primary, open).attempt(request);
         if (!completion.reply().decided()) {

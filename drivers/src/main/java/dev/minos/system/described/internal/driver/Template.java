@@ -49,9 +49,7 @@ public record Template(String text) {
 
     /** The text with every name replaced; an {@link IllegalArgumentException} names one that has no value. */
     public String fill(Map<String, String> values) {
-        Matcher matcher = PLACE.matcher(text);
-        StringBuilder filled = new StringBuilder();
-        while (matcher.find()) {
+        return PLACE.matcher(text).replaceAll(matcher -> {
             String value = values.get(matcher.group(1));
             if (value == null) {
                 throw new IllegalArgumentException("'" + matcher.group() + "' has no value here");
@@ -61,9 +59,8 @@ public record Template(String text) {
             if (inForm == null) {
                 throw new IllegalArgumentException("unknown format '" + form + "'");
             }
-            matcher.appendReplacement(filled, Matcher.quoteReplacement(inForm.apply(value)));
-        }
-        return matcher.appendTail(filled).toString();
+            return Matcher.quoteReplacement(inForm.apply(value));
+        });
     }
 
     public static List<String> fill(Collection<Template> templates, Map<String, String> values) {

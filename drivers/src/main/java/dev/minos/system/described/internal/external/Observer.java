@@ -7,6 +7,7 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.described.internal.external.FaultCommands.Action;
+import dev.minos.system.internal.spi.Lifecycle;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -41,18 +42,13 @@ public final class Observer {
         SystemClient probe(String node, Duration timeout);
     }
 
-    /** A question whose answer takes time. */
-    interface Look {
-        boolean holds() throws IOException;
-    }
-
     Observer(FaultCommands commands, Store store) {
         this.commands = commands;
         this.store = store;
     }
 
     /** Whether it came true in time. */
-    static boolean until(Look look, Duration patience) throws IOException {
+    static boolean until(Lifecycle.Condition look, Duration patience) throws IOException {
         long deadline = System.nanoTime() + patience.toNanos();
         while (!look.holds()) {
             if (System.nanoTime() - deadline > 0) {

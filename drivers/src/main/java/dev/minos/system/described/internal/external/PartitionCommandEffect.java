@@ -3,6 +3,7 @@ package dev.minos.system.described.internal.external;
 import dev.minos.fault.Link;
 import dev.minos.system.described.internal.external.FaultCommands.Action;
 import dev.minos.system.described.internal.external.FaultCommands.Change;
+import dev.minos.system.internal.spi.Lifecycle;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -57,13 +58,13 @@ final class PartitionCommandEffect extends CommandEffect {
     @Override
     SortedMap<String, String> verify() throws IOException {
         Set<Link> open = new TreeSet<>(observed);
-        Observer.Look isCut = () -> {
+        Lifecycle.Condition isCut = () -> {
             open.clear();
             open.addAll(faults.observer.open(observed));
             return open.isEmpty();
         };
         // Twice, because a busy cluster can look cut for a moment.
-        Observer.Look staysCut = () -> {
+        Lifecycle.Condition staysCut = () -> {
             boolean wasCut = isCut.holds();
             return wasCut && isCut.holds();
         };

@@ -1,10 +1,8 @@
 package dev.minos.system.described.internal.launch;
 
 import dev.minos.fault.Tools;
+import dev.minos.fault.internal.support.Bundled;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Surroundings(
         String program, List<String> path, @Nullable String user) {
-    private static final String SCRIPT = script();
+    private static final String SCRIPT = Bundled.text(Surroundings.class, "enter.sh");
 
     public Surroundings {
         path = List.copyOf(path);
@@ -60,14 +58,6 @@ public record Surroundings(
             return null;
         } catch (IOException e) {
             return String.valueOf(e.getMessage()).replace(String.join(" ", whole), String.join(" ", command));
-        }
-    }
-
-    private static String script() {
-        try (InputStream in = Objects.requireNonNull(Surroundings.class.getResourceAsStream("enter.sh"), "enter.sh")) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

@@ -10,29 +10,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** A client of one server. It sends each request once. */
-final class RedisClient implements DriverClient {
-    private final RedisDriver driver;
-    private final Links links;
-    private final String prefix;
-    private final String node;
-    private final Duration timeout;
-    private final UnexplainedTally unexplained;
-
-    RedisClient(
-            RedisDriver driver,
-            Links links,
-            String prefix,
-            String node,
-            Duration timeout,
-            UnexplainedTally unexplained) {
-        this.driver = driver;
-        this.links = links;
-        this.prefix = prefix;
-        this.node = node;
-        this.timeout = timeout;
-        this.unexplained = unexplained;
-    }
-
+record RedisClient(
+        RedisDriver driver, Links links, String prefix, String node, Duration timeout, UnexplainedTally unexplained)
+        implements DriverClient {
     @Override
     public Completion attempt(Request request) {
         Commands commands = driver.requests().of(request);
@@ -44,9 +24,7 @@ final class RedisClient implements DriverClient {
         try {
             conversation = new Conversation(links.server(node, deadline), driver.errors(), deadline);
         } catch (IOException e) {
-            Reply reply = Reply.fail("not sent: " + e.getMessage(), null);
-            Exchange.Response none = Exchange.Response.none(String.valueOf(reply.error()));
-            return Completion.of(new Exchange(request, node, commands.location(), "nothing", none, null, reply));
+            return Completion.notSent(request, node, commands.location(), e);
         }
         try {
             Reply reply = new Operations(conversation, commands, prefix, node).run(request);

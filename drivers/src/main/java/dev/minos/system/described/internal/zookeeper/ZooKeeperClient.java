@@ -8,7 +8,6 @@ import dev.minos.system.described.internal.zookeeper.ZooKeeperDriver.Barrier;
 import dev.minos.system.internal.preflight.Exchange;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.function.Supplier;
 import org.apache.zookeeper.KeeperException.Code;
 import org.jspecify.annotations.Nullable;
 
@@ -61,8 +60,7 @@ final class ZooKeeperClient implements DriverClient {
             current = session();
             calls = new Calls(current.await(deadline), driver.errors(), deadline);
         } catch (IOException e) {
-            Reply reply = Reply.fail("not sent: " + e.getMessage(), null);
-            return unanswered(request, () -> "nothing", reply);
+            return Completion.notSent(request, node, driver.location(), e);
         }
         try {
             String mode = request.mode();
@@ -84,7 +82,9 @@ final class ZooKeeperClient implements DriverClient {
         String responder = isSilence ? null : node;
         Reply reply = calls.mayHaveChanged() ? Reply.info(reason, responder) : Reply.fail(reason, responder);
         if (isSilence) {
-            return unanswered(request, calls::sent, reply);
+            Exchange.Response none = Exchange.Response.none(reason);
+            return new Completion(
+                    reply, () -> new Exchange(request, node, driver.location(), calls.sent(), none, null, reply));
         }
         Exchange.Rule rule = driver.errors().ruleFor(stop.code());
         if (rule == null) {
@@ -98,12 +98,6 @@ final class ZooKeeperClient implements DriverClient {
             Exchange.Response response = Exchange.Response.of(calls.received());
             return new Exchange(request, node, driver.location(), calls.sent(), response, rule, reply);
         });
-    }
-
-    private Completion unanswered(Request request, Supplier<String> sent, Reply reply) {
-        Exchange.Response none = Exchange.Response.none(String.valueOf(reply.error()));
-        return new Completion(
-                reply, () -> new Exchange(request, node, driver.location(), sent.get(), none, null, reply));
     }
 
     private Session session() throws IOException {

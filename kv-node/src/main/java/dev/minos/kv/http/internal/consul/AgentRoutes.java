@@ -13,15 +13,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** What clients ask when they connect. Members have their Raft addresses, as in Consul; those of group 0 count. */
-final class AgentRoutes {
+record AgentRoutes(RaftNode raft) {
     /** The release of Consul whose API this follows; clients choose features by it. */
     private static final String VERSION = "1.7.3";
-
-    private final RaftNode raft;
-
-    AgentRoutes(RaftNode raft) {
-        this.raft = raft;
-    }
 
     void leader(HttpServerExchange exchange) {
         Answers.send(exchange, address(raft.groups().get(0).leader()));

@@ -26,19 +26,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/kv/}. Called on worker threads. */
-final class KvRoutes {
-    private final Queries queries;
-    private final Writes writes;
-    private final Limits limits;
-    private final InstantSource clock;
-
-    KvRoutes(Queries queries, Writes writes, Limits limits, InstantSource clock) {
-        this.queries = queries;
-        this.writes = writes;
-        this.limits = limits;
-        this.clock = clock;
-    }
-
+record KvRoutes(Queries queries, Writes writes, Limits limits, InstantSource clock) {
     void get(HttpServerExchange exchange, Target target) {
         Query query;
         if (Parameters.has(target, "keys")) {

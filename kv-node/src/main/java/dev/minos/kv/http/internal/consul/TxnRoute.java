@@ -37,26 +37,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code PUT /v1/txn}, with the verbs for keys. Called on worker threads. */
-final class TxnRoute {
+record TxnRoute(RaftNode raft, Queries queries, Writes writes, Limits limits, InstantSource clock) {
     /** As in current releases of Consul; Vault relies on it. */
     private static final int MOST_OPERATIONS = 128;
 
     private static final int SESSION_CHARS = 64;
     private static final ReadCost COST = new ReadCost(Heap.SCANS, 4L * Evaluation.MAX_BYTES);
-
-    private final RaftNode raft;
-    private final Queries queries;
-    private final Writes writes;
-    private final Limits limits;
-    private final InstantSource clock;
-
-    TxnRoute(RaftNode raft, Queries queries, Writes writes, Limits limits, InstantSource clock) {
-        this.raft = raft;
-        this.queries = queries;
-        this.writes = writes;
-        this.limits = limits;
-        this.clock = clock;
-    }
 
     void put(HttpServerExchange exchange, Target target, byte[] body) {
         if (body.length == 0) {

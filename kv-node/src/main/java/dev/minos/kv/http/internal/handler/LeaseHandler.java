@@ -33,26 +33,12 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Grants, extends, shows and revokes leases. Called on worker threads. */
-final class LeaseHandler {
+record LeaseHandler(RaftNode raft, Replies replies, Reads reads, Writes writes, InstantSource clock) {
     private static final int LEASE_FORMAT = 2;
     private static final int LISTED_LEASES = 100;
     private static final int LISTED_BYTES = 256 << 10;
     /** For the listed keys: their bytes, and the objects of the most that a lease can have. */
     private static final long LISTING_HEAP = 2L * LISTED_BYTES + 256L * LeaseState.MAX_KEYS;
-
-    private final RaftNode raft;
-    private final Replies replies;
-    private final Reads reads;
-    private final Writes writes;
-    private final InstantSource clock;
-
-    LeaseHandler(RaftNode raft, Replies replies, Reads reads, Writes writes, InstantSource clock) {
-        this.raft = raft;
-        this.replies = replies;
-        this.reads = reads;
-        this.writes = writes;
-        this.clock = clock;
-    }
 
     void grant(HttpServerExchange exchange, Target target) {
         Conditions.refuse(exchange, "a lease takes no conditions");

@@ -40,23 +40,10 @@ import org.apache.ratis.protocol.exceptions.SetConfigurationException;
  * Members come, go, and take the lead. A member is one of every group, and the groups change one by one, each by its
  * leader: whoever is asked sees to all of them, and to ask again completes what was left undone. Called on worker threads.
  */
-final class MembershipHandler {
+record MembershipHandler(
+        RaftNode raft, Replies replies, LeaderClient leaders, PeerHttp peers, IdentityHandler identity) {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final long PAUSE_MILLIS = 200;
-
-    private final RaftNode raft;
-    private final Replies replies;
-    private final LeaderClient leaders;
-    private final PeerHttp peers;
-    private final IdentityHandler identity;
-
-    MembershipHandler(RaftNode raft, Replies replies, LeaderClient leaders, PeerHttp peers, IdentityHandler identity) {
-        this.identity = identity;
-        this.raft = raft;
-        this.replies = replies;
-        this.leaders = leaders;
-        this.peers = peers;
-    }
 
     /**
      * What is to be changed: here where this node leads, or by the same request to who does.

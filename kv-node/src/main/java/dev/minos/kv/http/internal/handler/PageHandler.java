@@ -25,20 +25,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Keys by prefix, in the order of their bytes, a page at a time. Called on worker threads. */
-final class PageHandler {
+record PageHandler(RaftNode raft, Replies replies, Reads reads) {
     private static final int DEFAULT_KEYS = 100;
     private static final int MAX_KEYS = 1000;
     private static final long MAX_BYTES = 1 << 20;
-
-    private final RaftNode raft;
-    private final Replies replies;
-    private final Reads reads;
-
-    PageHandler(RaftNode raft, Replies replies, Reads reads) {
-        this.raft = raft;
-        this.replies = replies;
-        this.reads = reads;
-    }
 
     void get(HttpServerExchange exchange, Target target) {
         byte[] prefix = target.bytes("prefix");

@@ -79,16 +79,9 @@ public final class Routes {
                 Route.plain(Access.WRITE, "DELETE", "/lease/{id}", (e, target, body) -> leases.revoke(e, target)),
                 Route.plain(
                         Access.READ, "GET", "/watch", (e, target, body) -> watches.get(e, target), "prefix", "after"),
-                Route.withBody(
-                        Access.ADMIN, "POST", "/join", (e, target, body) -> members.join(e, target, body), "group"),
-                Route.withBody(
-                        Access.ADMIN, "POST", "/remove", (e, target, body) -> members.remove(e, target, body), "group"),
-                Route.withBody(
-                        Access.ADMIN,
-                        "POST",
-                        "/transfer",
-                        (e, target, body) -> members.transfer(e, target, body),
-                        "group"),
+                Route.withBody(Access.ADMIN, "POST", "/join", members::join, "group"),
+                Route.withBody(Access.ADMIN, "POST", "/remove", members::remove, "group"),
+                Route.withBody(Access.ADMIN, "POST", "/transfer", members::transfer, "group"),
                 Route.plain(Access.ADMIN, "POST", "/snapshot", (e, target, body) -> snapshots.post(e, target), "purge"),
                 Route.plain(
                         Access.ANY_TOKEN,

@@ -15,15 +15,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Takes a snapshot of this node now. Called on worker threads. */
-final class SnapshotHandler {
-    private final RaftNode raft;
-    private final Replies replies;
-
-    SnapshotHandler(RaftNode raft, Replies replies) {
-        this.raft = raft;
-        this.replies = replies;
-    }
-
+record SnapshotHandler(RaftNode raft, Replies replies) {
     /** {@code ?purge=true} drops the log up to the snapshot, too. */
     void post(HttpServerExchange exchange, Target target) {
         String purge = target.text("purge");

@@ -23,14 +23,7 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /** What a node says of itself. */
-public final class StatusHandler {
-    private final RaftNode raft;
-    private final Metrics metrics;
-
-    StatusHandler(RaftNode raft, Metrics metrics) {
-        this.metrics = metrics;
-        this.raft = raft;
-    }
+public record StatusHandler(RaftNode raft, Metrics metrics) {
 
     /** Of the first group, which with one group is the node; where there are more, each has its own besides. */
     void status(HttpServerExchange exchange) {

@@ -30,24 +30,12 @@ import java.util.Map;
 import java.util.Objects;
 
 /** Writes of several keys in one log entry: {@code POST /txn}, and deleting by prefix. Called on worker threads. */
-final class TxnHandler {
+record TxnHandler(Replies replies, Writes writes, Limits limits, InstantSource clock) {
     /** Transactions that read no more than this do not wait for memory before they run. */
     private static final int SMALL_READ_BYTES = 16 << 10;
 
     /** What the result of one operation takes beside its key and value. */
     private static final int RESULT_BYTES = 256;
-
-    private final Replies replies;
-    private final Writes writes;
-    private final Limits limits;
-    private final InstantSource clock;
-
-    TxnHandler(Replies replies, Writes writes, Limits limits, InstantSource clock) {
-        this.replies = replies;
-        this.writes = writes;
-        this.limits = limits;
-        this.clock = clock;
-    }
 
     void post(HttpServerExchange exchange, byte[] body) {
         Conditions.refuse(exchange, "the conditions of a transaction belong in \"compare\"");

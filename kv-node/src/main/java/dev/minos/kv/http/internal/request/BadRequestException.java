@@ -5,7 +5,6 @@ public final class BadRequestException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final int status;
-    private final String sentence;
 
     public BadRequestException(String message) {
         this(400, message);
@@ -14,7 +13,6 @@ public final class BadRequestException extends RuntimeException {
     public BadRequestException(int status, String message) {
         super(message);
         this.status = status;
-        this.sentence = message;
     }
 
     /** The heap holds no more large values that are on their way to or from clients. */
@@ -28,7 +26,7 @@ public final class BadRequestException extends RuntimeException {
     }
 
     public String sentence() {
-        return sentence;
+        return String.valueOf(getMessage());
     }
 
     public int status() {
