@@ -6,6 +6,8 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Scope;
 import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.kind.Mechanism;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
@@ -35,6 +37,13 @@ record CarriedMessages(Store store) implements Place {
     }
 
     @Override
+    public @Nullable String obstacle(Fault fault) {
+        return FaultKind.of(fault).mechanism() == Mechanism.FILES
+                ? "needs a data directory, and Maelstrom nodes have none"
+                : FaultSupport.obstacle(fault, NodeProgram.CAPABILITIES);
+    }
+
+    @Override
     public @Nullable String obstacle(Set<Need> needs) {
         return Set.of(Need.PACKETS).containsAll(needs) ? null : "Maelstrom nodes have no disk or clock faults";
     }
@@ -55,8 +64,8 @@ record CarriedMessages(Store store) implements Place {
         return scenario;
     }
 
-    private static @Nullable String obstacle(Fault fault, List<String> nodes) {
-        String obstacle = FaultSupport.obstacle(fault, NodeProgram.CAPABILITIES);
+    private @Nullable String obstacle(Fault fault, List<String> nodes) {
+        String obstacle = obstacle(fault);
         try {
             if (obstacle == null) {
                 // Which node an alias means shows only in the run.

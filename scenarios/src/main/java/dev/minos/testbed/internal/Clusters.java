@@ -22,7 +22,10 @@ public final class Clusters implements ScenarioRun.Systems {
     private final Place place;
     private final long seed;
     private final Links links;
+
+    @SuppressWarnings("ThreadLocalUsage") // a command has one instance
     private final ThreadLocal<RunDirectory> home = new ThreadLocal<>();
+
     private volatile @Nullable Consumer<String> preflight;
 
     /** @param preflight gets the warnings of the preflight, which runs on the first described cluster; null for none */
