@@ -76,7 +76,7 @@ public final class DiskTroubleEffect extends NodeEffect {
         if (hidden > MOST_LOOKS_AFTERWARDS) {
             throw new SupersededException("another fault makes the disk's requests fail with EIO");
         }
-        return hidden == 0 && shows(disk, look);
+        return hidden == 0 && shows(look);
     }
 
     private boolean isHidden(Disk.Look look) {
@@ -104,7 +104,7 @@ public final class DiskTroubleEffect extends NodeEffect {
     @Override
     public Evidence undone() throws IOException {
         Evidence disks =
-                look(MOST_LOOKS_AFTERWARDS, (disk, look) -> !disk.troubles().isEmpty() || !shows(disk, look), false);
+                look(MOST_LOOKS_AFTERWARDS, (disk, look) -> !disk.troubles().isEmpty() || !shows(look), false);
         return JointEvidence.of(disks, ended.told());
     }
 
@@ -113,7 +113,7 @@ public final class DiskTroubleEffect extends NodeEffect {
         return met > 0 ? null : "the disk fault was active, but no I/O of the node hit it";
     }
 
-    private boolean shows(Disk disk, Disk.Look look) {
+    private boolean shows(Disk.Look look) {
         if (trouble instanceof DiskTrouble.SlowFsync slow) {
             return look.fsyncTook().compareTo(slow.delay()) >= 0;
         }

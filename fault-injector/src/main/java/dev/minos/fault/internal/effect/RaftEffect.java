@@ -139,13 +139,13 @@ public final class RaftEffect extends NodeEffect {
                 return false;
             }
             if (process.wasEnded() && process.endedByItself()) {
-                startAgain(node, process);
+                startAgain(node);
             }
         }
         return true;
     }
 
-    private void startAgain(String node, NodeProcess process) {
+    private void startAgain(String node) {
         try {
             raft.beforeJoin(node);
             KilledNodes.startUnlessAlive(cluster, node);

@@ -204,7 +204,7 @@ final class LossCheck {
             };
             persist(hasTime, () -> readAll.test(unread, hasTime));
             if (!hasTime.getAsBoolean()) {
-                readAll.test(take(unread, key -> reads.hasFailed(key, mode, node)), () -> true);
+                boolean unused = readAll.test(take(unread, key -> reads.hasFailed(key, mode, node)), () -> true);
             }
             if (!unread.isEmpty() && !withheld.containsKey(reader)) {
                 cutShort.add(mode);
