@@ -66,8 +66,8 @@ final class Elections {
         current = own;
     }
 
-    /** From a dense episode. */
-    void learn(RunResult result, RunEvents events) {
+    /** From any episode. */
+    void learnRestart(RunEvents events) {
         // A restart lasts until the node serves, so only the shortest did not wait for an election too.
         events.events().stream()
                 .filter(event -> event.kind().equals(Trigger.Event.RESTART.text()))
@@ -75,7 +75,11 @@ final class Elections {
                 .filter(millis -> millis > 0)
                 .min()
                 .ifPresent(millis -> restart = restart == 0 ? millis : (Math.min(millis, 2 * restart) + restart) / 2);
-        long usual = usual(result.windows(), changes(events));
+    }
+
+    /** From a dense episode. */
+    void learn(RunResult result, List<Long> changes) {
+        long usual = usual(result.windows(), changes);
         if (usual > 0) {
             current = current == 0 ? usual : (current + usual) / 2;
         }
@@ -102,9 +106,9 @@ final class Elections {
         return current == 0 ? failover : Duration.ofMillis(Math.max(LEAST_MILLIS, current));
     }
 
-    /** @param startUp of a whole cluster, which stands in until a restart has been measured */
+    /** @param startUp of a whole cluster, with its first election; it stands in until a restart has been measured */
     Duration restart(Duration startUp) {
-        return restart == 0 ? startUp : Duration.ofMillis(Math.min(restart, startUp.toMillis()));
+        return restart == 0 ? startUp.dividedBy(2) : Duration.ofMillis(Math.min(restart, startUp.toMillis()));
     }
 
     /** The election timeout for the next cluster in milliseconds; 0 unless it is clearly shorter than the store's own. */

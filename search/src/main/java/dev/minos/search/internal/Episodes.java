@@ -266,12 +266,13 @@ final class Episodes {
             case MEASURING -> elections.measured(result, changes);
             case TRIAL -> tried(hasPassed && changes.isEmpty());
             case DENSE -> {
-                elections.learn(result, events);
+                elections.learn(result, changes);
                 denseMillis += cost;
             }
             case SPARSE -> sparseMillis += cost;
             case BURST, REGRESSION -> {}
         }
+        elections.learnRestart(events);
         onCluster++;
         timeOnCluster = timeOnCluster.plus(result.took());
         Duration leastTimeout = pace.leastTimeout();

@@ -73,7 +73,7 @@ final class Chains {
                 && choices.leastTried("chain links", List.of("slow", "fast"), 0.6)
                         .equals("slow");
         delay = isSlow ? choices.between(12, Math.max(30, election * 0.08)) : 0;
-        leaderShare = choices.leastTried("chain leaders", List.of(0.55, 0.85), 0.7);
+        leaderShare = choices.leastTried("chain leaders", List.of(0.65, 0.9), 0.7);
         isolationShare = choices.leastTried("chain isolation", List.of(0.3, 0.85), 0.7);
         // A restart that takes many elections would take most of the episode.
         restartShare = choices.leastTried("chain restarts", List.of(0.12, 0.5, 0.0), 0.7)
@@ -196,7 +196,7 @@ final class Chains {
                             + (FaultFamily.of(fault) == FaultFamily.POWER ? POWER_MILLIS : 0);
             length += time;
             boolean hasLeader = !deposes && fault.effect().leavesQuorum();
-            if (choices.chance(0.5) && hasLeader) {
+            if (choices.chance(0.75) && hasLeader) {
                 // A node that returns with a higher term may have ended the leadership.
                 long limit = 3 * election + wait;
                 return new Start(
