@@ -153,14 +153,14 @@ final class PacketSwitch implements AutoCloseable {
         try {
             deliverDue(nowNanos);
             if (port != NO_PORT) {
-                drain(port, packet, nowNanos);
+                drain(port, packet);
             }
         } finally {
             lock.unlock();
         }
     }
 
-    private void drain(int from, Packet packet, long nowNanos) throws IOException {
+    private void drain(int from, Packet packet) throws IOException {
         PacketDevice device = ports.get(from).device();
         for (int n = 0; n < BURST; n++) {
             ByteBuffer room = packet.empty();
@@ -172,6 +172,9 @@ final class PacketSwitch implements AutoCloseable {
             if (to != null && to != from && packet.source() == ports.get(from).key()) {
                 Lane lane = laneByPorts[from][to];
                 PacketDevice receiver = ports.get(to).device();
+                // A time from before the packet was read would shorten its delay whenever this thread is preempted.
+                long nowNanos = System.nanoTime();
+                deliverDue(nowNanos);
                 lane.pass(packet, nowNanos, atNanos -> dispatch(packet, lane, receiver, nowNanos, atNanos));
             }
         }
