@@ -2,6 +2,7 @@ package dev.minos.search.internal;
 
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
+import dev.minos.fault.Need;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
@@ -173,7 +174,12 @@ final class Episodes {
         double share = DENSE_SHARE
                 - SHARE_OF_A_WORKLOAD * (scope.repertoire().workloads().size() - 1);
         boolean failsOver = pace.failsOver() && !system.capabilities().contains(Capability.NO_FAILOVER);
-        return failsOver && generator.hasChains(settings) && denseMillis <= share * (denseMillis + sparseMillis)
+        // Where a cut drops packets, TCP backs off for longer than the faults of a chain last.
+        boolean suitsChains = !settings.needs().contains(Need.PACKETS) || speed().isSlow();
+        return failsOver
+                        && suitsChains
+                        && generator.hasChains(settings)
+                        && denseMillis <= share * (denseMillis + sparseMillis)
                 ? next(Kind.DENSE, generator.dense(number, settings, speed()), settings)
                 : next(Kind.SPARSE, generator.episode(number, settings, pace.failover(), pace.margin(), 1), settings);
     }

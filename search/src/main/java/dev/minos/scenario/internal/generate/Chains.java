@@ -73,7 +73,7 @@ final class Chains {
                 && choices.leastTried("chain links", List.of("slow", "fast"), 0.6)
                         .equals("slow");
         delay = isSlow ? choices.between(12, Math.max(30, election * 0.08)) : 0;
-        leaderShare = choices.leastTried("chain leaders", List.of(0.65, 0.9), 0.7);
+        leaderShare = choices.leastTried("chain leaders", List.of(0.9, 0.65), 0.7);
         isolationShare = choices.leastTried("chain isolation", List.of(0.3, 0.85), 0.7);
         // A restart that takes many elections would take most of the episode.
         restartShare = choices.leastTried("chain restarts", List.of(0.12, 0.5, 0.0), 0.7)
@@ -112,13 +112,16 @@ final class Chains {
         for (long left = choices.between(2, 7); left > 0; left--) {
             node = target(start.roles(), node);
             FaultTemplate fault = fault();
-            boolean restarts = choices.chance(restartShare) && fault.effect() == Effect.REMOVES;
+            boolean restarts = choices.chance(restartShare)
+                    && fault.effect() == Effect.REMOVES
+                    && (node.equals(Alias.IT) || start.roles() == Roles.ELECTED);
             String beside = restarts ? restart(node) : clock(node);
             // The nodes that are left may need one that is still starting.
             long wait = wasDown || restarts ? restart : 0;
+            // A leader that only hears nothing may go on sending heartbeats, so no election is awaited after that.
             boolean deposes = fault.effect().leavesQuorum()
                     && (start.roles() == Roles.UNKNOWN || node.equals(Alias.IT))
-                    && fault.text().matches("\\S+ (all>)?\\{node}(>all|,\\{other})?");
+                    && fault.text().matches("\\S+ \\{node}(>all|,\\{other})?");
             Start next = left == 1 ? end(fault, deposes, wait) : next(fault, deposes, wait);
             lines.add(start.at() + " +" + next.longest() + "ms" + start.trigger()
                     + (start.trigger().isEmpty() ? " " : ": ") + fault.line(node, other(node), election, choices));
@@ -191,7 +194,7 @@ final class Chains {
         if (!deposes || choices.chance(0.12)) {
             // From a few round trips, which interrupts a catch-up, to several elections.
             long time =
-                    choices.between(30.0 + 2 * delay, election * (fault.effect().leavesQuorum() ? 3.0 : 1.5))
+                    choices.between(30.0 + 2 * delay, election * (fault.effect().leavesQuorum() ? 2.5 : 1.5))
                             + (choices.chance(0.5) ? wait : 0)
                             + (FaultFamily.of(fault) == FaultFamily.POWER ? POWER_MILLIS : 0);
             length += time;

@@ -74,7 +74,8 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
             return Set.of(Need.PACKETS);
         }
         List<List<Need>> possible = new ArrayList<>();
-        for (List<Need> needs : List.of(List.<Need>of(), List.of(Need.DISK, Need.PACKETS), List.of(Need.CLOCK))) {
+        for (List<Need> needs :
+                List.of(List.<Need>of(), List.of(Need.DISK), List.of(Need.CLOCK), List.of(Need.PACKETS))) {
             List<Need> used = needs.stream()
                     .filter(need -> repertoire.faults().stream()
                             .anyMatch(fault -> fault.needs().contains(need)))
@@ -92,8 +93,8 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
         }
         return possible.isEmpty()
                 ? Set.of()
-                : Set.copyOf(
-                        choices.leastTried("means", possible, String::valueOf, needs -> needs.isEmpty() ? 1 : 0.6));
+                : Set.copyOf(choices.leastTried(
+                        "means", possible, String::valueOf, needs -> needs.contains(Need.PACKETS) ? 0.3 : 1));
     }
 
     public boolean supports(FaultTemplate fault) {
