@@ -288,6 +288,9 @@ final class Episodes {
         if (!pace.hasMeasured() && pace.leastTimeout().compareTo(leastTimeout) > 0) {
             // Measure again with clients that wait longer.
             probes = 0;
+        } else if (!pace.hasMeasured() && episode.kind() == Kind.MEASURING && hasPassed && !changes.isEmpty()) {
+            // The failover was too quick to count as a stall.
+            pace.expect(elections.time(pace.failover()));
         }
         // Time is shared out, not episodes: a restart can take ten times as long as a partition.
         Duration own =

@@ -77,7 +77,7 @@ final class Chains {
         isolationShare = choices.leastTried("chain isolation", List.of(0.3, 0.85), 0.7);
         // A restart that takes many elections would take most of the episode.
         restartShare = choices.leastTried("chain restarts", List.of(0.12, 0.5, 0.0), 0.7)
-                * Math.min(1, 5.0 * election / Math.max(1, restart));
+                * Math.min(1, 2.0 * election / Math.max(1, restart));
     }
 
     /** Whether a fault can be a link of a chain. */
@@ -201,14 +201,14 @@ final class Chains {
             boolean hasLeader = !deposes && fault.effect().leavesQuorum();
             if (choices.chance(0.75) && hasLeader) {
                 // A node that returns with a higher term may have ended the leadership.
-                long limit = 3 * election + wait;
+                long limit = 3 * election + 3 * wait;
                 return new Start(
                         "instead " + time + "ms", " on leader within " + limit + "ms", time + limit, Roles.LEADER);
             }
             return new Start(
                     "instead " + time + "ms", "", time + LEAST_MILLIS, hasLeader ? Roles.LEADER : Roles.UNKNOWN);
         }
-        long limit = 4 * (election + 2 * delay) + wait;
+        long limit = 4 * (election + 2 * delay) + 3 * wait;
         if (!seesElections) {
             long time = choices.between(election * 0.7, election * 2.0) + wait / 2;
             length += time + LEAST_MILLIS;
