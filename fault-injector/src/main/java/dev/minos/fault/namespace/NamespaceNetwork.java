@@ -107,7 +107,10 @@ public final class NamespaceNetwork implements Network {
         if (obstacle != null) {
             throw new IOException(obstacle);
         }
-        return new NamespaceNetwork(settings);
+        // Its addresses count as free until its interface exists.
+        synchronized (NamespaceNetwork.class) {
+            return new NamespaceNetwork(settings);
+        }
     }
 
     /** The address of a node, the same for its peers and for the testbed. */

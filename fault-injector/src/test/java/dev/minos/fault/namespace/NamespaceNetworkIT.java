@@ -13,19 +13,26 @@ import dev.minos.fault.NodeProcess;
 import dev.minos.fault.ProcessGuard;
 import dev.minos.fault.Tools;
 import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.fault.namespace.internal.PacketSwitchIT;
 import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -64,6 +71,13 @@ public class NamespaceNetworkIT {
     void aSecondNetworkFollowsTheFirst() throws Exception {
         Inside.assumePossible(Carrier.SWITCH, Carrier.BRIDGE);
         Inside.run(OneAfterTheOther.class);
+    }
+
+    @Test
+    @TakesLong
+    void networksThatOpenAtOnceGetAddressesOfTheirOwn() throws Exception {
+        Inside.assumePossible(Carrier.best());
+        Inside.run(AtOnce.class);
     }
 
     public static NamespaceNetwork open(Carrier carrier) throws IOException {
@@ -184,6 +198,20 @@ public class NamespaceNetworkIT {
             List<String> command = new java.util.ArrayList<>(network.prefix(from));
             command.addAll(List.of("timeout", "2", "bash", "-c", connect));
             return new ProcessBuilder(command).start().waitFor() == 0;
+        }
+    }
+
+    /** As the jobs of a search do. The end of the process releases the networks. */
+    static final class AtOnce implements Inside.Body {
+        @Override
+        public void run() throws Exception {
+            Callable<NamespaceNetwork> opening = () -> open(Carrier.best());
+            Set<InetAddress> addresses = new HashSet<>();
+            for (Future<NamespaceNetwork> network : Executors.newCachedThreadPool(Threads.named("opening"))
+                    .invokeAll(Collections.nCopies(3, opening))) {
+                addresses.add(network.get().address("n1"));
+            }
+            assertEquals(3, addresses.size());
         }
     }
 
