@@ -48,6 +48,8 @@ public final class SearchRecord {
     private long millis;
     private long failover;
     private long leaderChanges;
+    private long withFaults;
+    private long passedWithFaults;
 
     /** A finding, and the directory of the search that has its files. */
     public record Located(Entry.Finding finding, Path directory) {}
@@ -105,6 +107,10 @@ public final class SearchRecord {
         millis += episode.millis();
         failover = episode.failover();
         conclusions.merge(episode.conclusion(), 1L, Long::sum);
+        if (!episode.plan().isEmpty()) {
+            withFaults++;
+            passedWithFaults += episode.conclusion().equals(Conclusion.EXPECTED.text()) ? 1 : 0;
+        }
         episode.choices().forEach(choice -> choices.merge(choice, 1L, Long::sum));
         if (!episode.finding().isEmpty()) {
             occurrences.merge(episode.finding(), 1L, Long::sum);
@@ -137,9 +143,14 @@ public final class SearchRecord {
         if (passed() == 0 && conclusions.getOrDefault(Conclusion.FAILED.text(), 0L) > episodes / 2) {
             return Conclusion.FAILED;
         }
-        return passed() < LEAST_PASSED || passed() * 3 < episodes || situations.isEmpty()
+        // Bursts have no faults and nearly always pass, so they must not make up for the other episodes.
+        return havePassedTooFew() || passedWithFaults * 3 < withFaults || situations.isEmpty()
                 ? Conclusion.UNKNOWN
                 : Conclusion.EXPECTED;
+    }
+
+    private boolean havePassedTooFew() {
+        return passed() < LEAST_PASSED || passed() * 3 < episodes;
     }
 
     public String sentence() {
@@ -148,14 +159,19 @@ public final class SearchRecord {
             case VIOLATED -> count(findings.size(), "finding") + in + ".";
             case EXPECTED -> "Nothing was found" + in + "; " + passed() + " passed.";
             case FAILED -> "The testbed failed" + in + ".";
-            case UNKNOWN ->
-                "Too little was tested: "
-                        + (passed() > 0 && situations.isEmpty()
-                                ? "no fault took effect" + in
-                                : passed() + " of " + count(episodes, "episode") + " passed, and none failed; at least "
-                                        + LEAST_PASSED + ", and a third of all, must pass")
-                        + ".";
+            case UNKNOWN -> "Too little was tested: " + shortfall() + ".";
         };
+    }
+
+    private String shortfall() {
+        if (passed() > 0 && situations.isEmpty()) {
+            return "no fault took effect in " + count(episodes, "episode");
+        }
+        return havePassedTooFew()
+                ? passed() + " of " + count(episodes, "episode") + " passed, and none failed; at least " + LEAST_PASSED
+                        + ", and a third of all, must pass"
+                : passedWithFaults + " of " + count(withFaults, "episode")
+                        + " with faults passed, and none failed; a third of them must pass";
     }
 
     private static String count(long number, String noun) {

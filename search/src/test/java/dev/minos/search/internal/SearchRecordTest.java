@@ -2,6 +2,7 @@ package dev.minos.search.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.minos.scenario.Conclusion;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,42 @@ final class SearchRecordTest {
             search.add(Entry.of(episode), Path.of(""));
         }
         return search;
+    }
+
+    private static void add(SearchRecord search, int times, Conclusion conclusion, String... plan) {
+        List<String> situations = plan.length == 0 ? List.of() : List.of("kill");
+        Entry.Episode episode = new Entry.Episode(
+                1,
+                "registers",
+                3,
+                List.of(plan),
+                List.of(),
+                conclusion.text(),
+                "",
+                0,
+                0,
+                0,
+                situations,
+                List.of(),
+                "",
+                0);
+        for (int i = 0; i < times; i++) {
+            search.add(Entry.of(episode), Path.of(""));
+        }
+    }
+
+    @Test
+    void burstsDoNotMakeUpForEpisodesWithFaultsThatHadNoVerdict() {
+        SearchRecord search = new SearchRecord();
+        add(search, 9, Conclusion.EXPECTED);
+        add(search, 1, Conclusion.EXPECTED, "0s +1s kill n1");
+        add(search, 2, Conclusion.UNKNOWN, "0s +1s kill n1");
+        assertEquals(Conclusion.EXPECTED, search.conclusion());
+        add(search, 1, Conclusion.UNKNOWN, "0s +1s kill n1");
+        assertEquals(Conclusion.UNKNOWN, search.conclusion());
+        assertEquals(
+                "Too little was tested: 1 of 4 episodes with faults passed, and none failed; a third of them must pass.",
+                search.sentence());
     }
 
     @Test
