@@ -1,6 +1,7 @@
 package dev.minos.search.internal;
 
 import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.kind.Impact;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
@@ -49,6 +50,8 @@ final class Elections {
             return "The leader never changed.";
         }
         boolean hasServed = windows.stream()
+                // Slow links may be the background of the whole episode.
+                .filter(window -> Impact.of(window.fault()) != Impact.DEGRADES_LINKS)
                 .skip(1)
                 .filter(window -> changes.isEmpty() || window.fromNanos() > changes.get(0))
                 .map(window -> window.traffic().get(Workload.WRITE))

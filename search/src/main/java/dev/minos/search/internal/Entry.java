@@ -32,6 +32,7 @@ public record Entry(
      * @param events the kinds of event that occurred
      * @param finding the key of its finding; empty if it has none
      * @param leaderChanges how often a node was seen to become the leader; 0 in the journals of earlier releases
+     * @param measuring whether its fault only served to measure the failover time
      */
     public record Episode(
             long number,
@@ -47,7 +48,8 @@ public record Entry(
             List<String> situations,
             List<String> events,
             String finding,
-            int leaderChanges) {}
+            int leaderChanges,
+            boolean measuring) {}
 
     /**
      * One cause of failed episodes. A later entry with its key replaces an earlier one of its journal.

@@ -108,7 +108,7 @@ public final class Search {
         private final Path work;
         private final WarmCluster warm;
         private long madeNanos;
-        private boolean hasStarted;
+        private volatile boolean hasStarted;
         private int failuresInARow;
 
         Job(SearchedSystem system, int index) {
@@ -300,7 +300,8 @@ public final class Search {
             return;
         }
         boolean hasOtherSettings = job.episodes.couldNotRun(next);
-        boolean isHopeless = cause instanceof SystemFileException || (!job.hasStarted && !hasOtherSettings);
+        boolean isHopeless = cause instanceof SystemFileException
+                || (jobs.stream().noneMatch(any -> any.hasStarted) && !hasOtherSettings);
         RunEvents none = new RunEvents(List.of(), List.of(), Set.of());
         record(job, number, next, Conclusion.FAILED, Reason.of(cause), 0, Duration.ZERO, none, "");
         if (isHopeless || ++job.failuresInARow >= MAX_FAILURES_IN_A_ROW) {
@@ -351,7 +352,8 @@ public final class Search {
                 situations,
                 events.events().stream().map(RunEvents.Event::kind).distinct().toList(),
                 finding,
-                Elections.changes(events).size())));
+                Elections.changes(events).size(),
+                next.kind() == Episodes.Kind.MEASURING)));
     }
 
     /** The first few warnings that differ in more than their numbers. */

@@ -107,7 +107,7 @@ public final class SearchRecord {
         millis += episode.millis();
         failover = episode.failover();
         conclusions.merge(episode.conclusion(), 1L, Long::sum);
-        if (!episode.plan().isEmpty()) {
+        if (!episode.plan().isEmpty() && !episode.measuring()) {
             withFaults++;
             passedWithFaults += episode.conclusion().equals(Conclusion.EXPECTED.text()) ? 1 : 0;
         }
@@ -143,8 +143,8 @@ public final class SearchRecord {
         if (passed() == 0 && conclusions.getOrDefault(Conclusion.FAILED.text(), 0L) > episodes / 2) {
             return Conclusion.FAILED;
         }
-        // Bursts have no faults and nearly always pass, so they must not make up for the other episodes.
-        return havePassedTooFew() || passedWithFaults * 3 < withFaults || situations.isEmpty()
+        // Measurements and bursts nearly always pass, so they must not make up for the other episodes.
+        return havePassedTooFew() || passedWithFaults * 3 < Math.max(1, withFaults) || situations.isEmpty()
                 ? Conclusion.UNKNOWN
                 : Conclusion.EXPECTED;
     }
@@ -166,6 +166,9 @@ public final class SearchRecord {
     private String shortfall() {
         if (passed() > 0 && situations.isEmpty()) {
             return "no fault took effect in " + count(episodes, "episode");
+        }
+        if (withFaults == 0 && !havePassedTooFew()) {
+            return "the time was over before the first episode with random faults; give it a longer --time";
         }
         return havePassedTooFew()
                 ? passed() + " of " + count(episodes, "episode") + " passed, and none failed; at least " + LEAST_PASSED

@@ -13,13 +13,31 @@ final class SearchRecordTest {
         SearchRecord search = new SearchRecord();
         for (String reason : reasons) {
             Entry.Episode episode = new Entry.Episode(
-                    1, "registers", 3, List.of(), List.of(), "unknown", reason, 0, 0, 0, List.of(), List.of(), "", 0);
+                    1,
+                    "registers",
+                    3,
+                    List.of(),
+                    List.of(),
+                    "unknown",
+                    reason,
+                    0,
+                    0,
+                    0,
+                    List.of(),
+                    List.of(),
+                    "",
+                    0,
+                    false);
             search.add(Entry.of(episode), Path.of(""));
         }
         return search;
     }
 
     private static void add(SearchRecord search, int times, Conclusion conclusion, String... plan) {
+        add(search, times, conclusion, false, plan);
+    }
+
+    private static void add(SearchRecord search, int times, Conclusion conclusion, boolean measuring, String... plan) {
         List<String> situations = plan.length == 0 ? List.of() : List.of("kill");
         Entry.Episode episode = new Entry.Episode(
                 1,
@@ -35,7 +53,8 @@ final class SearchRecordTest {
                 situations,
                 List.of(),
                 "",
-                0);
+                0,
+                measuring);
         for (int i = 0; i < times; i++) {
             search.add(Entry.of(episode), Path.of(""));
         }
@@ -53,6 +72,19 @@ final class SearchRecordTest {
         assertEquals(
                 "Too little was tested: 1 of 4 episodes with faults passed, and none failed; a third of them must pass.",
                 search.sentence());
+    }
+
+    @Test
+    void measurementsAndBurstsAloneAreTooLittle() {
+        SearchRecord search = new SearchRecord();
+        add(search, 2, Conclusion.EXPECTED, true, "0s +1s isolate first-leader");
+        add(search, 3, Conclusion.EXPECTED);
+        assertEquals(
+                "Too little was tested: the time was over before the first episode with random faults; give it a longer"
+                        + " --time.",
+                search.sentence());
+        add(search, 1, Conclusion.EXPECTED, "0s +1s kill n1");
+        assertEquals(Conclusion.EXPECTED, search.conclusion());
     }
 
     @Test
