@@ -220,7 +220,7 @@ final class Chains {
         // Before its first entry has left, while its first entries are replicated, or after it has served.
         long after = switch (strikesCandidate ? "at once" : choices.any(List.of("at once", "soon", "later"))) {
             case "at once" -> 0;
-            case "soon" -> choices.between(Math.max(5, delay), 30.0 + 7 * delay);
+            case "soon" -> choices.between(Math.max(5.0, (double) delay), 30.0 + 7 * delay);
             default -> choices.between(30.0 + 4 * delay, 30.0 + 4 * delay + election);
         };
         length += election + 3 * delay + after + wait / 2;
