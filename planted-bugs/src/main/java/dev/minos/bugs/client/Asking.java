@@ -6,21 +6,39 @@ import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.internal.minos.MinosClient;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.io.entity.StringEntity;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client over {@link Http} that does as the usual one does; its kinds ask for some things in another way. Whatever is
+ * A client that does as the usual one does; its kinds ask for some things in another way. Whatever is
  * not known to have had no effect is unknown. Belongs to one thread.
  */
 class Asking implements SystemClient {
-    private final Http http;
+    private final MinosClient client;
 
-    Asking(Http http) {
-        this.http = http;
+    Asking(MinosClient client) {
+        this.client = client;
     }
 
-    final Http http() {
-        return http;
+    /**
+     * One attempt, which follows redirects to the leader.
+     *
+     * @param headers names and values in turn
+     */
+    final Answer ask(String method, String path, String body, String... headers) throws IOException {
+        ClassicHttpRequest request = new BasicClassicHttpRequest(method, path);
+        request.setEntity(new StringEntity(body, StandardCharsets.UTF_8));
+        for (int i = 0; i < headers.length; i += 2) {
+            request.addHeader(headers[i], headers[i + 1]);
+        }
+        Answer answer = client.send(request);
+        if (answer == null) {
+            throw new IOException("too many redirects");
+        }
+        return answer;
     }
 
     @Override
@@ -42,8 +60,8 @@ class Asking implements SystemClient {
     }
 
     Reply read(Request.Read read) throws IOException {
-        Answer answer = http.ask(
-                "GET", "/key/" + read.key() + "?level=" + read.mode(), "", "Accept", "application/octet-stream");
+        Answer answer =
+                ask("GET", "/key/" + read.key() + "?level=" + read.mode(), "", "Accept", "application/octet-stream");
         return MinosClient.reply(read, answer);
     }
 
@@ -51,7 +69,7 @@ class Asking implements SystemClient {
     final Reply page(String prefix, @Nullable String after, int limit, String mode) throws IOException {
         String query =
                 "prefix=" + prefix + "&limit=" + limit + "&level=" + mode + (after == null ? "" : "&after=" + after);
-        return MinosClient.reply(new Request.Page(prefix, after, limit, mode), http.ask("GET", "/key?" + query, ""));
+        return MinosClient.reply(new Request.Page(prefix, after, limit, mode), ask("GET", "/key?" + query, ""));
     }
 
     Reply write(Request.Write write) throws IOException {
@@ -77,11 +95,11 @@ class Asking implements SystemClient {
 
     /** Every write goes through here. */
     Answer change(String method, String path, String body, String... headers) throws IOException {
-        return http.ask(method, path, body, headers);
+        return ask(method, path, body, headers);
     }
 
     @Override
     public void close() {
-        http.close();
+        client.close();
     }
 }

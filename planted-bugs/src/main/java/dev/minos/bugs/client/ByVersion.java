@@ -10,8 +10,8 @@ import java.util.Objects;
 /** Clients that compare and set by reading the key with its version and writing with {@code If-Match}. */
 public final class ByVersion extends Manner {
     @Override
-    SystemClient client(Http http, long seed) {
-        return new Asking(http) {
+    SystemClient client(MinosClient usual, long seed) {
+        return new Asking(usual) {
             @Override
             Reply cas(Request.Cas cas) throws IOException {
                 Reply found = readFirst(cas);

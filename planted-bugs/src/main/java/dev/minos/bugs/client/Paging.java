@@ -3,6 +3,7 @@ package dev.minos.bugs.client;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
+import dev.minos.system.internal.minos.MinosClient;
 import java.io.IOException;
 
 /** Clients that read a key by scanning all keys, page by page, until they find it. */
@@ -10,8 +11,8 @@ public final class Paging extends Manner {
     private static final int KEYS = 7;
 
     @Override
-    SystemClient client(Http http, long seed) {
-        return new Asking(http) {
+    SystemClient client(MinosClient usual, long seed) {
+        return new Asking(usual) {
             @Override
             Reply read(Request.Read read) throws IOException {
                 String after = null;

@@ -13,8 +13,8 @@ import java.util.List;
  */
 public final class Pairs extends Manner {
     @Override
-    SystemClient client(Http http, long seed) {
-        return new Asking(http) {
+    SystemClient client(MinosClient usual, long seed) {
+        return new Asking(usual) {
             @Override
             Reply write(Request.Write write) throws IOException {
                 String value = '"' + write.value() + '"';

@@ -3,6 +3,7 @@ package dev.minos.bugs.client;
 import dev.minos.system.MinosSystem;
 import dev.minos.system.SystemClient;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.minos.MinosClient;
 
 /** One request for each read and write, as without this package. */
 public final class Plain extends Manner {
@@ -12,7 +13,7 @@ public final class Plain extends Manner {
     }
 
     @Override
-    SystemClient client(Http http, long seed) {
-        return new Asking(http);
+    SystemClient client(MinosClient usual, long seed) {
+        return new Asking(usual);
     }
 }

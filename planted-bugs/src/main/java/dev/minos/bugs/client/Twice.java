@@ -2,6 +2,7 @@ package dev.minos.bugs.client;
 
 import dev.minos.system.HttpExchange.Answer;
 import dev.minos.system.SystemClient;
+import dev.minos.system.internal.minos.MinosClient;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,9 +20,10 @@ public final class Twice extends Manner {
     private final AtomicInteger clients = new AtomicInteger();
 
     @Override
-    SystemClient client(Http http, long seed) {
+    SystemClient client(MinosClient usual, long seed) {
         int number = clients.incrementAndGet();
-        return new Sending(http, "c" + Long.toUnsignedString(seed) + "-" + number, new SplittableRandom(seed + number));
+        return new Sending(
+                usual, "c" + Long.toUnsignedString(seed) + "-" + number, new SplittableRandom(seed + number));
     }
 
     private static final class Sending extends Asking {
@@ -41,8 +43,8 @@ public final class Twice extends Manner {
         private final Queue<Late> late = new ArrayDeque<>();
         private int writes;
 
-        Sending(Http http, String name, SplittableRandom random) {
-            super(http);
+        Sending(MinosClient usual, String name, SplittableRandom random) {
+            super(usual);
             this.name = name;
             this.random = random;
         }
@@ -58,7 +60,7 @@ public final class Twice extends Manner {
             Late again = new Late(writes + after, method, path, body, all);
             Answer answer;
             try {
-                answer = http().ask(method, path, body, all.toArray(String[]::new));
+                answer = ask(method, path, body, all.toArray(String[]::new));
             } catch (IOException e) {
                 late.add(again);
                 throw e;
@@ -76,11 +78,7 @@ public final class Twice extends Manner {
                 if (one.due() <= writes) {
                     each.remove();
                     try {
-                        http().ask(
-                                        one.method(),
-                                        one.path(),
-                                        one.body(),
-                                        one.headers().toArray(String[]::new));
+                        ask(one.method(), one.path(), one.body(), one.headers().toArray(String[]::new));
                     } catch (IOException nobodyWaits) {
                         // It was a repetition: what it was to do has been done, or is unknown already.
                     }
