@@ -35,9 +35,7 @@ final class BareLoad {
         List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < clients; i++) {
             SplittableRandom random = new SplittableRandom(i);
-            Thread thread = Threads.daemon("bare-client-" + i, () -> loop(random, readsPerWrite));
-            threads.add(thread);
-            thread.start();
+            threads.add(Threads.start("bare-client-" + i, () -> loop(random, readsPerWrite)));
         }
         Thread.sleep(warmUp.toMillis());
         long before = done.get();

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -26,14 +25,14 @@ final class EtcdCluster extends BenchCluster {
 
     EtcdCluster(int size, Path directory, byte[] value) throws IOException {
         super(size, directory);
-        this.program = program()
-                .orElseThrow(() -> new IOException(
-                        "etcd is not on the PATH; on Debian, install it with 'apt-get install etcd-server'."));
+        this.program = program();
         this.value = value.clone();
     }
 
-    static Optional<Path> program() {
-        return Tools.find("etcd");
+    static Path program() throws IOException {
+        return Tools.find("etcd")
+                .orElseThrow(() -> new IOException(
+                        "etcd is not on the PATH; on Debian, install it with 'apt-get install etcd-server'."));
     }
 
     @Override

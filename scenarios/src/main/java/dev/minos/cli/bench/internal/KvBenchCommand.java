@@ -161,12 +161,10 @@ public final class KvBenchCommand implements Callable<Integer> {
         if (versus != null && !versus.equals("etcd")) {
             throw new UsageException("--vs is '" + versus + "', expected etcd.");
         }
-        if (versus != null && EtcdCluster.program().isEmpty()) {
-            throw new IOException("etcd is not on the PATH; on Debian, install it with 'apt-get install etcd-server'.");
+        if (versus != null) {
+            Path ignored = EtcdCluster.program();
         }
-        if (clients.isEmpty() || clients.stream().anyMatch(number -> number < 1 || number > MOST_CLIENTS)) {
-            throw new UsageException("--clients expects numbers from 1 to " + MOST_CLIENTS + ".");
-        }
+        requireClients(clients);
         if (nodes < 1 || nodes > 9 || trials < 1 || trials > 1000) {
             throw new UsageException("--nodes expects 1 to 9, --trials 1 to 1000.");
         }
@@ -201,6 +199,12 @@ public final class KvBenchCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new UsageException("--parts is '" + String.join(",", parts)
                     + "', expected some of load,failover,start,young,worst-case.");
+        }
+    }
+
+    static void requireClients(List<Integer> clients) {
+        if (clients.isEmpty() || clients.stream().anyMatch(number -> number < 1 || number > MOST_CLIENTS)) {
+            throw new UsageException("--clients expects numbers from 1 to " + MOST_CLIENTS + ".");
         }
     }
 }

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Figures as people read them, and as programs do. */
 final class Table {
@@ -78,26 +79,20 @@ final class Table {
                 + String.join(
                         " | ", outcomes.stream().map(KvBench.Outcome::store).toList()) + " |");
         lines.add("|---|" + "---|".repeat(outcomes.size()));
-        lines.add(row(
-                "first acknowledged write after kill -9 of the leader",
-                outcomes.stream().map(KvBench.Outcome::failover).toList()));
-        lines.add(row(
-                "restart of that node until it is ready",
-                outcomes.stream().map(KvBench.Outcome::nodeStart).toList()));
-        lines.add(row(
-                "start of five nodes until all are ready",
-                outcomes.stream().map(KvBench.Outcome::clusterStart).toList()));
+        lines.add(row("first acknowledged write after kill -9 of the leader", outcomes, KvBench.Outcome::failover));
+        lines.add(row("restart of that node until it is ready", outcomes, KvBench.Outcome::nodeStart));
+        lines.add(row("start of five nodes until all are ready", outcomes, KvBench.Outcome::clusterStart));
         return lines;
     }
 
-    private static String row(String what, List<List<Double>> columns) {
+    private static String row(String what, List<KvBench.Outcome> outcomes, Function<KvBench.Outcome, List<Double>> of) {
         StringBuilder row = new StringBuilder("| " + what + " |");
-        for (List<Double> millis : columns) {
-            if (millis.isEmpty()) {
+        for (KvBench.Outcome outcome : outcomes) {
+            List<Double> sorted = of.apply(outcome).stream().sorted().toList();
+            if (sorted.isEmpty()) {
                 row.append(" |");
                 continue;
             }
-            List<Double> sorted = millis.stream().sorted().toList();
             row.append(String.format(
                     Locale.ROOT,
                     " %.0f (%.0f, %.0f), of %d |",

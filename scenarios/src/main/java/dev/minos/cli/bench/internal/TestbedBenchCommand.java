@@ -31,7 +31,6 @@ public final class TestbedBenchCommand implements Callable<Integer> {
     private static final List<String> PARTS = List.of("healthy", "quick", "restart", "recording");
     private static final List<String> RECORDING_OPTIONS = List.of("--clients", "--time", "--warm-up");
     private static final int LONE_STARTS = 3;
-    private static final int MOST_CLIENTS = 1000;
 
     @Option(
             names = "--parts",
@@ -88,9 +87,7 @@ public final class TestbedBenchCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         RecordedLoad.Times times = new RecordedLoad.Times(
                 OptionValues.duration("--warm-up", warmUp, "3s"), OptionValues.duration("--time", time, "3s"));
-        if (clients.isEmpty() || clients.stream().anyMatch(number -> number < 1 || number > MOST_CLIENTS)) {
-            throw new UsageException("--clients expects numbers from 1 to " + MOST_CLIENTS + ".");
-        }
+        KvBenchCommand.requireClients(clients);
         if (rounds < 1) {
             throw new UsageException("--rounds expects at least 1.");
         }
