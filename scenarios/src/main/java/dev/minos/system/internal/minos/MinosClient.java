@@ -38,7 +38,7 @@ public final class MinosClient implements SystemClient {
 
     private static final int MOST_REDIRECTS = 3;
     private static final Pattern VERSION = Pattern.compile("\"\\d{1,18}\"");
-    private static final ObjectMapper JSON = new ObjectMapper();
+    static final ObjectMapper JSON = new ObjectMapper();
 
     private final String home;
     private final InetSocketAddress homeAddress;

@@ -1,7 +1,6 @@
 package dev.minos.system.internal.minos;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.kv.client.internal.sse.EventParser;
 import dev.minos.system.EventStream;
 import dev.minos.system.EventStream.ForgottenException;
@@ -26,8 +25,6 @@ import org.jspecify.annotations.Nullable;
 public final class MinosEvents {
     /** The node sends something at least every five seconds. */
     private static final Duration SILENCE = Duration.ofSeconds(12);
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private MinosEvents() {}
 
@@ -89,7 +86,7 @@ public final class MinosEvents {
         if (data == null) {
             return new Told(null, "", null, -1, id);
         }
-        JsonNode json = JSON.readTree(data);
+        JsonNode json = MinosClient.JSON.readTree(data);
         return new Told(
                 kind,
                 json.path("key").asText(),

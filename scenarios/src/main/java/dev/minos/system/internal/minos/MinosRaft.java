@@ -1,7 +1,8 @@
 package dev.minos.system.internal.minos;
 
+import static dev.minos.system.internal.minos.MinosClient.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.fault.Failpoint;
 import dev.minos.fault.RaftControl;
@@ -23,31 +24,24 @@ import org.apache.hc.core5.http.io.entity.StringEntity;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.jspecify.annotations.Nullable;
 
-/** Asks Minos' own nodes, over HTTP, for what faults of Raft need. Safe for use by many threads. */
-public final class MinosRaft implements RaftControl {
-    private static final ObjectMapper JSON = new ObjectMapper();
+/**
+ * Asks Minos' own nodes, over HTTP, for what faults of Raft need. Safe for use by many threads.
+ *
+ * @param failpoints null when the nodes take no rules
+ * @param leader who leads at the moment, null when nobody does
+ */
+public record MinosRaft(
+        Map<String, InetSocketAddress> http,
+        @Nullable Failpoints failpoints,
+        Supplier<@Nullable String> leader,
+        Consumer<String> joinAtNextStart)
+        implements RaftControl {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final long PAUSE_NANOS = Duration.ofMillis(100).toNanos();
 
-    private final Map<String, InetSocketAddress> http;
-    private final @Nullable Failpoints failpoints;
-    private final Supplier<@Nullable String> leader;
-    private final Consumer<String> joinAtNextStart;
-
-    /**
-     * @param failpoints null when the nodes take no rules
-     * @param leader who leads at the moment, null when nobody does
-     */
-    public MinosRaft(
-            Map<String, InetSocketAddress> http,
-            @Nullable Failpoints failpoints,
-            Supplier<@Nullable String> leader,
-            Consumer<String> joinAtNextStart) {
-        this.http = Map.copyOf(http);
-        this.failpoints = failpoints;
-        this.leader = leader;
-        this.joinAtNextStart = joinAtNextStart;
+    public MinosRaft {
+        http = Map.copyOf(http);
     }
 
     /** Where nodes take rules. */

@@ -2,7 +2,6 @@ package dev.minos.system.internal.minos;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.history.Outcome;
@@ -33,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * A read of a key that the transaction has already written is always part of the commit.
  */
 final class MinosTransaction {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String VALIDATED_MODE = "consistent";
     private static final String SEPARATOR = ",";
 
@@ -42,7 +40,7 @@ final class MinosTransaction {
     private final boolean validates;
     private final boolean readsFirst;
 
-    private final ObjectNode body = JSON.createObjectNode();
+    private final ObjectNode body = MinosClient.JSON.createObjectNode();
     private final ArrayNode compares = body.putArray("compare");
     private final ArrayNode operations = body.putArray("success");
     private final @Nullable Object[] results;
@@ -156,7 +154,7 @@ final class MinosTransaction {
     private Reply committed(String response) {
         JsonNode json;
         try {
-            json = JSON.readTree(response);
+            json = MinosClient.JSON.readTree(response);
         } catch (JsonProcessingException e) {
             return unknown("unreadable response");
         }

@@ -1,7 +1,6 @@
 package dev.minos.system.internal.minos;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.system.HttpExchange;
 import dev.minos.system.NodeStatus;
 import java.io.IOException;
@@ -11,7 +10,6 @@ import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 
 /** Asks a node of Minos for its status, with a connection of its own each time. Safe for use by many threads. */
 public final class StatusProbe {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration PATIENCE = Duration.ofMillis(400);
 
     private StatusProbe() {}
@@ -24,7 +22,7 @@ public final class StatusProbe {
             if (answer.status() != 200) {
                 throw new IOException("HTTP " + answer.status());
             }
-            JsonNode json = JSON.readTree(answer.body());
+            JsonNode json = MinosClient.JSON.readTree(answer.body());
             return new NodeStatus(
                     node,
                     json.path("role").asText("unknown"),

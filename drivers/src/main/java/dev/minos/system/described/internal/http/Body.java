@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** The JSON of an answer, looked at by places; nothing is anywhere in a body that is no JSON. */
 record Body(JsonNode json, Map<String, String> values) {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    static final ObjectMapper JSON = new ObjectMapper();
 
     Body {
         values = Map.copyOf(values);

@@ -2,7 +2,6 @@ package dev.minos.system.described.internal.http;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Locale;
@@ -16,8 +15,6 @@ public enum Encoding {
     /** JSON within the text: a string with its quotes, for example; null is that of an absent key. */
     JSON;
 
-    private static final ObjectMapper MAPPER = new ObjectMapper();
-
     /** The value, null that of an absent key; an {@link IllegalArgumentException} when it is not written like that. */
     @Nullable
     String decode(String written) {
@@ -30,7 +27,7 @@ public enum Encoding {
 
     private static @Nullable String fromJson(String written) {
         try {
-            JsonNode json = MAPPER.readTree(written);
+            JsonNode json = Body.JSON.readTree(written);
             if (json.isMissingNode()) {
                 throw new IllegalArgumentException("'" + written + "' is not JSON");
             }

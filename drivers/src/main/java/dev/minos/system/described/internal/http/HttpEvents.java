@@ -3,7 +3,6 @@ package dev.minos.system.described.internal.http;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.system.EventStream;
 import dev.minos.system.HttpExchange;
 import dev.minos.system.Reply;
@@ -27,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class HttpEvents implements EventStream, Traced {
     private static final int LONGEST_ERROR = 16_384;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final RequestTemplate ask;
     private final String keyPrefix;
@@ -90,9 +88,9 @@ final class HttpEvents implements EventStream, Traced {
                 accept(answer, Body.of(answer, values), sink);
                 throw new IOException("HTTP " + response.status());
             }
-            JsonParser parser = JSON.createParser(response.body()).disable(JsonParser.Feature.AUTO_CLOSE_SOURCE);
+            JsonParser parser = Body.JSON.createParser(response.body()).disable(JsonParser.Feature.AUTO_CLOSE_SOURCE);
             while (parser.nextToken() != null) {
-                JsonNode message = JSON.readTree(parser);
+                JsonNode message = Body.JSON.readTree(parser);
                 HttpExchange.Answer answer = new HttpExchange.Answer(response.status(), message.toString(), Map.of());
                 accept(answer, new Body(message, values), sink);
             }
