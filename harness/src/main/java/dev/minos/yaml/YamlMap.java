@@ -110,12 +110,15 @@ public final class YamlMap {
 
     /** File and line of a key, or of the start of the map when the key is absent: {@code mine.yaml:12}. */
     public String location(String key) {
-        Node at = node.getValue().stream()
+        return file + ":" + line(keyNode(key));
+    }
+
+    private Node keyNode(String key) {
+        return node.getValue().stream()
                 .map(NodeTuple::getKeyNode)
                 .filter(name -> scalar(name).equals(key))
                 .findFirst()
                 .orElse(node);
-        return file + ":" + line(at);
     }
 
     public Set<String> keys() {
@@ -208,7 +211,11 @@ public final class YamlMap {
     }
 
     public Duration duration(String key) {
-        Duration duration = duration(need(key), key);
+        String text = text(key);
+        Duration duration = parseDuration(text);
+        if (duration == null) {
+            throw mistake(need(key), "'" + key + "' is '" + text + "', expected a time such as 500ms, 30s or 5m.");
+        }
         return duration;
     }
 
@@ -238,12 +245,7 @@ public final class YamlMap {
 
     /** An error at a key, or at the start of the map when the key is absent. */
     public FileMistakeException mistake(String key, String sentence) {
-        for (NodeTuple tuple : node.getValue()) {
-            if (scalar(tuple.getKeyNode()).equals(key)) {
-                return mistake(tuple.getKeyNode(), sentence);
-            }
-        }
-        return mistake(node, sentence);
+        return mistake(keyNode(key), sentence);
     }
 
     /** An error at an entry of a list, counted from 0; a single word is a list of one. */
@@ -259,15 +261,6 @@ public final class YamlMap {
         } catch (IllegalArgumentException e) {
             return null;
         }
-    }
-
-    private Duration duration(Node at, String key) {
-        String text = scalar(at);
-        Duration duration = parseDuration(text);
-        if (duration == null) {
-            throw mistake(at, "'" + key + "' is '" + text + "', expected a time such as 500ms, 30s or 5m.");
-        }
-        return duration;
     }
 
     private Node need(String key) {

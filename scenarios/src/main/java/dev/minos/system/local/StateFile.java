@@ -13,7 +13,6 @@ import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -237,10 +236,6 @@ public final class StateFile {
     }
 
     void delete() throws IOException {
-        try {
-            Files.delete(file());
-        } catch (NoSuchFileException gone) {
-            // As it should be.
-        }
+        Files.deleteIfExists(file());
     }
 }

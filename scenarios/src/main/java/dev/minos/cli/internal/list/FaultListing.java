@@ -8,13 +8,11 @@ import dev.minos.scenario.internal.fit.FaultSupport;
 import dev.minos.system.Capability;
 import dev.minos.system.internal.compose.ContainerFaults;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -50,32 +48,31 @@ public final class FaultListing {
         out.println();
         out.println("Unavailable faults:");
         for (FaultRow.Place place : FaultRow.Place.values()) {
-            Map<String, List<String>> reasons = new LinkedHashMap<>();
-            for (FaultRow row : rows) {
-                String missing = row.ability(place).missing();
-                if (missing != null) {
-                    List<String> verbs = reasons.computeIfAbsent(missing, reason -> new ArrayList<>());
-                    String verb = FaultKind.of(row.fault()).verb();
-                    if (!verbs.contains(verb)) {
-                        verbs.add(verb);
-                    }
-                }
-            }
-            reasons.forEach((missing, verbs) -> out.printf(
-                    "  %-10s %s: %s%n", place.name().toLowerCase(Locale.ROOT), String.join(", ", verbs), missing));
+            printUnavailable(
+                    out,
+                    place.name().toLowerCase(Locale.ROOT),
+                    rows,
+                    row -> row.ability(place).missing());
         }
         ContainerFaults containers = new ContainerFaults();
+        printUnavailable(out, "compose", rows, row -> {
+            String engine = ContainerFaults.engineObstacle();
+            return engine != null ? engine : containers.obstacle(Fault.parse(row.example()));
+        });
+    }
+
+    /** A line for each reason, with the verbs that it rules out. */
+    private static void printUnavailable(
+            PrintWriter out, String place, List<FaultRow> rows, Function<FaultRow, @Nullable String> obstacle) {
         Map<String, Set<String>> reasons = new LinkedHashMap<>();
         for (FaultRow row : rows) {
-            String missing = Objects.requireNonNullElse(
-                    ContainerFaults.engineObstacle(),
-                    Objects.requireNonNullElse(containers.obstacle(Fault.parse(row.example())), ""));
-            reasons.computeIfAbsent(missing, reason -> new LinkedHashSet<>())
-                    .add(FaultKind.of(row.fault()).verb());
+            String missing = obstacle.apply(row);
+            if (missing != null) {
+                reasons.computeIfAbsent(missing, reason -> new LinkedHashSet<>())
+                        .add(FaultKind.of(row.fault()).verb());
+            }
         }
-        reasons.remove("");
-        reasons.forEach(
-                (missing, verbs) -> out.printf("  %-10s %s: %s%n", "compose", String.join(", ", verbs), missing));
+        reasons.forEach((missing, verbs) -> out.printf("  %-10s %s: %s%n", place, String.join(", ", verbs), missing));
     }
 
     /** @param lacks why the system cannot have a fault although its capabilities allow it; null if it can */

@@ -191,11 +191,7 @@ final class Program {
     private ProgramException failure(Kind kind, String message) {
         kill();
         if (kind != Kind.SILENT) {
-            try {
-                stderrReader.join(EXIT_PATIENCE.toMillis());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+            Threads.join(stderrReader, EXIT_PATIENCE);
         }
         return new ProgramException(kind, isInitialized, message, stderr());
     }
