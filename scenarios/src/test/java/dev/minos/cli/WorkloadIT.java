@@ -24,7 +24,7 @@ final class WorkloadIT {
             return "name: " + name + "\ndescription: A short run of this workload.\nnodes: 3\nworkload:\n"
                     + ("timeout: 500ms\n" + settings + "\nclients:\n" + clients).indent(2)
                     + "warm-up: 1s\ntime: 6s\nquiet: 500ms\n"
-                    + "plan: ['500ms +4s isolate leader']\nexpect: " + expectations + "\n";
+                    + "plan: ['500ms +4s until 5 writes within 15s: isolate leader']\nexpect: " + expectations + "\n";
         }
     }
 
