@@ -24,6 +24,7 @@ import dev.minos.scenario.internal.verdict.WorkloadCheck;
 import dev.minos.scenario.internal.workload.LockWorkload;
 import dev.minos.scenario.internal.workload.SetWorkload;
 import dev.minos.scenario.promise.WatchPromise;
+import dev.minos.testing.TakesLong;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -79,6 +80,7 @@ final class WorkloadKindsTest {
 
     /** What is read at the end would lack the elements behind the first page, as if they had been lost. */
     @Test
+    @TakesLong
     void aSetNeverOutgrowsItsPage() throws Exception {
         List<ClientGroup> groups = List.of(group(3, 0, "add"), group(1, 0, "consistent-read"));
         Workload workload = new Workload(WorkloadKind.of(new SetWorkload()), 1, Duration.ofSeconds(1), groups);

@@ -242,6 +242,7 @@ final class RunIT {
     }
 
     @Test
+    @TakesLong
     void killedTestbedLeavesNoProcessAndAHistoryThatCanBeJudged() throws IOException, InterruptedException {
         Process run = runOf(HEALTHY, "60s", "--nodes", "1");
         awaitTraffic();

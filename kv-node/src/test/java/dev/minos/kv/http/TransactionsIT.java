@@ -295,6 +295,7 @@ final class TransactionsIT {
     }
 
     @Test
+    @TakesLong
     void aRevocationNeverDeletesAKeyOutsideThePrefixesThatIsAttachedAtTheSameTime() {
         try (KvClient app = client(APP)) {
             for (int round = 0; round < 100; round++) {

@@ -127,6 +127,7 @@ final class IdentityIT {
     }
 
     @Test
+    @TakesLong
     void aNodeWithDataOfItsOwnIsNotMixedIntoAnotherCluster() throws Exception {
         try (TestCluster cluster = TestCluster.prepare(directory, 2)) {
             for (String id : cluster.ids()) {

@@ -38,6 +38,7 @@ final class GroupsIT {
     Path directory;
 
     @Test
+    @TakesLong
     void keysAreSpreadOverGroupsThatNodesLeadInTurn() throws Exception {
         try (TestCluster cluster = TestCluster.embedded(
                 directory, 3, "--groups", "3", "--snapshot-every", "10", "--segment-bytes", "16384")) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.kv.fixture.CounterReads;
 import dev.minos.kv.fixture.TestCluster;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ final class MembershipIT {
     Path directory;
 
     @Test
+    @TakesLong
     void aDeadNodeIsReplacedAndEveryMemberRestarted() throws Exception {
         try (TestCluster cluster = TestCluster.embedded(directory, 3)) {
             cluster.put("k", "1");

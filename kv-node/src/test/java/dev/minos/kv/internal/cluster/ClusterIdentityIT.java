@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.kv.fixture.FreePorts;
 import dev.minos.kv.fixture.TestCluster;
+import dev.minos.testing.TakesLong;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,6 +78,7 @@ final class ClusterIdentityIT {
 
     /** No HTTP request is involved: a wrong address in --peers sends Raft traffic to the other cluster. */
     @Test
+    @TakesLong
     void aMemberOfTheSameNameInAnotherClusterIsNeitherCountedNorOverwritten() throws Exception {
         Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
         try (TestCluster ours = TestCluster.embedded(directory, 2, "--groups", "2");
