@@ -122,9 +122,11 @@ public final class Commands {
             for (boolean hasExited = false; !hasExited; ) {
                 hasExited = await(process, Duration.ofMillis(10), NEVER);
                 out.writeBytes(in.readNBytes(in.available()));
-                if (!hasExited && (System.nanoTime() - deadline > 0 || out.size() > MOST_BYTES)) {
+                boolean isTooMuch = out.size() > MOST_BYTES;
+                if (!hasExited && (isTooMuch || System.nanoTime() - deadline > 0)) {
                     kill(process);
-                    throw new IOException("'" + String.join(" ", command) + "' timed out");
+                    throw new IOException(
+                            "'" + String.join(" ", command) + (isTooMuch ? "' printed too much" : "' timed out"));
                 }
             }
             return new Result(
