@@ -13,6 +13,7 @@ public final class ShippedSystems {
             "mariadb",
             "mongodb",
             "nats",
+            "patroni",
             "postgres",
             "postgres-replica",
             "pysyncobj",

@@ -1,0 +1,111 @@
+# yaml-language-server: $schema=system.schema.json
+# Tested with Patroni 3.0.2, PostgreSQL 15 and etcd 3.4 from Debian (apt install patroni python3-etcd postgresql etcd-server).
+# Replication is asynchronous, as by default, so a failover loses acknowledged writes:
+#   ./minos search --system patroni
+name: patroni
+description: PostgreSQL under Patroni, which holds the primary's lease in etcd; reads go to the primary or to the client's own node.
+driver: jdbc
+compose: {port: 5432}
+# Members announce their addresses, so links are cut in network namespaces.
+network: namespace
+ports: {client: [sql], peer: [rest, etcd, raft]}
+peers: {each: '{id}=http://{raft}'}
+program: patroni
+requires: [sh, -c, 'command -v etcd && command -v postgres && patroni --version']
+path: ['/usr/lib/postgresql/*/bin', '/usr/pgsql-*/bin']
+user: postgres
+
+files:
+  # Patroni detaches the postmaster. This parent adopts it, so that a kill or a pause of the node reaches it.
+  adopt.py: |
+    import ctypes, os, signal, sys
+    PR_SET_CHILD_SUBREAPER = 36
+    ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
+    patroni = os.spawnvp(os.P_NOWAIT, sys.argv[1], sys.argv[1:])
+    signal.signal(signal.SIGTERM, lambda number, frame: os.kill(patroni, number))
+    while True:
+        pid, status = os.wait()
+        if pid == patroni:
+            sys.exit(os.waitstatus_to_exitcode(status))
+  # Patroni passes a connection string.
+  bootstrapped.sh: |
+    psql "$1" -v ON_ERROR_STOP=1 -c 'CREATE ROLE minos LOGIN' -c 'CREATE SCHEMA AUTHORIZATION minos'
+  patroni.yml: |
+    scope: minos
+    name: {id}
+    restapi:
+      listen: {rest}
+      connect_address: {rest}
+    # Only the node's own member, so that a node that is cut off loses its lease.
+    etcd3:
+      host: {etcd}
+      use_proxies: true
+    watchdog:
+      mode: 'off'
+    bootstrap:
+      dcs:
+        # The shortest lease that current releases accept. The default is 30 s.
+        ttl: 20
+        loop_wait: 2
+        retry_timeout: 5
+        # With both set to true, no acknowledged write is lost.
+        synchronous_mode: false
+        synchronous_mode_strict: false
+        postgresql:
+          use_pg_rewind: true
+          parameters:
+            max_connections: 200
+            wal_keep_size: 1GB
+      initdb: [no-locale, no-sync, data-checksums, encoding: UTF8, wal-segsize: '1']
+      post_bootstrap: sh bootstrapped.sh
+    postgresql:
+      listen: {sql}
+      connect_address: {sql}
+      data_dir: '{data}/postgres'
+      pgpass: '{home}/pgpass'
+      authentication:
+        superuser:
+          username: postgres
+        replication:
+          username: standby
+      # The nodes' network is private to the run.
+      pg_hba: [host all all all trust, host replication standby all trust]
+      basebackup: [no-sync, checkpoint: fast]
+      parameters:
+        unix_socket_directories: ''
+        dynamic_shared_memory_type: mmap
+        log_min_messages: log
+        wal_retrieve_retry_interval: 200ms
+command: [python3, adopt.py, patroni, patroni.yml]
+processes:
+  etcd:
+    - etcd
+    - --name={id}
+    - --data-dir={data}/etcd
+    - --listen-client-urls=http://{etcd}
+    - --advertise-client-urls=http://{etcd}
+    - --listen-peer-urls=http://{raft}
+    - --initial-advertise-peer-urls=http://{raft}
+    - --initial-cluster={peers}
+
+url: jdbc:postgresql://{sql}/postgres
+properties: {user: minos, sslmode: disable}
+status: {leads: SELECT NOT pg_is_in_recovery()}
+setup: CREATE TABLE IF NOT EXISTS minos (k text PRIMARY KEY, v text NOT NULL)
+
+modes:
+  # A primary serves until Patroni demotes it, which after a pause is later than its successor's promotion. So even in
+  # synchronous mode, only the writes are promised to survive.
+  primary: {at: primary, isolation: read-committed, guarantee: none, role: leader-local}
+  replica: {isolation: read-committed, guarantee: none, role: node-local}
+
+# The built-in error rules apply. Above all, a write that a demotion interrupts (57P01) is indeterminate: while it waits
+# for a synchronous standby, it has already committed locally (PostgreSQL, SyncRepWaitForLSN).
+requests:
+  read: SELECT v FROM minos WHERE k = {key}
+  write: INSERT INTO minos VALUES ({key}, {value}) ON CONFLICT (k) DO UPDATE SET v = excluded.v
+  cas: UPDATE minos SET v = {value} WHERE k = {key} AND v = {expected}
+  delete: DELETE FROM minos WHERE k = {key}
+
+log:
+  crash: ['\bPANIC: ', 'was terminated by signal (6|7|11)\b']
