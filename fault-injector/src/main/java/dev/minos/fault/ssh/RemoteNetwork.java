@@ -62,18 +62,16 @@ public final class RemoteNetwork implements Network {
     public static RemoteNetwork open(Map<String, SshConnection> hosts, int port) throws IOException {
         Map<String, Shell> shells = new LinkedHashMap<>();
         hosts.forEach((node, ssh) -> shells.put(node, Shell.of(ssh)));
-        return over(shells, port);
-    }
-
-    /** Not API. The same wherever shells run; one that is down now joins with {@link #restore}. */
-    public static RemoteNetwork over(Map<String, ? extends Shell> hosts, int port) throws IOException {
-        RemoteNetwork network = new RemoteNetwork(hosts, port);
-        for (String node : hosts.keySet()) {
-            if (network.host(node).isUp()) {
-                network.install(node);
-            }
+        RemoteNetwork network = over(shells, port);
+        for (String node : shells.keySet()) {
+            network.install(node);
         }
         return network;
+    }
+
+    /** Not API. The same wherever shells run; each one joins with {@link #restore} whenever it has come up. */
+    public static RemoteNetwork over(Map<String, ? extends Shell> hosts, int port) throws IOException {
+        return new RemoteNetwork(hosts, port);
     }
 
     private void install(String node) throws IOException {

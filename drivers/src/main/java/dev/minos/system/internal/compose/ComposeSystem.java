@@ -47,6 +47,7 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
     private final Project project;
     private final Layout layout;
     private final Path directory;
+    private final Consumer<String> told;
     private final ContainerNetwork network;
     private final Map<String, Container> containers = new LinkedHashMap<>();
     private final List<NodeProcess.Exit> crashes = new CopyOnWriteArrayList<>();
@@ -69,6 +70,7 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
     protected ComposeSystem(Site site) throws IOException {
         this.layout = site.layout();
         this.directory = site.directory().toAbsolutePath();
+        this.told = site.told();
         this.project = new Project(site.engine(), layout);
         this.network = new ContainerNetwork(project);
         project.copy().notes().forEach(site.told());
@@ -366,9 +368,14 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
         return "a disk fault " + ContainerFaults.UNAVAILABLE;
     }
 
+    /** What cannot be removed is reported and not thrown, because it says nothing about the store or the run. */
     @Override
     public void close() throws IOException {
-        project.close();
+        try {
+            project.close();
+        } catch (IOException e) {
+            told.accept("warning: cleanup is incomplete: " + e.getMessage());
+        }
         for (Container container : containers.values()) {
             boolean ignored = Waiting.until(() -> !container.isAlive(), Duration.ofSeconds(5));
             Trees.remove(container.directory());

@@ -8,6 +8,8 @@ import dev.minos.fault.Proc;
 import dev.minos.fault.Scarcity;
 import dev.minos.fault.Waiting;
 import dev.minos.fault.internal.support.Commands;
+import dev.minos.fault.internal.support.Threads;
+import dev.minos.fault.ssh.SshConnection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -49,9 +51,20 @@ final class Container implements NodeProcess {
         volatile boolean terminated;
         volatile boolean foreseen;
         volatile boolean paused;
+        /** Guarded by the run. */
+        @Nullable
+        SidecarShell shell;
 
         Run(Process attached) {
             this.attached = attached;
+        }
+
+        /** A sidecar stays in the namespace that it joined, so the next run needs another. */
+        synchronized void endShell() {
+            if (shell != null) {
+                shell.close();
+                shell.awaitEnd();
+            }
         }
 
         boolean hasProcess() {
@@ -135,35 +148,52 @@ final class Container implements NodeProcess {
                 }
             }
         }
-        CompletableFuture<Void> unused = started.attached
-                .onExit()
-                .thenAcceptAsync(ended -> onExit.accept(
-                        new Exit(name(), started.pid, ended.exitValue(), started.terminated || started.foreseen)));
+        CompletableFuture<Void> unused = started.attached.onExit().thenAcceptAsync(ended -> {
+            Threads.start("compose-sidecar-end", started::endShell);
+            onExit.accept(new Exit(name(), started.pid, ended.exitValue(), started.terminated || started.foreseen));
+        });
     }
 
     private JsonNode state() throws IOException {
         return engine.inspect("container", container).path("State");
     }
 
-    boolean hasNetwork() {
+    /** Runs a command in the container's network namespace. The rules that it leaves there outlive the sidecar. */
+    SshConnection.Output inNetwork(String command) throws IOException {
         Run now = run;
-        return now != null && now.hasProcess() && Files.exists(Path.of("/proc/" + now.pid + "/ns/net"));
+        try {
+            return shell(Objects.requireNonNull(now)).execute(command, Commands.PATIENCE);
+        } catch (IOException e) {
+            // The caller asks next whether the container has exited, which the engine's client learns a little later.
+            boolean ignored = Waiting.until(() -> !isAlive(), Duration.ofSeconds(2));
+            throw new IOException("container " + instance.name() + ": " + e.getMessage(), e);
+        }
     }
 
-    String namespace() throws IOException {
-        Run now = run;
-        if (now == null || !hasNetwork()) {
-            throw new IOException("the container of " + name() + " is not running");
+    private SidecarShell shell(Run now) throws IOException {
+        synchronized (now) {
+            if (now.shell != null && now.shell.isOpen()) {
+                return now.shell;
+            }
+            project.requireOpen();
+            if (!now.attached.isAlive()) {
+                throw new IOException("is not running");
+            }
+            SidecarShell shell = new SidecarShell(Commands.concat(
+                    engine.cli(),
+                    project.sidecars()
+                            .bash("--interactive", "--network=container:" + container, "--cap-add=NET_ADMIN")));
+            now.shell = shell;
+            // Peers filter by this address, so with any other a partition would miss the container.
+            String address = project.subnet().address(name()).getHostAddress();
+            if (shell.execute("grep -qwF " + address + " /proc/net/fib_trie", Commands.PATIENCE)
+                            .code()
+                    != 0) {
+                shell.close();
+                throw new IOException("does not have the address " + address);
+            }
+            return shell;
         }
-        Path namespace = Path.of("/proc/" + now.pid + "/ns/net");
-        // With an engine in another PID namespace the number would mean some other process, whose filter is not ours.
-        String addresses = Files.readString(Path.of("/proc/" + now.pid + "/net/fib_trie"));
-        if (Files.isSameFile(namespace, Path.of("/proc/self/ns/net"))
-                || !addresses.contains(project.subnet().address(name()).getHostAddress() + "\n")) {
-            throw new IOException("process " + now.pid + " is not in the container of " + name()
-                    + "; run Minos on the engine's host");
-        }
-        return namespace.toString();
     }
 
     /** Whether the engine's client has ended while the container runs on. */
@@ -259,6 +289,8 @@ final class Container implements NodeProcess {
                 for (Container sidecar : sidecars) {
                     sidecar.kill();
                 }
+                // Podman keeps a container whose namespace is still shared.
+                Stream.ofNullable(run).forEach(Run::endShell);
                 project.wipe(
                         instance, sidecars.stream().map(Container::instance).toList());
                 exists = false;

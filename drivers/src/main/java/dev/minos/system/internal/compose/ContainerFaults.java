@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Which faults work in containers on this machine. Contacts no engine. Belongs to one thread. */
+/** Which faults work in containers on this machine. Contacts no engine. Thread-safe. */
 public final class ContainerFaults {
     static final String UNAVAILABLE = "is not available in containers";
 
@@ -33,26 +33,28 @@ public final class ContainerFaults {
     public @Nullable String obstacle(Fault fault) {
         return switch (FaultKind.of(fault).mechanism().inContainers()) {
             case ENGINE -> null;
-            case VOLUMES -> isRoot() ? null : "needs root, to empty the container's volumes";
             case FIREWALL -> networkObstacle();
-            case SHAPER -> shaperObstacle(fault);
+            case SHAPER ->
+                obstacle(
+                        fault instanceof LinkFault link
+                                ? link.trouble()
+                                : new Trouble.Delay(Duration.ofMillis(1), Duration.ZERO));
             case NO -> UNAVAILABLE;
         };
     }
 
-    private @Nullable String shaperObstacle(Fault fault) {
+    /** Where this user may not make a namespace to try queues in, only a running cluster can tell. */
+    synchronized @Nullable String obstacle(Trouble trouble) {
         String obstacle = networkObstacle();
-        if (obstacle != null) {
+        if (obstacle != null || trouble instanceof Trouble.Cut) {
             return obstacle;
         }
         try {
             if (shaping == null) {
-                shaping = new Here().shapingObstacles();
+                Shell here = new Here();
+                shaping = here.tryQueues("true").code() == 0 ? here.shapingObstacles() : any -> null;
             }
-            obstacle = shaping.apply(
-                    fault instanceof LinkFault link
-                            ? link.trouble()
-                            : new Trouble.Delay(Duration.ofMillis(1), Duration.ZERO));
+            obstacle = shaping.apply(trouble);
         } catch (IOException e) {
             obstacle = e.getMessage();
         }
@@ -60,13 +62,12 @@ public final class ContainerFaults {
     }
 
     static @Nullable String networkObstacle() {
-        if (!isRoot()) {
-            return "needs root, to enter the containers' network namespaces";
-        }
-        return Stream.of("nsenter", "nft", "bash")
-                        .allMatch(tool -> Tools.find(tool).isPresent())
-                ? null
-                : "needs nsenter, nft and bash: apt-get install util-linux nftables bash";
+        return Stream.of("nft", "bash", "sed", "grep", "tar", "ldd")
+                .filter(tool -> Tools.find(tool).isEmpty())
+                .map(tool -> "needs " + tool + " on this machine, for the sidecar's image"
+                        + (tool.equals("nft") ? ": apt-get install nftables" : ""))
+                .findFirst()
+                .orElse(null);
     }
 
     static boolean isRoot() {
@@ -75,11 +76,6 @@ public final class ContainerFaults {
         } catch (IOException notLinux) {
             return false;
         }
-    }
-
-    static SshConnection.Output shell(List<String> prefix, String command) throws IOException {
-        Commands.Result result = Commands.run(Commands.concat(prefix, List.of("sh", "-c", "exec 2>&1; " + command)));
-        return new SshConnection.Output(result.code(), (result.out() + "\n" + result.err()).strip());
     }
 
     /** Only for trying out queues, which {@link #shapingObstacles} does in a namespace of its own. */
@@ -96,7 +92,15 @@ public final class ContainerFaults {
 
         @Override
         public SshConnection.Output execute(String command) throws IOException {
-            return shell(List.of(), command);
+            Commands.Result result =
+                    Commands.run(List.of("sh", "-c", "PATH=$PATH:/usr/sbin:/sbin; exec 2>&1; " + command));
+            return new SshConnection.Output(result.code(), result.out());
+        }
+
+        @Override
+        public SshConnection.Output tryQueues(String script) throws IOException {
+            return execute(
+                    "unshare --map-root-user --net sh -c " + SshConnection.quote("ip link set lo up && " + script));
         }
     }
 }

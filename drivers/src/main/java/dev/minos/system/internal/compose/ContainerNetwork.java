@@ -3,6 +3,7 @@ package dev.minos.system.internal.compose;
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
 import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.support.InParallel;
 import dev.minos.fault.ssh.RemoteNetwork;
 import dev.minos.fault.ssh.SshConnection;
 import dev.minos.fault.ssh.internal.Shell;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The links between containers, filtered and shaped by this machine's {@code nft} and {@code tc} inside each container's
+ * The links between containers, filtered and shaped by {@code nft} and {@code tc} in a sidecar that shares each container's
  * network namespace. Images need no tools, and no rule outlives its container. Thread-safe.
  */
 final class ContainerNetwork implements Network {
@@ -44,6 +45,8 @@ final class ContainerNetwork implements Network {
     /** Written while a namespace comes or goes. */
     private final ReadWriteLock namespaces = new ReentrantReadWriteLock(true);
 
+    private final ContainerFaults beforeStart = new ContainerFaults();
+
     private volatile @Nullable RemoteNetwork filters;
 
     private interface Use<T> {
@@ -58,12 +61,18 @@ final class ContainerNetwork implements Network {
 
         @Override
         public boolean isUp() {
-            return container.hasNetwork();
+            return container.isAlive();
         }
 
         @Override
         public SshConnection.Output execute(String command) throws IOException {
-            return ContainerFaults.shell(List.of("nsenter", "--net=" + container.namespace()), command);
+            return container.inNetwork(command);
+        }
+
+        /** A sidecar may not make a namespace, so it borrows the container's loopback device for a few milliseconds. */
+        @Override
+        public SshConnection.Output tryQueues(String script) throws IOException {
+            return execute(script + "; code=$?; tc qdisc del dev lo root 2>/dev/null; exit $code");
         }
     }
 
@@ -82,10 +91,18 @@ final class ContainerNetwork implements Network {
 
     /** Once the cluster serves. */
     void open() throws IOException {
-        if (ContainerFaults.networkObstacle() == null) {
-            stopping(() -> filters =
-                    RemoteNetwork.over(shells, layout.clientPort(layout.nodes().get(0))));
+        if (ContainerFaults.networkObstacle() != null) {
+            return;
         }
+        stopping(() -> {
+            InParallel.forEach(shells.values(), shell -> whileUp(shell, () -> shell.run("true")));
+            RemoteNetwork network =
+                    RemoteNetwork.over(shells, layout.clientPort(layout.nodes().get(0)));
+            for (ContainerShell shell : shells.values()) {
+                whileUp(shell, () -> network.restore(shell.container().name()));
+            }
+            filters = network;
+        });
     }
 
     void stopping(Action stop) throws IOException {
@@ -116,15 +133,13 @@ final class ContainerNetwork implements Network {
                     .toList();
             try {
                 for (ContainerShell peer : peers) {
-                    peer.run(gate(own.address().getHostAddress()));
+                    whileUp(peer, () -> peer.run(gate(own.address().getHostAddress())));
                 }
                 start.run();
-                restore(network, own);
+                whileUp(own, () -> network.restore(id));
             } finally {
                 for (ContainerShell peer : peers) {
-                    if (peer.isUp()) {
-                        peer.run("nft 'add table " + GATE + "; delete table " + GATE + "'");
-                    }
+                    whileUp(peer, () -> peer.run("nft 'add table " + GATE + "; delete table " + GATE + "'"));
                 }
             }
             for (Probe probe : network.probe(present(links(network, id, Trouble.Cut.class::isInstance)), SILENCE)
@@ -136,11 +151,13 @@ final class ContainerNetwork implements Network {
         });
     }
 
-    private static void restore(RemoteNetwork network, ContainerShell shell) throws IOException {
+    /** A container may exit at any time, as a job does; it then needs no rules, and a node is reported for the exit. */
+    private static void whileUp(ContainerShell shell, Action action) throws IOException {
         try {
-            network.restore(shell.container().name());
+            if (shell.isUp()) {
+                action.run();
+            }
         } catch (IOException e) {
-            // One that has exited again is reported for that.
             if (shell.isUp()) {
                 throw e;
             }
@@ -230,9 +247,7 @@ final class ContainerNetwork implements Network {
     @Override
     public @Nullable String obstacle(Trouble trouble) {
         RemoteNetwork network = filters;
-        return network == null
-                ? Objects.requireNonNullElse(ContainerFaults.networkObstacle(), "the cluster has not started")
-                : network.obstacle(trouble);
+        return network == null ? beforeStart.obstacle(trouble) : network.obstacle(trouble);
     }
 
     @Override

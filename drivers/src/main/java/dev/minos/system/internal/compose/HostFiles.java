@@ -1,7 +1,7 @@
 package dev.minos.system.internal.compose;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.minos.fault.internal.support.Directories;
+import dev.minos.fault.internal.support.ForEach;
 import dev.minos.system.internal.spi.SystemFileException;
 import java.io.File;
 import java.io.IOException;
@@ -128,10 +128,11 @@ final class HostFiles {
     }
 
     /** Puts a stand-in back as it was at the start. */
-    void reset(Path source) throws IOException {
+    void reset(Path source, ForEach.Work<Path> empty) throws IOException {
+        requireNoLink(standIn(source));
         if (Files.isDirectory(standIn(source), LinkOption.NOFOLLOW_LINKS)
                 && standIn(source).startsWith(directory)) {
-            Directories.empty(standIn(source));
+            empty.on(standIn(source));
         }
         fill(source);
     }
@@ -192,6 +193,10 @@ final class HostFiles {
             return;
         }
         if (Files.isRegularFile(original)) {
+            if (!Files.isReadable(original)) {
+                throw new SystemFileException(layout.file().file() + ": " + original
+                        + " is mounted writable, and this user may not read it to make a copy. Mount it with ':ro'.");
+            }
             Files.copy(original, copy, StandardCopyOption.REPLACE_EXISTING);
             if (changes(original)) {
                 Files.writeString(copy, rewrite.apply(text(original)), StandardCharsets.ISO_8859_1);
@@ -205,7 +210,7 @@ final class HostFiles {
             for (String attribute : List.of("unix:uid", "unix:gid", "unix:mode")) {
                 Files.setAttribute(copy, attribute, Files.getAttribute(original, attribute));
             }
-        } else if (Files.isDirectory(copy)) {
+        } else if (Files.isDirectory(copy) && Files.getOwner(copy).equals(Files.getOwner(directory))) {
             // For whichever user the container has. The project's directory keeps other users out.
             Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rwxrwxrwx"));
         }

@@ -6,7 +6,6 @@ import dev.minos.fault.Proc;
 import dev.minos.fault.Trees;
 import dev.minos.fault.Waiting;
 import dev.minos.fault.internal.support.Commands;
-import dev.minos.fault.internal.support.Directories;
 import dev.minos.fault.internal.support.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,6 +40,7 @@ final class Project implements AutoCloseable {
     private final Path directory;
     private final Subnet subnet;
     private final SafeCopy copy;
+    private final SidecarImage sidecars;
     private final Thread hook = new Thread(this::onSignal, "compose-cleanup");
     private volatile boolean serving;
     private volatile boolean closing;
@@ -49,6 +49,7 @@ final class Project implements AutoCloseable {
     Project(Engine engine, Layout layout) throws IOException {
         this.engine = engine;
         this.layout = layout;
+        this.sidecars = new SidecarImage(engine, name);
         removeAbandoned(engine);
         this.directory = Path.of(System.getProperty("java.io.tmpdir"), name).toAbsolutePath();
         synchronized (this) {
@@ -109,22 +110,22 @@ final class Project implements AutoCloseable {
     }
 
     private static void remove(Engine engine, String name, Path directory) throws IOException {
+        SidecarImage sidecars = new SidecarImage(engine, name);
+        List<String> ofSidecars =
+                List.of("ps", "--all", "--format", "{{.Names}}", "--filter", "label=" + sidecars.label());
         for (String paused : containers(engine, name, "--all", "--filter", "status=paused")) {
             engine.attempt("unpause", paused);
         }
         // Podman's rm would wait ten seconds for each, and refuses a container whose namespace another one shares.
-        attempt(engine, containers(engine, name), "kill");
+        attempt(engine, Commands.concat(listed(engine, name + "-", ofSidecars), containers(engine, name)), "kill");
         for (int round = 0; round < 3; round++) {
-            if (attempt(engine, containers(engine, name, "--all"), "rm", "--force", "--volumes")) {
+            List<String> all =
+                    Commands.concat(listed(engine, name + "-", ofSidecars), containers(engine, name, "--all"));
+            if (attempt(engine, all, "rm", "--force", "--volumes")) {
                 break;
             }
         }
         attempt(engine, volumes(engine, name), "volume", "rm");
-        // Without --force, an image stays if a container of the user's needs it.
-        attempt(
-                engine,
-                listed(engine, "localhost/" + name + "-", List.of("images", "--format", "{{.Repository}}")),
-                "rmi");
         if (!containers(engine, name, "--all").isEmpty()
                 || !volumes(engine, name).isEmpty()) {
             throw new IOException(
@@ -132,10 +133,27 @@ final class Project implements AutoCloseable {
         }
         try {
             Trees.remove(directory);
-        } catch (IOException e) {
-            throw new IOException("Containers have left files in " + directory + " that only root can remove.", e);
+        } catch (IOException ofAnotherUser) {
+            removeAsRoot(sidecars, directory);
         } finally {
+            // Without --force, an image stays if a container of the user's needs it.
+            attempt(
+                    engine,
+                    listed(engine, "localhost/" + name + "-", List.of("images", "--format", "{{.Repository}}")),
+                    "rmi");
             engine.attempt("network", "rm", name);
+        }
+    }
+
+    private static void removeAsRoot(SidecarImage sidecars, Path directory) throws IOException {
+        try {
+            // The engine would follow a link.
+            if (!Files.isSymbolicLink(directory)) {
+                sidecars.empty(directory.toString());
+            }
+            Files.delete(directory);
+        } catch (IOException e) {
+            throw new IOException("Files are left in " + directory + ": " + e.getMessage(), e);
         }
     }
 
@@ -226,14 +244,11 @@ final class Project implements AutoCloseable {
                 continue;
             }
             if (mount.path("type").asText().equals("bind")) {
-                copy.hostFiles().reset(Path.of(source));
+                copy.hostFiles().reset(Path.of(source), this::empty);
             } else if (sharers.isEmpty()) {
                 volumes.add(copy.volume(source));
             } else {
-                Directories.empty(Path.of(engine.inspect("volume", copy.volume(source))
-                                .path("Mountpoint")
-                                .asText())
-                        .toRealPath());
+                this.sidecars.empty(copy.volume(source));
             }
         }
         for (Layout.Instance instance :
@@ -242,6 +257,14 @@ final class Project implements AutoCloseable {
         }
         for (String volume : volumes.stream().distinct().toList()) {
             engine.run("volume", "rm", volume);
+        }
+    }
+
+    /** A container may have taken the directory over, and written files that this user cannot delete. */
+    private void empty(Path standIn) throws IOException {
+        sidecars.empty(standIn.toString());
+        if (!Files.isWritable(standIn)) {
+            sidecars.change(standIn.toString(), "chmod 777 /files");
         }
     }
 
@@ -273,6 +296,10 @@ final class Project implements AutoCloseable {
 
     Subnet subnet() {
         return subnet;
+    }
+
+    SidecarImage sidecars() {
+        return sidecars;
     }
 
     SafeCopy copy() {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.minos.fault.internal.support.Directories;
 import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -118,7 +119,7 @@ class SafeCopyTest {
         Files.writeString(standIn.resolve("written"), "by the node");
         Files.createSymbolicLink(standIn.resolve("link"), users.resolve("data"));
 
-        copy.hostFiles().reset(users.resolve("data"));
+        copy.hostFiles().reset(users.resolve("data"), Directories::empty);
 
         assertArrayEquals(new String[0], standIn.toFile().list());
         assertEquals("mine", Files.readString(users.resolve("data/precious")));

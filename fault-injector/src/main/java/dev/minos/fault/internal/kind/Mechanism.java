@@ -6,7 +6,7 @@ import java.util.Set;
 /** How a fault is injected, which decides what it needs and where it works. */
 public enum Mechanism {
     SIGNALS("signals; verified in /proc", Help.NONE, InContainers.ENGINE),
-    WIPING("signals; verified in /proc", Help.MEMBERSHIP, InContainers.VOLUMES),
+    WIPING("signals; verified in /proc", Help.MEMBERSHIP, InContainers.ENGINE),
     RAPID_SIGNALS("alternating SIGSTOP and SIGCONT; verified in /proc", Help.NONE, InContainers.NO),
     BLOCKING("blocked links; verified by probes", Help.NONE, InContainers.FIREWALL),
     DELAYING("delayed bytes or packets; tc netem on hosts", Help.NONE, InContainers.SHAPER),
@@ -18,7 +18,7 @@ public enum Mechanism {
     PACKETS("a user-space packet switch; tc netem on hosts", Help.NONE, InContainers.SHAPER),
     FILES("changes the files of a node while it is down", Help.NONE, InContainers.NO),
     RAFT_REQUESTS("admin requests; needs the capability raft-control", Help.RAFT_CONTROL, InContainers.ENGINE),
-    MEMBER_REQUESTS("admin requests; needs the capability membership", Help.MEMBERSHIP, InContainers.VOLUMES),
+    MEMBER_REQUESTS("admin requests; needs the capability membership", Help.MEMBERSHIP, InContainers.ENGINE),
     FAILPOINTS("failpoints; Minos nodes with node-options: {failpoints: true}", Help.FAILPOINTS, InContainers.NO),
     FUSE("a FUSE file system under each node", Help.NONE, InContainers.NO),
     FAKETIME("libfaketime in each node process", Help.NONE, InContainers.NO),
@@ -37,7 +37,6 @@ public enum Mechanism {
     /** What injects the fault when the nodes are containers. */
     public enum InContainers {
         ENGINE,
-        VOLUMES,
         FIREWALL,
         SHAPER,
         NO

@@ -47,8 +47,8 @@ public final class Shaper {
     public static Shaper of(Shell ssh, List<InetAddress> peers) throws IOException {
         Shaper shaper = new Shaper(ssh, peers);
         String node = ssh.label() + ": ";
-        if (ssh.execute("command -v tc && command -v unshare").code() != 0) {
-            shaper.rateObstacle = node + "tc is missing: apt-get install iproute2 util-linux";
+        if (ssh.execute("command -v tc").code() != 0) {
+            shaper.rateObstacle = node + "tc is missing: apt-get install iproute2";
             shaper.netemObstacle = shaper.rateObstacle;
             return shaper;
         }
@@ -60,7 +60,7 @@ public final class Shaper {
         }
         // The list has this host, too; with a single peer there is never a second netem.
         if (shaper.rateObstacle == null && shaper.netemObstacle == null && peers.size() > 2) {
-            SshConnection.Output mixed = shaper.inNamespace(twoDuplicatingNetems());
+            SshConnection.Output mixed = ssh.tryQueues(twoDuplicatingNetems());
             if (mixed.code() != 0) {
                 shaper.duplicateObstacle = node + "the kernel refuses a duplicating netem beside other netems on one"
                         + " device, and each link needs its own (tc: " + lastLine(mixed.text())
@@ -90,11 +90,7 @@ public final class Shaper {
     }
 
     private boolean knows(String queue) throws IOException {
-        return inNamespace("tc qdisc add dev lo root " + queue).code() == 0;
-    }
-
-    private SshConnection.Output inNamespace(String script) throws IOException {
-        return ssh.execute("unshare --net sh -c " + SshConnection.quote("ip link set lo up && " + script));
+        return ssh.tryQueues("tc qdisc add dev lo root " + queue).code() == 0;
     }
 
     /** Why it cannot do that, and what would help; null when it can, or need not. */

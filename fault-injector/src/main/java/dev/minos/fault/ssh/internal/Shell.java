@@ -40,7 +40,12 @@ public interface Shell {
         return 0;
     }
 
-    /** Tries out queues in a namespace of its own. The result says why a trouble cannot be had here, or null. */
+    /** Runs a script that tries out queues on the device {@code lo}, and leaves none of them. */
+    default SshConnection.Output tryQueues(String script) throws IOException {
+        return execute("unshare --net sh -c " + SshConnection.quote("ip link set lo up && " + script));
+    }
+
+    /** Tries out queues. The result says why a trouble cannot be had here, or null. */
     default Function<Trouble, @Nullable String> shapingObstacles() throws IOException {
         return Shaper.of(this, List.of())::obstacle;
     }

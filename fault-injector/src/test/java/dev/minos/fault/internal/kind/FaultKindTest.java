@@ -75,8 +75,9 @@ final class FaultKindTest {
 
     @Test
     void containers() {
-        assertVerbs("kill pause stop restart roll transfer snapshot purge", by(InContainers.ENGINE));
-        assertVerbs("wipe add remove replace", by(InContainers.VOLUMES));
+        assertVerbs(
+                "kill pause stop restart roll transfer snapshot purge wipe add remove replace",
+                by(InContainers.ENGINE));
         assertVerbs("partition isolate flaky cut", by(InContainers.FIREWALL));
         assertVerbs("slow throttle stall reset slow-close ramp " + PACKETS, by(InContainers.SHAPER));
     }
