@@ -5,8 +5,9 @@ import dev.minos.fault.internal.kind.Services;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
-/** Each of the nodes is cut from all others, both ways; clients still reach it. */
+/** Each of the nodes is cut from all others and from the services, both ways; clients still reach it. */
 public record Isolate(Target target) implements Fault {
 
     @Override
@@ -27,17 +28,20 @@ public record Isolate(Target target) implements Fault {
         return new Isolate(Target.of(target.resolve(scope).toArray(String[]::new)));
     }
 
-    SortedSet<Link> links(Scope scope) throws CannotInjectException {
+    SortedSet<Link> links(Scope scope, List<String> services) throws CannotInjectException {
+        List<String> peers =
+                Stream.concat(scope.nodes().stream(), services.stream()).toList();
         SortedSet<Link> cut = new TreeSet<>();
         for (String node : target.resolve(scope)) {
-            cut.addAll(Grudges.links(List.of(node), scope.nodes()));
-            cut.addAll(Grudges.links(scope.nodes(), List.of(node)));
+            cut.addAll(Grudges.links(List.of(node), peers));
+            cut.addAll(Grudges.links(peers, List.of(node)));
         }
         return cut;
     }
 
     @Override
     public Effect on(Cluster cluster) throws CannotInjectException {
-        return new LinkEffect(cluster.network(), links(Scope.of(cluster)), new Trouble.Cut());
+        SortedSet<Link> links = links(Scope.of(cluster), cluster.linkedServices());
+        return new LinkEffect(cluster.network(), links, new Trouble.Cut());
     }
 }

@@ -22,7 +22,18 @@ class ServiceTargetTest {
     void anIsolatedServiceIsCutFromEveryNode() throws CannotInjectException {
         assertEquals(
                 "[n1>service.dcs, n2>service.dcs, service.dcs>n1, service.dcs>n2]",
-                new Isolate(Target.of("service.dcs")).links(scope).toString());
+                new Isolate(Target.of("service.dcs"))
+                        .links(scope, List.of("service.dcs"))
+                        .toString());
+    }
+
+    @Test
+    void anIsolatedNodeLosesTheServicesToo() throws CannotInjectException {
+        assertEquals(
+                "[n1>n2, n1>service.dcs, n2>n1, service.dcs>n1]",
+                new Isolate(Target.of("n1"))
+                        .links(scope, List.of("service.dcs"))
+                        .toString());
     }
 
     @Test

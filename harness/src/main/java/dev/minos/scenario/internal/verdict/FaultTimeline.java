@@ -1,7 +1,6 @@
 package dev.minos.scenario.internal.verdict;
 
 import dev.minos.fault.FaultLog;
-import dev.minos.fault.Link;
 import dev.minos.fault.internal.kind.Impact;
 import dev.minos.fault.internal.kind.Services;
 import java.util.ArrayList;
@@ -10,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The faults of a run as the log tells them. Safe for use by many threads. */
@@ -67,11 +65,9 @@ public final class FaultTimeline {
             return new Span(id, fault, impact, fromNanos, nanos, links, nodes);
         }
 
+        /** An isolated node loses the services too, but the other nodes keep them. */
         boolean hitsAService() {
-            return Stream.concat(
-                            nodes.stream(),
-                            links.stream().map(Link::parse).flatMap(link -> Stream.of(link.from(), link.to())))
-                    .anyMatch(name -> name.startsWith(Services.PREFIX));
+            return fault.contains(Services.PREFIX);
         }
     }
 

@@ -77,6 +77,9 @@ final class MajorityHealthTest {
         FaultTimeline.Span kill =
                 new FaultTimeline.Span(1, "kill service.dcs", 0, 1, List.of(), List.of("service.dcs"));
         assertEquals(Health.HAMPERED, during(kill));
+        List<String> links = List.of("n1>n2", "n2>n1", "n1>service.dcs", "service.dcs>n1");
+        List<String> ends = List.of("n1", "n2", "service.dcs");
+        assertEquals(Health.HEALTHY, during(new FaultTimeline.Span(1, "isolate n1", 0, 1, links, ends)));
     }
 
     @Test
