@@ -48,6 +48,11 @@ public record SearchedPlace(Place place, ScenarioRun.Systems systems, List<Integ
     }
 
     @Override
+    public List<String> services() {
+        return place.services();
+    }
+
+    @Override
     public Set<String> options() {
         return capabilities().contains(Capability.MINOS_NODE)
                 ? Repertoire.SETTINGS

@@ -2,6 +2,7 @@ package dev.minos.search.internal;
 
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.Impact;
+import dev.minos.scenario.Condition;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
@@ -39,6 +40,11 @@ final class Elections {
                 .filter(event -> event.kind().equals(Trigger.Event.NEW_LEADER.text()))
                 .map(RunEvents.Event::fromNanos)
                 .toList();
+    }
+
+    /** Whether another node took over from a leader, and acknowledged a write. A leader that returns is no failover. */
+    static boolean hasFailedOver(RunResult result) {
+        return result.conditions().reached().counts().getOrDefault(Condition.Kind.FAILOVER.text(), 0L) > 0;
     }
 
     /**

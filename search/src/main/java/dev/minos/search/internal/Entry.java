@@ -19,8 +19,14 @@ public record Entry(
      *
      * @param faults their first words, such as {@code isolate}
      * @param omitted what it cannot try, each with the reason
+     * @param needsFailover whether it passes only if another node has taken over from a leader
      */
-    public record Scope(List<String> workloads, List<String> faults, List<String> events, List<String> omitted) {}
+    public record Scope(
+            List<String> workloads,
+            List<String> faults,
+            List<String> events,
+            List<String> omitted,
+            boolean needsFailover) {}
 
     /**
      * @param choices what the generator chose
@@ -33,6 +39,7 @@ public record Entry(
      * @param finding the key of its finding; empty if it has none
      * @param leaderChanges how often a node was seen to become the leader; 0 in the journals of earlier releases
      * @param measuring whether its fault only served to measure the failover time
+     * @param failedOver whether another node took over from a leader, and acknowledged a write
      */
     public record Episode(
             long number,
@@ -49,7 +56,8 @@ public record Entry(
             List<String> events,
             String finding,
             int leaderChanges,
-            boolean measuring) {}
+            boolean measuring,
+            boolean failedOver) {}
 
     /**
      * One cause of failed episodes. A later entry with its key replaces an earlier one of its journal.

@@ -69,6 +69,9 @@ final class Episodes {
 
     private boolean isOpening = true;
     private boolean hasToured;
+    /** Whether the leader has acknowledged writes while it was away, so that a measurement must wait for a new one. */
+    private boolean leaderLingers;
+
     private int onCluster;
     private Duration timeOnCluster = Duration.ZERO;
     private Duration startUp = Duration.ZERO;
@@ -97,7 +100,7 @@ final class Episodes {
         this.scope = scope;
         this.generator = new Generator(scope.repertoire(), seed);
         this.elections = new Elections(system.electionTimeout().orElse(Duration.ZERO));
-        this.pace = new Pace(earlier.failover());
+        this.pace = new Pace(earlier.failover(), longestFailover());
         earlier.choices().forEach((choice, times) -> generator.discourage(List.of(choice), times));
         if (isFirstJob) {
             earlier.findings().forEach(this::tryAgain);
@@ -105,6 +108,17 @@ final class Episodes {
         if (isFirstJob && !system.carriesMessages()) {
             bursts.addAll(scope.repertoire().workloads().keySet());
         }
+    }
+
+    private Duration longestFailover() {
+        boolean isQuick = system.carriesMessages()
+                || system.capabilities().contains(Capability.NO_FAILOVER)
+                || system.electionTimeout().map(own -> own.toSeconds() < 5).orElse(canHurry());
+        return isQuick ? Generator.LONGEST_ELECTION : Generator.LONGEST_FAILOVER;
+    }
+
+    private boolean canHurry() {
+        return system.options().stream().anyMatch(option -> option.startsWith("election-timeout"));
     }
 
     /** A search that goes on after a fix first shows whether the earlier findings are gone. */
@@ -178,6 +192,7 @@ final class Episodes {
         boolean suitsChains = !settings.needs().contains(Need.PACKETS) || speed().isSlow();
         return failsOver
                         && suitsChains
+                        && !speed().isTooSlowForChains()
                         && generator.hasChains(settings)
                         && denseMillis <= share * (denseMillis + sparseMillis)
                 ? next(Kind.DENSE, generator.dense(number, settings, speed()), settings)
@@ -198,8 +213,7 @@ final class Episodes {
     }
 
     private ClusterSettings another(long number) {
-        boolean canHurry = system.options().stream().anyMatch(option -> option.startsWith("election-timeout"));
-        long timeout = canHurry ? elections.timeout(startUp) : 0;
+        long timeout = canHurry() ? elections.timeout(startUp) : 0;
         ClusterSettings settings = use(generator.cluster(number, timeout, speed()));
         isHurried = timeout > 0;
         return settings;
@@ -213,7 +227,10 @@ final class Episodes {
     /** To measure the failover time, the leader is removed, or each node in turn. Null afterwards. */
     private Generator.@Nullable Episode measuring(long number, ClusterSettings settings) {
         int needed = scope.repertoire().reportsLeader() ? 1 : pace.hasMeasured() ? MEASUREMENTS : settings.nodes();
-        return settings.nodes() < 3 || probes >= needed ? null : generator.measuring(number, settings, probes++);
+        Generator.Wait wait = new Generator.Wait(pace.longest(), leaderLingers);
+        return !scope.hasSpare(settings.nodes()) || probes >= needed
+                ? null
+                : generator.measuring(number, settings, probes++, wait);
     }
 
     private boolean isUsedUp(ClusterSettings settings) {
@@ -239,6 +256,7 @@ final class Episodes {
     /** Leaves out the faults that a running cluster turns out not to support. Returns whether there were any. */
     boolean started(Cluster running, Duration took) {
         startUp = took;
+        generator.alsoAimAt(system.services().stream().filter(running::isUp).toList());
         ClusterSettings settings = cluster;
         if (settings == null) {
             return false;
@@ -283,7 +301,7 @@ final class Episodes {
         timeOnCluster = timeOnCluster.plus(result.took());
         Duration leastTimeout = pace.leastTimeout();
         if (episode.kind() != Kind.DENSE) {
-            pace.learn(result);
+            pace.learn(result, scope.repertoire().reportsLeader() ? changes : null);
         }
         if (!pace.hasMeasured() && pace.leastTimeout().compareTo(leastTimeout) > 0) {
             // Measure again with clients that wait longer.
@@ -291,6 +309,13 @@ final class Episodes {
         } else if (!pace.hasMeasured() && episode.kind() == Kind.MEASURING && hasPassed && !changes.isEmpty()) {
             // The failover was too quick to count as a stall.
             pace.expect(elections.time(pace.failover()));
+        } else if (episode.kind() == Kind.MEASURING
+                && changes.isEmpty()
+                && pace.failsOver()
+                && scope.needsFailover()
+                && !leaderLingers) {
+            leaderLingers = true;
+            probes = 0;
         }
         // Time is shared out, not episodes: a restart can take ten times as long as a partition.
         Duration own =

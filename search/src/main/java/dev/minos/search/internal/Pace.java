@@ -10,14 +10,19 @@ import dev.minos.scenario.internal.generate.Generator;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Learns how fast the store is, so that episodes are as short as they can be. Belongs to one thread. */
 final class Pace {
     private static final int SAMPLES = 7;
     /** A shorter stall is no failover: the fault hit a node that did not matter. */
     private static final long LEAST_FAILOVER = 400;
+
+    /** A new leader may be seen so much later than it serves. */
+    private static final long STATUS_LAG = 1_000;
 
     private static final long LEAST_MARGIN = 250;
     private static final long MOST_MARGIN = 3_000;
@@ -26,19 +31,28 @@ final class Pace {
     private static final long MOST_RAISED_TIMEOUT = 4_000;
 
     private final Deque<Long> stalls = new ArrayDeque<>();
+    private final Duration longest;
     private long margin = LEAST_MARGIN;
     private long leastTimeout;
     /** False for a store that waits for its primary to return. */
     private boolean failsOver = true;
 
-    /** @param known the failover time that an earlier search measured, in milliseconds; 0 if none did */
-    Pace(long known) {
+    /**
+     * @param known the failover time that an earlier search measured, in milliseconds; 0 if none did
+     * @param longest a store that takes longer is taken not to fail over
+     */
+    Pace(long known, Duration longest) {
+        this.longest = longest;
         if (known > 0) {
             add(Math.max(LEAST_FAILOVER, known));
         }
     }
 
-    /** The lower median of the latest stalls of writes that began with the loss of a node and ended while it was away. */
+    Duration longest() {
+        return longest;
+    }
+
+    /** The lower median of the latest times from the loss of a node until the others served without it. */
     Duration failover() {
         long median = stalls.isEmpty()
                 ? Generator.USUAL_FAILOVER.toMillis()
@@ -80,7 +94,8 @@ final class Pace {
         return Duration.ofMillis(margin);
     }
 
-    void learn(RunResult result) {
+    /** @param changes when nodes began to lead; null if the store does not report that */
+    void learn(RunResult result, @Nullable List<Long> changes) {
         Set<Clause.Kind> gaps = result.observations().untestedReasons().stream()
                 .map(Clause::kind)
                 .collect(Collectors.toSet());
@@ -104,16 +119,39 @@ final class Pace {
         // A cut of single links may leave a leader that is neither replaced nor able to serve.
         boolean removesNode =
                 impact.stopsNodes() || Set.of("isolate", "partition").contains(FaultKind.verbOf(first.fault()));
-        if (!removesNode || first.left() == Window.Left.NO_MAJORITY) {
+        // Two nodes need no majority if a service decides between them.
+        boolean hasFailedOver = Elections.hasFailedOver(result);
+        if (!removesNode
+                || first.fault().contains("service.")
+                || (first.left() == Window.Left.NO_MAJORITY
+                        && !(hasFailedOver && result.scenario().nodes() == 2))) {
             return;
         }
-        long stall = first.recovery().stallNanos() / 1_000_000;
-        long length = (end - first.fromNanos()) / 1_000_000;
-        if (stall < length) {
-            if (stall >= LEAST_FAILOVER) {
+        Long elected = changes == null
+                ? null
+                : changes.stream()
+                        .filter(change -> hasFailedOver && first.fromNanos() < change && change <= end)
+                        .map(change -> (change - first.fromNanos()) / 1_000_000)
+                        .findFirst()
+                        .orElse(0L);
+        learn(first.recovery().stallNanos() / 1_000_000, (end - first.fromNanos()) / 1_000_000, elected);
+    }
+
+    /**
+     * From the loss of a node, in milliseconds.
+     *
+     * @param elected the time until another node led; 0 if none did, and null if the store does not report that
+     */
+    void learn(long stall, long length, @Nullable Long elected) {
+        if (elected != null && elected > stall + STATUS_LAG) {
+            // The old leader went on acknowledging writes, so no stall has shown the failover.
+            stalls.removeIf(earlier -> earlier < elected / 4);
+            add(elected);
+        } else if (stall < length) {
+            if (stall >= LEAST_FAILOVER && (elected == null || elected > 0)) {
                 add(stall);
             }
-        } else if (length >= Generator.LONGEST_FAILOVER.toMillis() * 9 / 10) {
+        } else if (length >= longest.toMillis() * 9 / 10) {
             failsOver = false;
         } else if (failsOver && length > 2 * failover().toMillis()) {
             // It takes longer than was assumed, or no episode would ever outlast it.
@@ -122,7 +160,7 @@ final class Pace {
     }
 
     void add(long stall) {
-        stalls.addLast(Math.min(stall, Generator.LONGEST_FAILOVER.toMillis()));
+        stalls.addLast(Math.min(stall, longest.toMillis()));
         if (stalls.size() > SAMPLES) {
             stalls.removeFirst();
         }

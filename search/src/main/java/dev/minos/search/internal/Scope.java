@@ -166,6 +166,19 @@ public final class Scope {
                 scenario.workload().kind().word(), settings, scenario.workload().levels(), scenario.expectations());
     }
 
+    /** Whether the other nodes can go on without one. Two can if a service decides between them. */
+    boolean hasSpare(int nodes) {
+        return nodes >= (system.services().isEmpty() ? 3 : 2);
+    }
+
+    /** Whether a search has tested too little unless another node has taken over from a leader. */
+    boolean needsFailover() {
+        return repertoire.reportsLeader()
+                && !system.capabilities().contains(Capability.NO_FAILOVER)
+                && repertoire.removal() != null
+                && hasSpare(repertoire.sizes().get(0));
+    }
+
     public Repertoire repertoire() {
         return repertoire;
     }
@@ -189,6 +202,6 @@ public final class Scope {
                         event != Trigger.Event.LOG && event != Trigger.Event.FILE && event != Trigger.Event.LEADER)
                 .map(Trigger.Event::text)
                 .toList();
-        return new Entry.Scope(List.copyOf(repertoire.workloads().keySet()), faults, events, lines);
+        return new Entry.Scope(List.copyOf(repertoire.workloads().keySet()), faults, events, lines, needsFailover());
     }
 }

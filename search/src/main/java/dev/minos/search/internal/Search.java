@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -36,6 +37,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs episodes until the time is over, in one or more jobs that each have a thread and a cluster. All but the episodes
@@ -47,6 +49,9 @@ public final class Search {
     private static final int MAX_WARNINGS = 5;
     /** Replays are made even if the time is over, but for no longer than this. */
     private static final Duration CONFIRMATION = Duration.ofSeconds(90);
+
+    /** With the start of its cluster. A store with a long failover gets that time, if it is more. */
+    private static final long FAILOVERS_IN_A_REPLAY = 4;
 
     private static final Duration SHRINKING = Duration.ofMinutes(3);
     private static final Duration LEAST_SHRINKING = Duration.ofSeconds(90);
@@ -252,7 +257,7 @@ public final class Search {
                     ? Conclusion.UNKNOWN
                     : result.conclusion();
             String reason = hasPassed ? Objects.requireNonNullElse(gap, "") : result.sentence();
-            record(job, number, next, conclusion, reason, result.operations(), result.took(), events, "");
+            record(job, number, next, conclusion, reason, result, events, "");
             suspects.consider(result.observations().untestedReasons(), run, directory.kept(number));
             return;
         }
@@ -261,7 +266,7 @@ public final class Search {
                 ? null
                 : findings.keep(result, number, kind, symptoms, elapsed());
         String key = kind == null ? findings.keyOf(symptoms) : kind.key();
-        record(job, number, next, Conclusion.VIOLATED, "", result.operations(), result.took(), events, key);
+        record(job, number, next, Conclusion.VIOLATED, "", result, events, key);
         job.episodes.failed(next, finding == null);
         if (kind != null && finding != null) {
             listener.found(finding, directory.own().findings().size());
@@ -269,13 +274,12 @@ public final class Search {
             if (settings.stopsAtFinding()) {
                 jobs.stream().filter(other -> !other.equals(job)).forEach(other -> other.warm.interrupt());
             }
-            reproduce(job.warm, finding, kind);
+            reproduce(job, finding, kind);
         }
     }
 
     /** Shrinking gets a fifth of a search, or the rest of one that ends with this finding. */
-    private void reproduce(WarmCluster warm, Entry.Finding finding, FailureKind kind)
-            throws IOException, InterruptedException {
+    private void reproduce(Job job, Entry.Finding finding, FailureKind kind) throws IOException, InterruptedException {
         if (settings.replays() == 0) {
             return;
         }
@@ -284,12 +288,14 @@ public final class Search {
                 : settings.time().dividedBy(5).minus(reproducing);
         Duration time =
                 Stream.of(share, left(), SHRINKING).min(Duration::compareTo).orElseThrow();
-        boolean shrinks = time.compareTo(LEAST_SHRINKING) >= 0;
+        Duration replaying = job.episodes.failover().multipliedBy(FAILOVERS_IN_A_REPLAY * settings.replays());
+        Duration confirmation = Collections.max(List.of(CONFIRMATION, replaying));
+        boolean shrinks = time.compareTo(LEAST_SHRINKING) >= 0 && time.compareTo(replaying) >= 0;
         listener.progress(directory.own(), shrinks ? "shrinking" : "replaying");
-        List<Scenario> earlier = warm.earlier();
-        warm.discard();
+        List<Scenario> earlier = job.warm.earlier();
+        job.warm.discard();
         Duration before = elapsed();
-        findings.reproduce(finding, kind, earlier, shrinks ? time : CONFIRMATION, settings.replays(), shrinks);
+        findings.reproduce(finding, kind, earlier, shrinks ? time : confirmation, settings.replays(), shrinks);
         reproducing = reproducing.plus(elapsed().minus(before));
     }
 
@@ -303,7 +309,7 @@ public final class Search {
         boolean isHopeless = cause instanceof SystemFileException
                 || (jobs.stream().noneMatch(any -> any.hasStarted) && !hasOtherSettings);
         RunEvents none = new RunEvents(List.of(), List.of(), Set.of());
-        record(job, number, next, Conclusion.FAILED, Reason.of(cause), 0, Duration.ZERO, none, "");
+        record(job, number, next, Conclusion.FAILED, Reason.of(cause), null, none, "");
         if (isHopeless || ++job.failuresInARow >= MAX_FAILURES_IN_A_ROW) {
             if (Files.exists(run)) {
                 listener.line("logs     " + Files.move(run, directory.kept(number)));
@@ -327,8 +333,7 @@ public final class Search {
             Episodes.Next next,
             Conclusion conclusion,
             String reason,
-            long operations,
-            Duration took,
+            @Nullable RunResult result,
             RunEvents events,
             String finding)
             throws IOException {
@@ -346,14 +351,15 @@ public final class Search {
                 next.drawn().choices(),
                 conclusion.text(),
                 reason,
-                operations,
-                took.toMillis(),
+                result == null ? 0 : result.operations(),
+                result == null ? 0 : result.took().toMillis(),
                 job.episodes.failover().toMillis(),
                 situations,
                 events.events().stream().map(RunEvents.Event::kind).distinct().toList(),
                 finding,
                 Elections.changes(events).size(),
-                next.kind() == Episodes.Kind.MEASURING)));
+                next.kind() == Episodes.Kind.MEASURING,
+                result != null && Elections.hasFailedOver(result))));
     }
 
     /** The first few warnings that differ in more than their numbers. */

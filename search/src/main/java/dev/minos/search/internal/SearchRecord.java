@@ -43,6 +43,7 @@ public final class SearchRecord {
     private final Map<String, Long> reasons = new HashMap<>();
     private final Map<String, String> examples = new HashMap<>();
     private boolean hasScope;
+    private boolean hasFailedOver;
     private long episodes;
     private long operations;
     private long millis;
@@ -121,6 +122,7 @@ public final class SearchRecord {
             return;
         }
         leaderChanges += episode.leaderChanges();
+        hasFailedOver |= episode.failedOver();
         workloads.merge(episode.workload(), 1L, Long::sum);
         episode.situations().forEach(situation -> situations.merge(situation, 1L, Long::sum));
         episode.events().forEach(event -> events.merge(event, 1L, Long::sum));
@@ -144,9 +146,17 @@ public final class SearchRecord {
             return Conclusion.FAILED;
         }
         // Measurements and bursts nearly always pass, so they must not make up for the other episodes.
-        return havePassedTooFew() || passedWithFaults * 3 < Math.max(1, withFaults) || situations.isEmpty()
+        return havePassedTooFew() || havePassedTooFewWithFaults() || situations.isEmpty() || lacksFailover()
                 ? Conclusion.UNKNOWN
                 : Conclusion.EXPECTED;
+    }
+
+    private boolean havePassedTooFewWithFaults() {
+        return passedWithFaults * 3 < Math.max(1, withFaults);
+    }
+
+    private boolean lacksFailover() {
+        return !hasFailedOver && scopes.stream().anyMatch(Entry.Scope::needsFailover);
     }
 
     private boolean havePassedTooFew() {
@@ -169,6 +179,10 @@ public final class SearchRecord {
         }
         if (withFaults == 0 && !havePassedTooFew()) {
             return "the time was over before the first episode with random faults; give it a longer --time";
+        }
+        if (!havePassedTooFew() && !havePassedTooFewWithFaults()) {
+            return "no other node took over from a leader in an episode that passed; if none is meant to, add"
+                    + " 'failover: false' to the system file";
         }
         return havePassedTooFew()
                 ? passed() + " of " + count(episodes, "episode") + " passed, and none failed; at least " + LEAST_PASSED

@@ -26,6 +26,9 @@ public interface SearchedSystem {
 
     Set<Capability> capabilities();
 
+    /** The services beside the nodes on which these may depend, by their names in faults. */
+    List<String> services();
+
     /** The names of its node options. */
     Set<String> options();
 

@@ -1,6 +1,7 @@
 package dev.minos.search.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.Conclusion;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ final class SearchRecordTest {
                     List.of(),
                     "",
                     0,
+                    false,
                     false);
             search.add(Entry.of(episode), Path.of(""));
         }
@@ -54,7 +56,8 @@ final class SearchRecordTest {
                 List.of(),
                 "",
                 0,
-                measuring);
+                measuring,
+                List.of(plan).contains("0s +1s kill leader"));
         for (int i = 0; i < times; i++) {
             search.add(Entry.of(episode), Path.of(""));
         }
@@ -84,6 +87,18 @@ final class SearchRecordTest {
                         + " --time.",
                 search.sentence());
         add(search, 1, Conclusion.EXPECTED, "0s +1s kill n1");
+        assertEquals(Conclusion.EXPECTED, search.conclusion());
+    }
+
+    @Test
+    void aStoreWithALeaderPassesOnlyAfterAFailover() {
+        SearchRecord search = new SearchRecord();
+        search.add(Entry.of(new Entry.Scope(List.of(), List.of(), List.of(), List.of(), true)), Path.of(""));
+        add(search, 9, Conclusion.EXPECTED, "0s +1s kill n1");
+        add(search, 1, Conclusion.UNKNOWN, "0s +1s kill leader");
+        assertEquals(Conclusion.UNKNOWN, search.conclusion());
+        assertTrue(search.sentence().contains("no other node took over from a leader"), search.sentence());
+        add(search, 1, Conclusion.EXPECTED, "0s +1s kill leader");
         assertEquals(Conclusion.EXPECTED, search.conclusion());
     }
 

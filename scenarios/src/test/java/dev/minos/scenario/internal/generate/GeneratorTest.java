@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger;
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Scenario;
@@ -16,6 +17,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
@@ -76,6 +78,43 @@ final class GeneratorTest {
             assertTrue(
                     hasLeader || scenario.triggers().stream().allMatch(on -> on.event() == Trigger.Event.LEADER), text);
         }
+    }
+
+    @Test
+    void faultsHitServicesAndOutlastALongFailover() {
+        Generator generator =
+                new Generator(Repertoire.complete(Catalogue::scenario).forCluster(3, true), 1);
+        generator.alsoAimAt(List.of("service.a", "service.b"));
+        ClusterSettings plain = ClusterSettings.plain(generator.repertoire());
+        Duration failover = Duration.ofSeconds(40);
+        Set<String> atServices = new HashSet<>();
+        for (int number = 1; number <= 80; number++) {
+            Scenario scenario =
+                    generator.episode(number, plain, failover, MARGIN, 1).scenario();
+            assertEquals(scenario, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(scenario)));
+            for (Plan.Step step : scenario.plan().steps()) {
+                String line = step.fault().line();
+                if (line.contains("service.")) {
+                    atServices.add(line.split(" ", 2)[0]);
+                }
+                assertTrue(step.until() == null || step.hold().compareTo(failover) > 0, line);
+            }
+        }
+        assertTrue(atServices.containsAll(Set.of("isolate", "kill", "pause", "cut")), atServices::toString);
+    }
+
+    @Test
+    void aMeasurementCanWaitForANewLeaderAndOwesNoServiceMeanwhile() {
+        Generator generator = new Generator(Repertoire.complete(Catalogue::scenario), 1);
+        ClusterSettings plain = ClusterSettings.plain(generator.repertoire());
+        Generator.Wait wait = new Generator.Wait(Generator.LONGEST_FAILOVER, true);
+
+        Scenario scenario =
+                Objects.requireNonNull(generator.measuring(1, plain, 0, wait)).scenario();
+
+        assertEquals(scenario, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(scenario)));
+        assertEquals(Trigger.Event.NEW_LEADER, scenario.triggers().get(0).event());
+        assertEquals(Duration.ofSeconds(90), scenario.timing().recoverWithin());
     }
 
     @Test

@@ -57,9 +57,13 @@ public record FaultTemplate(String text, Effect effect, double weight, int least
         return text.substring(0, text.indexOf(' '));
     }
 
+    boolean removesOne() {
+        return text.matches("(isolate|kill|pause) \\{node}");
+    }
+
     /** @param failover in milliseconds; delays are fractions of it */
     String line(String node, String other, long failover, Choices choices) {
-        long delay = choices.between(20, Math.max(100, failover * 0.4));
+        long delay = choices.between(20, Math.max(100, Math.min(failover, Generator.LONGEST_SCALE_MILLIS) * 0.4));
         UnaryOperator<String> value = name -> switch (name) {
             case "node" -> node;
             case "other" -> other;

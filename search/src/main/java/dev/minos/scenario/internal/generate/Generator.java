@@ -28,7 +28,14 @@ public final class Generator {
     /** Assumed until one has been measured. */
     public static final Duration USUAL_FAILOVER = Duration.ofMillis(1200);
 
-    public static final Duration LONGEST_FAILOVER = Duration.ofSeconds(20);
+    /** What is waited for in a store that is known to hold elections within seconds. */
+    public static final Duration LONGEST_ELECTION = Duration.ofSeconds(20);
+
+    /** Any other store may first wait for a lease to end. */
+    public static final Duration LONGEST_FAILOVER = Duration.ofSeconds(120);
+
+    /** Only what must outlast a failover grows with it beyond this. Timeouts, delays and rests do not. */
+    static final long LONGEST_SCALE_MILLIS = 5_000;
 
     private static final Duration BURST = Duration.ofSeconds(1);
     /** Long enough to pay for the final reads, and short enough that they find what a later fault would repair. */
@@ -45,6 +52,7 @@ public final class Generator {
     private final Map<FaultTemplate, Set<String>> logLines = new HashMap<>();
     private final long seed;
     private Repertoire repertoire;
+    private List<String> services = List.of();
 
     /**
      * @param scenario with the standard read modes, unless its workload came from a user
@@ -73,7 +81,19 @@ public final class Generator {
         public boolean isSlow() {
             return restart.plus(failover).toSeconds() >= 12;
         }
+
+        /** Whether a chain of failovers would take minutes. */
+        public boolean isTooSlowForChains() {
+            return failover.toSeconds() >= 15;
+        }
     }
+
+    /**
+     * How long a measuring episode keeps its node away.
+     *
+     * @param forNewLeader whether writes count only once another node leads, since the old leader goes on acknowledging
+     */
+    public record Wait(Duration longest, boolean forNewLeader) {}
 
     public Generator(Repertoire repertoire, long seed) {
         this.repertoire = repertoire;
@@ -87,6 +107,11 @@ public final class Generator {
     /** From now on, only these faults are drawn. */
     public void restrictTo(List<FaultTemplate> faults) {
         repertoire = repertoire.withFaults(faults);
+    }
+
+    /** From now on, some faults hit these services in place of a node. */
+    public void alsoAimAt(List<String> services) {
+        this.services = List.copyOf(services);
     }
 
     /** Counts these choices of an {@link Episode} as made so many more times, so that others come first. */
@@ -152,7 +177,7 @@ public final class Generator {
         long failover = speed.failover().toMillis();
         Scenario clients = source(mainWorkload()).draw(cluster.nodes(), failover, choices);
         PlanGenerator plan =
-                new PlanGenerator(repertoire, cluster, failover, choices, aimsAtBusiest(clients), fault -> Set.of());
+                new PlanGenerator(repertoire, cluster, failover, choices, targets(clients), fault -> Set.of());
         return episode(
                 number, cluster, mainWorkload(), clients, new Faults(plan.oneOfEach(families), plan.drawn()), speed);
     }
@@ -178,7 +203,7 @@ public final class Generator {
                     cluster,
                     failover.toMillis(),
                     choices,
-                    aimsAtBusiest(clients),
+                    targets(clients),
                     fault -> logLines.getOrDefault(fault, Set.of()));
             String start = lines.isEmpty() ? "0s" : "then " + margin.toMillis() + "ms";
             plan.lines(steps).forEach(line -> lines.add(line.replaceFirst("^0s", start)));
@@ -193,12 +218,9 @@ public final class Generator {
      *
      * @param node its index, for a system that does not report its leader; of a Maelstrom store, 0 is the busiest
      */
-    public @Nullable Episode measuring(long number, ClusterSettings cluster, int node) {
+    public @Nullable Episode measuring(long number, ClusterSettings cluster, int node, Wait wait) {
         reseed(number);
-        FaultTemplate fault = repertoire.faults().stream()
-                .filter(one -> one.text().matches("(isolate|kill|pause) \\{node}"))
-                .findFirst()
-                .orElse(null);
+        FaultTemplate fault = repertoire.removal();
         if (fault == null) {
             return null;
         }
@@ -212,10 +234,23 @@ public final class Generator {
         String target = repertoire.reportsLeader()
                 ? "first-leader"
                 : node == 0 && aimsAtBusiest(clients) ? Alias.BUSIEST : "n" + (repertoire.firstNode() + node);
-        String line = "0s +" + usual + "ms until 30 writes within " + LONGEST_FAILOVER.toSeconds() + "s: "
-                + fault.line(target, target, usual, choices);
-        Faults faults = new Faults(List.of(line), List.of(fault));
-        return episode(number, cluster, mainWorkload(), clients, faults, USUAL_FAILOVER, Duration.ofMillis(500));
+        String line = fault.line(target, target, usual, choices);
+        String longest = wait.longest().toSeconds() + "s";
+        String untilWrites = " until 30 writes within " + longest + ": " + line;
+        // A step cannot end at an event, but the same fault can take over there.
+        List<String> lines = wait.forNewLeader()
+                ? List.of(
+                        "0s +" + longest + " " + line,
+                        "instead 0s +" + usual + "ms on new-leader within " + longest + untilWrites)
+                : List.of("0s +" + usual + "ms" + untilWrites);
+        // The liveness bound is five failovers, so a store stalls if it needs more than three quarters of the wait.
+        Duration assumed = wait.longest().multipliedBy(3).dividedBy(20);
+        Faults faults = new Faults(lines, List.of(fault));
+        return episode(number, cluster, mainWorkload(), clients, faults, assumed, Duration.ofMillis(500));
+    }
+
+    private PlanGenerator.Targets targets(Scenario clients) {
+        return new PlanGenerator.Targets(aimsAtBusiest(clients), services);
     }
 
     /** A Maelstrom store reports no leader, but its messages show one. */

@@ -27,8 +27,11 @@ final class PlanGenerator {
     private final Repertoire repertoire;
     private final ClusterSettings cluster;
     private final long failover;
+    /** The same up to a limit, for times that need not outlast a failover. */
+    private final long scale;
+
     private final Choices choices;
-    private final boolean aimsAtBusiest;
+    private final Targets targets;
     private final Function<FaultTemplate, Collection<String>> logLines;
     private final List<FaultTemplate> possible;
     private final List<String> nodes;
@@ -50,8 +53,15 @@ final class PlanGenerator {
     private record Step(FaultTemplate fault, String node, long hold, long longest) {}
 
     /**
+     * What faults may hit besides nodes by name and role.
+     *
+     * @param busiest whether the busiest node stands in for a leader that is not reported
+     * @param services those on which the nodes depend
+     */
+    record Targets(boolean busiest, List<String> services) {}
+
+    /**
      * @param failover in milliseconds
-     * @param aimsAtBusiest whether the busiest node stands in for a leader that is not reported
      * @param logLines regular expressions for the rare log lines that have followed a fault
      */
     PlanGenerator(
@@ -59,13 +69,14 @@ final class PlanGenerator {
             ClusterSettings cluster,
             long failover,
             Choices choices,
-            boolean aimsAtBusiest,
+            Targets targets,
             Function<FaultTemplate, Collection<String>> logLines) {
         this.repertoire = repertoire;
         this.cluster = cluster;
         this.failover = failover;
         this.choices = choices;
-        this.aimsAtBusiest = aimsAtBusiest;
+        this.scale = Math.min(failover, Generator.LONGEST_SCALE_MILLIS);
+        this.targets = targets;
         this.logLines = logLines;
         this.possible = repertoire.faults().stream().filter(cluster::supports).toList();
         // Roles in place of names, so that a plan does the same on a cluster in which another node leads.
@@ -111,7 +122,7 @@ final class PlanGenerator {
                     survivable().stream().filter(family.templates()::contains).toList();
             if (!faults.isEmpty()) {
                 FaultTemplate fault = leastTried("fault", faults);
-                add(lines.isEmpty() ? "0s" : "then " + failover / 2 + "ms", "", fault, firstNode(fault), null);
+                add(lines.isEmpty() ? "0s" : "then " + scale / 2 + "ms", "", fault, firstNode(fault), null);
             }
         }
         return lines;
@@ -173,7 +184,7 @@ final class PlanGenerator {
 
     /** Not beside the name of another node, which may be the same one. */
     private boolean canAimAtBusiest(FaultTemplate fault) {
-        return aimsAtBusiest && nodes.size() > 1 && !namesTwo(fault);
+        return targets.busiest() && nodes.size() > 1 && !namesTwo(fault);
     }
 
     private String firstNode(FaultTemplate fault) {
@@ -203,7 +214,7 @@ final class PlanGenerator {
                 && !(areDown && one.effect().restarts()));
         String event = relation == Relation.TRIGGERED ? event(before) : null;
         if (event != null) {
-            long delay = choices.chance(0.5) ? 0 : choices.between(10, failover * 0.5);
+            long delay = choices.chance(0.5) ? 0 : choices.between(10, scale * 0.5);
             long limit = before.longest() + failover + (before.fault().effect().restarts() ? 3000 : 500);
             String trigger = " on " + event + (delay == 0 ? "" : " after " + delay + "ms") + " within " + limit + "ms";
             String node = choices.chance(0.6) && !namesTwo(fault) ? "it" : nextNode(before, fault);
@@ -212,7 +223,7 @@ final class PlanGenerator {
         String start = switch (relation) {
             case HANDOVER -> "with " + Math.max(0, before.hold() - choices.between(20, 200)) + "ms";
             case OVERLAPPING, TRIGGERED -> "with " + choices.between(5, (double) before.hold()) + "ms";
-            case AFTERWARDS -> "then " + choices.between(1, failover * 0.5) + "ms";
+            case AFTERWARDS -> "then " + choices.between(1, scale * 0.5) + "ms";
         };
         return add(start, "", fault, nextNode(before, fault), next);
     }
@@ -269,11 +280,19 @@ final class PlanGenerator {
 
     private Step add(String start, String trigger, FaultTemplate fault, String node, @Nullable Relation next) {
         Effect effect = fault.effect();
+        // The events that follow a fault are those of nodes.
+        String services = next == Relation.TRIGGERED ? null : services(fault);
         long hold;
         int writes = 0;
         if (effect == Effect.INSTANT) {
             hold = 300;
-        } else if (!effect.leavesQuorum() || nodes.size() < 3 || effect == Effect.DEGRADES) {
+        } else if (effect == Effect.DEGRADES) {
+            hold = choices.between(scale * 0.7, scale * 2.0);
+        } else if (services != null) {
+            // A lease that a service holds must have time to end.
+            hold = choices.between(failover * 0.7, failover * 1.5);
+        } else if (!effect.leavesQuorum()
+                || (nodes.size() < 3 && targets.services().isEmpty())) {
             hold = effect.restarts() ? choices.between(50, 300) : choices.between(failover * 0.7, failover * 2.0);
         } else if (next == Relation.HANDOVER) {
             // Its end must be known in advance.
@@ -285,14 +304,36 @@ final class PlanGenerator {
                     "writes",
                     mayFlood ? List.of(FEW_WRITES, MANY_WRITES, 0, FLOOD) : List.of(FEW_WRITES, MANY_WRITES, 0),
                     0.6);
-            hold = writes == 0 ? choices.between(50, failover * 0.7) : choices.between(failover * 0.5, failover * 1.5);
+            // A leader with a long lease acknowledges writes while it is cut off, so they would end the fault too
+            // early.
+            double least = failover > scale ? 1.2 : 0.5;
+            hold = writes == 0
+                    ? choices.between(50, failover * 0.7)
+                    : choices.between(failover * least, failover * 1.5);
         }
         long longest = writes == 0 ? hold : hold + 2 * failover + 10L * writes;
         String until = writes == 0 ? "" : " until " + writes + " writes within " + longest + "ms";
+        String line = services == null
+                ? fault.line(node, other(node), failover, choices)
+                : fault.line(namesTwo(fault) ? node : services, services, failover, choices);
         lines.add(start + " +" + hold + "ms" + trigger + until + (trigger.isEmpty() && until.isEmpty() ? " " : ": ")
-                + fault.line(node, other(node), failover, choices));
+                + line);
         drawn.add(fault);
         length += hold;
         return new Step(fault, node, hold, longest);
+    }
+
+    /** The services that a fault hits in place of its node, or of the other end of its link; null if it hits none. */
+    private @Nullable String services(FaultTemplate fault) {
+        List<String> all = targets.services();
+        boolean isOnLink = fault.text().contains(">{other}");
+        if (all.isEmpty()
+                || !(isOnLink || fault.removesOne())
+                || choices.leastTried(isOnLink ? "link to" : "fault at", List.of("node", "service"), isOnLink ? 2 : 0.5)
+                        .equals("node")) {
+            return null;
+        }
+        // A node that reaches one member of its coordinator misses nothing.
+        return isOnLink || choices.chance(0.5) ? String.join(",", all) : choices.any(all);
     }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What may be drawn for one system on one machine.
@@ -69,6 +70,11 @@ public record Repertoire(
 
     public Repertoire withFaults(List<FaultTemplate> others) {
         return new Repertoire(workloads, others, events, sizes, options, reportsLeader, carriesMessages);
+    }
+
+    /** The fault that takes one node away to cause a failover; null if there is none. */
+    public @Nullable FaultTemplate removal() {
+        return faults.stream().filter(FaultTemplate::removesOne).findFirst().orElse(null);
     }
 
     /** The number in the name of the first node. */

@@ -75,12 +75,13 @@ public final class Workloads {
 
     /** A client that gives up early keeps sending during a fault; a patient one gets the responses that come after it. */
     public static Duration timeout(long failover, Choices choices) {
+        long scale = Math.min(failover, Generator.LONGEST_SCALE_MILLIS);
         boolean isShort =
                 choices.leastTried("timeout", List.of("short", "long"), 0.5).equals("short");
         return Duration.ofMillis(
                 isShort
-                        ? Math.max(250, choices.between(failover * 0.25, failover * 0.5))
-                        : Math.max(250, Math.min(10_000, choices.between(failover * 2.0, failover * 5.0))));
+                        ? Math.max(250, choices.between(scale * 0.25, scale * 0.5))
+                        : Math.max(250, Math.min(10_000, choices.between(scale * 2.0, scale * 5.0))));
     }
 
     public static Scenario withTimeout(Scenario scenario, Duration timeout) {
