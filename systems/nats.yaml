@@ -29,7 +29,7 @@ client:
       STREAM, KEYS, API = 'KV_minos', '$KV.minos.', '$JS.API.'
       NO_MESSAGE = 10037
       INBOX = '_INBOX.' + uuid.uuid4().hex
-      link = None
+      link = server = None
 
 
       class Refused(Exception):
@@ -38,14 +38,14 @@ client:
 
       def ask(subject, body='', header='', patience=None):
           """Sends one request, once, and returns the headers and the body of its response."""
-          global link, connection
+          global link, connection, server
           if link is None:
               try:
                   connection = socket.create_connection((sys.argv[1], int(sys.argv[2])))
               except OSError as error:
                   raise Refused(11, str(error))
               link = connection.makefile('rwb')
-              link.readline()
+              server = json.loads(link.readline()[len('INFO'):] or '{}').get('server_name')
               link.write(b'CONNECT {"verbose":false,"headers":true,"no_responders":true}\r\n')
               link.write(b'SUB %s.* 1\r\n' % INBOX.encode())
           connection.settimeout(patience)
@@ -101,7 +101,7 @@ client:
           kind, key = request['type'], KEYS + request.get('key', '').encode().hex()
           if kind == 'status':
               cluster = call(API + 'STREAM.INFO.' + STREAM, patience=0.7)['cluster']
-              return dict(leader=cluster.get('leader'), ready=bool(cluster.get('leader')))
+              return dict(id=server, leader=cluster.get('leader'), ready=bool(cluster.get('leader')))
           if kind == 'read':
               return dict(value=direct(key) if request['mode'] == 'direct' else at_leader(key))
           if kind == 'write':

@@ -1,5 +1,6 @@
 package dev.minos.system.internal.compose;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Network;
 import dev.minos.fault.NodeProcess;
@@ -47,7 +48,6 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
     private final Project project;
     private final Layout layout;
     private final Path directory;
-    private final Consumer<String> told;
     private final ContainerNetwork network;
     private final Map<String, Container> containers = new LinkedHashMap<>();
     private final List<NodeProcess.Exit> crashes = new CopyOnWriteArrayList<>();
@@ -70,8 +70,7 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
     protected ComposeSystem(Site site) throws IOException {
         this.layout = site.layout();
         this.directory = site.directory().toAbsolutePath();
-        this.told = site.told();
-        this.project = new Project(site.engine(), layout);
+        this.project = new Project(site.engine(), layout, site.told());
         this.network = new ContainerNetwork(project);
         project.copy().notes().forEach(site.told());
         for (Layout.Instance instance : layout.instances()) {
@@ -126,6 +125,7 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
                         () -> waiting.get(0).instance().name() + " still waits for "
                                 + waiting.get(0).instance().service().dependencies())
                 .await(() -> startNext(waiting, healthy), deadline);
+        startup(() -> {}, () -> "a post_start hook is still running").await(this::arePrepared, deadline);
         startup(this::whileNotReady, this::states).await(this::isReady, deadline);
         served = true;
         network.open();
@@ -143,6 +143,15 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
             }
         }
         return waiting.isEmpty();
+    }
+
+    private boolean arePrepared() throws IOException {
+        for (Container container : containers.values()) {
+            if (!container.isPrepared()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private void requireReachable(Container started) throws IOException {
@@ -164,12 +173,23 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
                 continue;
             }
             int code = other.exitCode().orElse(-1);
-            if (waiting.contains(other)) {
+            if (waiting.contains(other) || !other.isPrepared()) {
                 return false;
             }
-            if (condition.equals(Service.COMPLETED)
-                    && code > 0
-                    && !other.instance().service().restartsAfter(code)) {
+            Service service = other.instance().service();
+            JsonNode declared = container.instance().service().json().path("depends_on");
+            boolean isOver = code >= 0 && !service.restartsAfter(code);
+            if (!declared.path(service.name()).path("required").asBoolean(true)
+                    && (isOver || (condition.equals(Service.HEALTHY) && other.isUnhealthy()))) {
+                if (code != 0) {
+                    project.warn("The optional dependency " + service.name() + " has failed.");
+                }
+                continue;
+            }
+            if (isOver
+                    && (condition.equals(Service.COMPLETED)
+                            ? code > 0
+                            : condition.equals(Service.HEALTHY) && !healthy.contains(other.name()))) {
                 throw new IOException("The service " + other.instance().name() + " failed (exit code " + code + "): "
                         + lastWords(other.name()));
             }
@@ -250,7 +270,7 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
     /** The name by which peers reach a port of a node: the one that the project writes before that port, if any. */
     protected final String hostName(String node, int port) {
         List<String> names = Commands.concat(
-                layout.aliases(layout.owner(layout.instance(node))),
+                Subnet.names(layout, layout.owner(layout.instance(node))),
                 List.of(address(node).getHostString()));
         String text = project.subnet()
                 .rewrite(nodes().stream()
@@ -374,7 +394,7 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
         try {
             project.close();
         } catch (IOException e) {
-            told.accept("warning: cleanup is incomplete: " + e.getMessage());
+            project.warn("Cleanup is incomplete. " + e.getMessage());
         }
         for (Container container : containers.values()) {
             boolean ignored = Waiting.until(() -> !container.isAlive(), Duration.ofSeconds(5));

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * log, and its exit code the container's. Thread-safe.
  */
 final class Container implements NodeProcess {
+    private static final Duration HOOK_PATIENCE = Duration.ofMinutes(30);
+
     private final Project project;
     private final Engine engine;
     private final Layout.Instance instance;
@@ -36,6 +38,7 @@ final class Container implements NodeProcess {
     private final Path home;
     private final ContainerNetwork network;
     private final Consumer<Exit> onExit;
+    private final Hooks hooks;
     /** The containers that share its network namespace, and so must stop and start with it. */
     private final List<Container> sidecars = new CopyOnWriteArrayList<>();
 
@@ -51,6 +54,10 @@ final class Container implements NodeProcess {
         volatile boolean terminated;
         volatile boolean foreseen;
         volatile boolean paused;
+        /** Whether its {@code post_start} hooks have ended. */
+        volatile boolean prepared;
+
+        volatile @Nullable String hookFailure;
         /** Guarded by the run. */
         @Nullable
         SidecarShell shell;
@@ -80,6 +87,7 @@ final class Container implements NodeProcess {
         this.home = home;
         this.network = network;
         this.onExit = onExit;
+        this.hooks = new Hooks(project, instance);
     }
 
     void addSidecar(Container sidecar) {
@@ -118,11 +126,48 @@ final class Container implements NodeProcess {
         }
         Files.writeString(Files.createDirectories(directory()).resolve("container"), container + "\n");
         network.starting(name(), this::launch);
+        Run started = Objects.requireNonNull(run);
+        // A hook may wait for containers that start later.
+        Threads.start("compose-post-start", () -> {
+            started.hookFailure = hook(started, "post_start", HOOK_PATIENCE);
+            started.prepared = true;
+        });
         for (Container sidecar : sidecars) {
             if (sidecar.run != null && !sidecar.endedByItself()) {
                 sidecar.restart();
             }
         }
+    }
+
+    /** The failure of a hook, unless the container's own end explains it. Once the cluster serves, it is only told. */
+    private @Nullable String hook(Run of, String key, Duration patience) {
+        String failure = hooks.run(key, patience, home.resolve("hooks.log"));
+        if (failure == null
+                || project.isClosing()
+                || Commands.await(of.attached, Duration.ofSeconds(1), Commands.NEVER)) {
+            return null;
+        }
+        if (project.isServing()) {
+            project.warn(failure);
+        }
+        return failure;
+    }
+
+    /** Whether the {@code post_start} hooks have ended; throws if one has failed. */
+    boolean isPrepared() throws IOException {
+        Run now = run;
+        if (now == null || !now.prepared) {
+            return false;
+        }
+        if (now.hookFailure != null) {
+            throw new IOException(now.hookFailure);
+        }
+        return true;
+    }
+
+    /** Whether the engine has given up on its health check. */
+    boolean isUnhealthy() throws IOException {
+        return state().at("/Health/Status").asText().equals("unhealthy");
     }
 
     private void launch() throws IOException {
@@ -240,11 +285,12 @@ final class Container implements NodeProcess {
         if (now == null || !now.attached.isAlive()) {
             return exitCode().orElse(-1);
         }
+        now.terminated = true;
+        if (!patience.isZero()) {
+            resume();
+            String ignored = hook(now, "pre_stop", patience);
+        }
         network.stopping(() -> {
-            now.terminated = true;
-            if (!patience.isZero()) {
-                resume();
-            }
             // These fail if it has just exited, which the wait below decides.
             Commands.Result result = patience.isZero()
                     ? engine.attempt("kill", container)

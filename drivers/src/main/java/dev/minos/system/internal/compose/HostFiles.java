@@ -37,6 +37,9 @@ final class HostFiles {
     private static final Pattern STORED = Pattern.compile(
             ".*\\.(wal|snap|rdb|aof|sst|db|wt|ibd|sqlite)|db|PG_VERSION|raft-meta|(log|snapshot)\\.[0-9a-f]+");
 
+    private static final Pattern PROGRAM =
+            Pattern.compile(".*\\.(sh|py|rb|pl|php|lua|[cm]?js|ts|go|rs|java|jar|exs?)|(Docker|Container|Make)file");
+
     private final Layout layout;
     private final Path directory;
     private final UnaryOperator<String> rewrite;
@@ -66,7 +69,12 @@ final class HostFiles {
                 Path copy = this.directory.resolve("mount" + copies.size());
                 copies.put(source, copy);
                 fill(source);
-                notes.add(source + (isData(source) ? " is replaced by an empty directory" : " is replaced by a copy"));
+                String without = files(source).stream()
+                        .filter(HostFiles::isStored)
+                        .findFirst()
+                        .map(file -> " without stored data such as " + source.relativize(file))
+                        .orElse("");
+                notes.add(source + " is replaced by " + (isData(source) ? "an empty directory" : "a copy" + without));
             }
         }
         for (Path source : binds().map(HostFiles::source).toList()) {
@@ -113,10 +121,14 @@ final class HostFiles {
         if (writable.stream().anyMatch(mount -> isDataPath(mount.path("target").asText()))) {
             return true;
         }
+        if (writable.isEmpty() || isSourceTree(source)) {
+            return false;
+        }
         // A directory that only a container's user can read was written by a container.
-        return !writable.isEmpty()
-                && !isSourceTree(source)
-                && (!Files.isReadable(source) || files(source).stream().anyMatch(HostFiles::isStored));
+        List<Path> files = files(source);
+        return !Files.isReadable(source)
+                || (files.stream().anyMatch(HostFiles::isStored)
+                        && files.stream().noneMatch(file -> is(PROGRAM, file)));
     }
 
     private boolean isSourceTree(Path source) {
@@ -124,7 +136,11 @@ final class HostFiles {
     }
 
     private static boolean isStored(Path file) {
-        return STORED.matcher(String.valueOf(file.getFileName())).matches();
+        return is(STORED, file);
+    }
+
+    private static boolean is(Pattern kind, Path file) {
+        return kind.matcher(String.valueOf(file.getFileName())).matches() && !Files.isDirectory(file);
     }
 
     /** Puts a stand-in back as it was at the start. */

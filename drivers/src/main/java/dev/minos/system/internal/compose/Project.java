@@ -14,7 +14,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -36,6 +38,7 @@ final class Project implements AutoCloseable {
 
     private final Engine engine;
     private final Layout layout;
+    private final Consumer<String> told;
     private final String name = PREFIX + UUID.randomUUID().toString().substring(0, 8);
     private final Path directory;
     private final Subnet subnet;
@@ -46,7 +49,8 @@ final class Project implements AutoCloseable {
     private volatile boolean closing;
     private volatile boolean closed;
 
-    Project(Engine engine, Layout layout) throws IOException {
+    Project(Engine engine, Layout layout, Consumer<String> told) throws IOException {
+        this.told = told;
         this.engine = engine;
         this.layout = layout;
         this.sidecars = new SidecarImage(engine, name);
@@ -64,6 +68,9 @@ final class Project implements AutoCloseable {
                 Files.createDirectory(
                         directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
                 this.copy = new SafeCopy(layout, name, directory, subnet);
+                for (Map.Entry<Path, String> file : copy.owners().entrySet()) {
+                    sidecars.change(file.getKey().toString(), "chown " + file.getValue() + " /files");
+                }
             } catch (IOException | RuntimeException e) {
                 try (Project failed = this) {
                     throw e;
@@ -213,7 +220,7 @@ final class Project implements AutoCloseable {
                         "connect",
                         "--ip",
                         subnet.address(instance.id()).getHostAddress()));
-                layout.aliases(instance).forEach(alias -> connect.add("--alias=" + alias));
+                Subnet.names(layout, instance).forEach(alias -> connect.add("--alias=" + alias));
                 engine.run("network", "disconnect", name, container);
                 engine.run(Commands.concat(connect, List.of(name, container)));
             }
@@ -284,6 +291,14 @@ final class Project implements AutoCloseable {
 
     void serving() {
         serving = true;
+    }
+
+    boolean isServing() {
+        return serving;
+    }
+
+    void warn(String sentence) {
+        told.accept("warning: " + sentence);
     }
 
     Engine engine() {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -23,22 +24,6 @@ import java.util.regex.Pattern;
  * storage with the user's project. One thread at a time uses it.
  */
 final class SafeCopy {
-    /** Minos orders and restarts the containers itself. Labels could enrol them with the user's proxy or monitoring. */
-    private static final List<String> DROPPED = List.of(
-            "ports",
-            "restart",
-            "depends_on",
-            "links",
-            "external_links",
-            "profiles",
-            "scale",
-            "labels",
-            "label_file",
-            "logging",
-            "networks",
-            "network_mode",
-            "develop");
-
     private final Layout layout;
     private final String project;
     private final Path directory;
@@ -46,12 +31,14 @@ final class SafeCopy {
     private final HostFiles hostFiles;
     private final ObjectNode root = Engine.JSON.createObjectNode();
     private final Set<String> notes = new LinkedHashSet<>();
+    private final Map<Path, String> owners = new LinkedHashMap<>();
 
     SafeCopy(Layout layout, String project, Path directory, Subnet subnet) throws IOException {
         this.layout = layout;
         this.project = project;
         this.directory = directory;
         this.subnet = subnet;
+        notes.addAll(ServiceKeys.review(layout.file()));
         this.hostFiles = new HostFiles(layout, directory, subnet.hasMoved() ? subnet::rewrite : null);
         notes.addAll(hostFiles.notes());
         if (subnet.hasMoved()) {
@@ -70,7 +57,7 @@ final class SafeCopy {
     }
 
     private ObjectNode service(Layout.Instance instance) throws IOException {
-        ObjectNode json = instance.service().json().deepCopy().remove(DROPPED);
+        ObjectNode json = instance.service().json().deepCopy().remove(ServiceKeys.REMOVED);
         json.put("container_name", container(instance));
         if (json.get("deploy") instanceof ObjectNode deploy) {
             deploy.retain("resources");
@@ -146,7 +133,9 @@ final class SafeCopy {
                                         .asText(declared.at("/external/name").asText(source)));
             } else {
                 volume.put("name", volume(source));
-                if (external || declared.has("driver_opts")) {
+                if (external
+                        || declared.has("driver_opts")
+                        || !declared.path("driver").asText("local").equals("local")) {
                     notes.add("the volume " + source + " is replaced by an empty one");
                 }
             }
@@ -181,9 +170,13 @@ final class SafeCopy {
                         : declared.path("content")
                                 .asText(layout.file()
                                         .variable(declared.path("environment").asText("")));
-                file = Files.writeString(
-                        directory.resolve(section + "-" + Integer.toHexString(key.hashCode())), subnet.rewrite(text));
-                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+                Path written = Files.writeString(Files.createTempFile(directory, section, ""), subnet.rewrite(text));
+                if (file == null) {
+                    setAccess(written, use);
+                } else {
+                    Files.setPosixFilePermissions(written, PosixFilePermissions.fromString("rwxr-xr-x"));
+                }
+                file = written;
             }
             json.withArrayProperty("volumes")
                     .addObject()
@@ -205,6 +198,26 @@ final class SafeCopy {
             }
             root.withObjectProperty(section).set(key, declared);
         }
+    }
+
+    /** As Compose does for content that it supplies; a mounted file keeps its own mode and owner. */
+    private void setAccess(Path file, JsonNode use) throws IOException {
+        JsonNode mode = use.path("mode");
+        String octal = mode.isNumber() ? Integer.toOctalString(mode.asInt()) : mode.asText("444");
+        String owner = use.path("uid").asText("0") + ":" + use.path("gid").asText("0");
+        if (!octal.matches("(0o?)?[0-7]{1,4}") || !owner.matches("\\d+:\\d+")) {
+            throw new SystemFileException(layout.file().file() + ": '"
+                    + use.path("source").asText() + "' needs an octal mode, and numbers as uid and gid.");
+        }
+        Files.setAttribute(file, "unix:mode", Integer.parseInt(octal.replace("o", ""), 8));
+        if (use.has("mode") || use.has("uid") || use.has("gid")) {
+            owners.put(file, owner);
+        }
+    }
+
+    /** The files that must belong to another user, each with its {@code UID:GID}. */
+    Map<Path, String> owners() {
+        return Map.copyOf(owners);
     }
 
     /**

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The one network of a project's copy, and a fixed address for each container, which a restart keeps. It is internal,
@@ -117,13 +118,32 @@ final class Subnet {
         return Objects.requireNonNull(addresses.get(id), id);
     }
 
+    /** A container's names, also followed by those of its networks in the user's project, as Docker resolves them. */
+    static List<String> names(Layout layout, Layout.Instance instance) {
+        ComposeFile file = layout.file();
+        List<String> keys = Service.names(instance.service().json().path("networks"));
+        List<String> names = layout.aliases(instance);
+        Stream<String> qualified = (keys.isEmpty() ? List.of("default") : keys)
+                .stream()
+                        .map(key -> {
+                            JsonNode network = file.section("networks").path(key);
+                            return network.path("name")
+                                    .asText(
+                                            network.path("external").asBoolean()
+                                                    ? key
+                                                    : file.projectName() + "_" + key);
+                        })
+                        .flatMap(network -> names.stream().map(name -> name + "." + network));
+        return Stream.concat(names.stream(), qualified).distinct().toList();
+    }
+
     /** The container that has this name or address, or else publishes this port on the host; unchanged if none. */
     InetSocketAddress resolve(Layout layout, InetSocketAddress announced) {
         String host = announced.getHostString();
         for (Layout.Instance instance : layout.instances()) {
             InetAddress address = address(layout.owner(instance).id());
             if (address.getHostAddress().equals(host)
-                    || layout.aliases(instance).stream().anyMatch(host::equalsIgnoreCase)) {
+                    || names(layout, instance).stream().anyMatch(host::equalsIgnoreCase)) {
                 return new InetSocketAddress(address, announced.getPort());
             }
             for (Map.Entry<Integer, Integer> port : instance.service().ports().entrySet()) {

@@ -10,9 +10,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.fault.internal.support.Directories;
 import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -126,6 +130,72 @@ class SafeCopyTest {
     }
 
     @Test
+    void aFolderOfSourcesIsCopiedWhateverItsFilesAreCalled() throws IOException {
+        write("src/db/store.py", "code");
+        write("src/local.sqlite", "rows");
+        write("conf/db/settings.ini", "setting");
+        write("state/member/snap/db", "rows");
+        SafeCopy copy = copy("services: {a: {image: etcd, volumes: ['./src:/app', './conf:/conf', './state:/state']}}");
+        JsonNode project = json(copy);
+
+        assertEquals("code", Files.readString(source(project, 0).resolve("db/store.py")));
+        assertEquals("setting", Files.readString(source(project, 1).resolve("db/settings.ini")));
+        assertArrayEquals(new String[0], source(project, 2).toFile().list());
+        assertTrue(copy.notes()
+                .contains(users.resolve("src") + " is replaced by a copy without stored data such as local.sqlite"));
+    }
+
+    @Test
+    void namesWhatItDropsAndWhatReachesOutside() throws IOException {
+        SafeCopy copy = copy("""
+                services:
+                  a: {image: etcd, ports: [2379], labels: {}, stop_grace_period: 1m, x-mine: 1, privileged: true, pid: host,
+                      cap_add: [NET_ADMIN, SYS_TIME], networks: {n: {aliases: [b], ipv6_address: 'fd00::2'}}}
+                  init: {image: etcd, privileged: false, pid: 'service:a'}
+                networks: {n: {driver: bridge, enable_ipv6: true}}
+                """);
+
+        assertEquals(
+                List.of(
+                        "dropped: networks.enable_ipv6, networks.ipv6_address, ports, stop_grace_period",
+                        "warning: a can reach outside the copy through privileged, pid: host, cap_add: SYS_TIME"),
+                copy.notes());
+    }
+
+    @Test
+    void suppliedContentHasItsModeAndOwner() throws IOException {
+        SafeCopy copy = copy("""
+                services:
+                  a: {image: etcd, configs: [c, {source: c, target: /b, mode: 288, uid: '70'}, {source: c, target: /d, mode: '0500'}]}
+                configs: {c: {content: text}}
+                """);
+        JsonNode project = json(copy);
+
+        List<String> modes = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            modes.add(PosixFilePermissions.toString(Files.getPosixFilePermissions(source(project, i))));
+        }
+        assertEquals(List.of("r--r--r--", "r--r-----", "r-x------"), modes);
+        assertEquals(Map.of(source(project, 1), "70:0", source(project, 2), "0:0"), copy.owners());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"[] | a.shop_default", "[back] | a.shop_back", "[named] | a.backend", "[outer] | a.outer"})
+    void aNameResolvesWithThatOfItsNetwork(String networks, String name) throws IOException {
+        Layout layout = Projects.layout(users, """
+                name: shop
+                services: {a: {image: etcd, networks: %s}}
+                networks: {back: {}, named: {name: backend}, outer: {external: true}}
+                """.formatted(networks));
+
+        assertEquals(
+                new InetSocketAddress("10.9.0.2", 1),
+                new Subnet(layout, "10.9.0.0/24", "").resolve(layout, InetSocketAddress.createUnresolved(name, 1)));
+    }
+
+    @Test
     void refusesAMountThroughALinkInACopy() throws IOException {
         write("elsewhere/precious", "mine");
         write("conf/store.conf", "setting");
@@ -166,6 +236,7 @@ class SafeCopyTest {
                 "network_mode: host | network_mode: host",
                 "network_mode: container:mine | outside the project",
                 "volumes_from: [container:mine] | outside the project",
+                "pre_start: [{command: prepare}] | pre_start",
                 "devices: [/dev/example] | devices",
                 "volumes: [./engine.sock:/engine.sock:ro] | engine.sock",
                 "command: --peer=host.docker.internal:2380 | your own project"
