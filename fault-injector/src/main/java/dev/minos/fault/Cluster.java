@@ -15,11 +15,6 @@ public interface Cluster {
         return List.of();
     }
 
-    /** The services that have links of their own. Any other shares those of a node, or has no network. */
-    default List<String> linkedServices() {
-        return services();
-    }
-
     /** The current leader as far as is known, or null. */
     @Nullable
     String leader();

@@ -41,7 +41,7 @@ public record Isolate(Target target) implements Fault {
 
     @Override
     public Effect on(Cluster cluster) throws CannotInjectException {
-        SortedSet<Link> links = links(Scope.of(cluster), cluster.linkedServices());
+        SortedSet<Link> links = links(Scope.of(cluster), cluster.network().linkedServices());
         return new LinkEffect(cluster.network(), links, new Trouble.Cut());
     }
 }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
@@ -117,6 +118,11 @@ public interface Network extends AutoCloseable {
 
     /** The active rules. */
     Collection<Rule> rules();
+
+    /** The {@link Cluster#services} that have links of their own. Any other shares those of a node, or has no network. */
+    default List<String> linkedServices() {
+        return List.of();
+    }
 
     /**
      * Whether a link exists only while both of its nodes run, as between containers. Measurements then leave out the

@@ -211,6 +211,13 @@ final class ContainerNetwork implements Network {
         return Stream.concat(Stream.of(id), own).map(this::host).distinct().toList();
     }
 
+    @Override
+    public List<String> linkedServices() {
+        Set<String> ofNodes =
+                layout.nodes().stream().flatMap(node -> side(node).stream()).collect(Collectors.toSet());
+        return shells.keySet().stream().filter(id -> !ofNodes.contains(id)).toList();
+    }
+
     private <T> T use(Use<T> use) throws IOException {
         namespaces.readLock().lock();
         try {
