@@ -10,6 +10,7 @@ public final class ShippedSystems {
     private static final List<String> NAMES = List.of(
             "consul",
             "etcd",
+            "galera",
             "mariadb",
             "mongodb",
             "nats",
