@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=system.schema.json
 # Tested with Patroni 3.0.2, PostgreSQL 15 and etcd 3.4 from Debian (apt install patroni python3-etcd postgresql etcd-server).
 # Replication is asynchronous, as by default, so a failover loses acknowledged writes:
-#   ./minos search --system patroni
+#   ./minos run --system patroni isolated-leader
 name: patroni
 description: PostgreSQL under Patroni, which holds the primary's lease in etcd; reads go to the primary or to the client's own node.
 driver: jdbc
