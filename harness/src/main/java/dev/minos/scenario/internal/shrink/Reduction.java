@@ -19,6 +19,8 @@ import java.util.function.UnaryOperator;
  */
 public final class Reduction {
     private static final int MOST_SUSPECTS = 20;
+    private static final int MOST_CHAINS = 3;
+    private static final int TRIES_OF_A_CHAIN = 4;
     private static final Duration SHORT = Duration.ofMillis(500);
 
     private final Oracle oracle;
@@ -82,8 +84,42 @@ public final class Reduction {
                 return true;
             }
         }
-        return (!isShort && suspects < size && acceptEnd(all, suspects, Math.min(suspects, MOST_SUSPECTS)))
+        return acceptChain(all, suspects)
+                || (!isShort && suspects < size && acceptEnd(all, suspects, Math.min(suspects, MOST_SUSPECTS)))
                 || acceptEnd(all, size, size);
+    }
+
+    /**
+     * Steps that come instead of each other make sense only together, and their failure often takes luck. So the latest
+     * such chains are tried whole and several times, over the faults that the plan begins with for its whole length.
+     */
+    private boolean acceptChain(Candidate all, int suspects) throws IOException, InterruptedException, Trials.Stopped {
+        List<Plan.Step> steps = all.plan().steps();
+        if (all.size() <= Candidate.FEW || steps.stream().noneMatch(step -> step.start() == Plan.Start.INSTEAD)) {
+            return false;
+        }
+        int background = steps.get(1).start() == Plan.Start.AT ? 1 : 0;
+        List<Candidate> chains = new ArrayList<>();
+        for (int end = steps.size(), first = end - 1; first >= background; first--) {
+            Plan.Start start = steps.get(first).start();
+            if (start == Plan.Start.AT || start == Plan.Start.THEN) {
+                int from = first;
+                int to = end;
+                Candidate one = all.keeping(position -> position < background || (from <= position && position < to));
+                chains.add(from < suspects && suspects <= to ? 0 : chains.size(), one.compact());
+                end = first;
+            }
+        }
+        List<Candidate> latest = chains.subList(0, Math.min(chains.size(), MOST_CHAINS));
+        for (int round = 0; round < TRIES_OF_A_CHAIN; round++) {
+            for (Candidate one : latest) {
+                passed.remove(one);
+                if (accept(one)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Each length is a second chance for the one before, which may have passed by luck. */

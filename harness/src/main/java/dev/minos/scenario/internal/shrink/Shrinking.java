@@ -105,8 +105,12 @@ final class Shrinking {
 
     /** For a long plan, whose replays cost too much: the smallest, its repetition or a larger one that fails often. */
     private Candidate steadied(Candidate smallest) throws IOException, InterruptedException, Trials.Stopped {
-        if (smallest.size() > 0) {
-            failing.add(failing.size() - 1, smallest.repeated());
+        Candidate repeated = smallest.repeated();
+        // It comes after the shorter plans that have failed, and never takes the place of a shorter original.
+        int longer = (int)
+                failing.stream().filter(one -> one.size() > repeated.size()).count();
+        if (smallest.size() > 0 && longer > 0) {
+            failing.add(longer, repeated);
         }
         for (int i = failing.size() - 1; i > 0; i--) {
             if (failsOften(failing.get(i))) {

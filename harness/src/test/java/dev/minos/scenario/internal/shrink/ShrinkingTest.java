@@ -109,6 +109,48 @@ final class ShrinkingTest {
     }
 
     @Test
+    void aChainIsTriedWholeOverItsBackgroundAndAgainAfterItHasPassed() throws Exception {
+        List<String> lines = new ArrayList<>(List.of("0s +5s slow all>all 10ms"));
+        for (String node : List.of("n0", "n1", "n2")) {
+            lines.add((lines.size() == 1 ? "100ms" : "then 100ms") + " +1s on leader within 1s: isolate it");
+            lines.add("instead 0s +1s on new-leader within 1s: pause " + node);
+        }
+        List<List<String>> tried = new ArrayList<>();
+        Reduction reduction = new Reduction(new Candidate(Plan.parse(lines), Duration.ZERO), candidate -> {
+            List<String> faults = candidate.plan().steps().stream()
+                    .map(step -> step.fault().line())
+                    .toList();
+            boolean isSecondTry = tried.contains(faults);
+            tried.add(faults);
+            return isSecondTry && faults.contains("pause n1");
+        });
+
+        assertTrue(reduction.guess(lines.size()));
+        assertEquals(List.of("slow all>all 10ms", "isolate it", "pause n1"), tried.get(tried.size() - 1));
+    }
+
+    @Test
+    void repetitionNeverMakesAPlanLongerThanItsOriginal() throws Exception {
+        Shrinking.Result result = shrink(7, new Trials() {
+            @Override
+            public Outcome warm(Candidate candidate) {
+                return candidate.size() >= 4 ? Outcome.SAME_FAILURE : Outcome.NO_FAILURE;
+            }
+
+            @Override
+            public Outcome fresh(Candidate candidate) {
+                return candidate.size() >= 7 ? Outcome.SAME_FAILURE : Outcome.NO_FAILURE;
+            }
+
+            @Override
+            public boolean isLate() {
+                return false;
+            }
+        });
+        assertEquals(7, result.candidate().size());
+    }
+
+    @Test
     void whatNeverFailsAgainIsTheOriginal() throws Exception {
         Shrinking.Result result = shrink(3, new Clusters(1, (candidate, leader) -> false));
         assertEquals(
