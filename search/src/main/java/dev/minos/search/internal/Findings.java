@@ -3,6 +3,7 @@ package dev.minos.search.internal;
 import dev.minos.fault.Trees;
 import dev.minos.report.ReportPage;
 import dev.minos.scenario.Reason;
+import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
@@ -84,22 +85,35 @@ final class Findings {
     /** Moves the episode out of the work directory, and records it as a finding that has not been replayed. */
     Entry.Finding keep(RunResult episode, long number, FailureKind kind, List<FailureKind> symptoms, Duration after)
             throws IOException {
-        List<String> counterexample = ViolationText.lines(episode.modes(), episode.directory());
         Path run = Files.move(episode.directory(), directory.kept(number));
+        String name = run.getFileName().toString();
+        Path scenario = new RunDirectory(run).scenario();
+        List<String> counterexample = List.of();
+        Entry.Reproduction reproduction = new Entry.Reproduction(
+                name + "/" + scenario.getFileName(),
+                episode.scenario().plan().lines(),
+                "minos replay " + run,
+                0,
+                0,
+                false,
+                List.of());
         try {
+            counterexample = ViolationText.lines(episode.modes(), run);
+            Reproducer unreplayed = reproducer(run, kind, List.of());
+            reproduction = write(unreplayed.original(), run, unreplayed.nearest());
             ReportPage.write(run);
-        } catch (IOException e) {
-            told.accept("report   none for episode " + number + ": " + Reason.of(e));
+        } catch (IOException | RuntimeException e) {
+            // The verdict holds without its explanation.
+            told.accept("report   incomplete for episode " + number + ": " + Reason.of(e));
         }
-        Reproducer unreplayed = reproducer(run, kind, List.of());
         Entry.Finding finding = new Entry.Finding(
                 kind.key(),
                 kind.description(),
                 episode.sentence(),
                 counterexample,
-                run.getFileName().toString(),
+                name,
                 after.toMillis(),
-                write(unreplayed.original(), run, unreplayed.nearest()));
+                reproduction);
         return record(finding, kind, symptoms);
     }
 

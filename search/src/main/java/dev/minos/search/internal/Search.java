@@ -45,7 +45,6 @@ import org.jspecify.annotations.Nullable;
  * called once; {@link #interrupt} may come from any thread.
  */
 public final class Search {
-    private static final int MAX_FAILURES_IN_A_ROW = 3;
     private static final int MAX_WARNINGS = 5;
     /** Replays are made even if the time is over, but for no longer than this. */
     private static final Duration CONFIRMATION = Duration.ofSeconds(90);
@@ -310,7 +309,7 @@ public final class Search {
                 || (jobs.stream().noneMatch(any -> any.hasStarted) && !hasOtherSettings);
         RunEvents none = new RunEvents(List.of(), List.of(), Set.of());
         record(job, number, next, Conclusion.FAILED, Reason.of(cause), null, none, "");
-        if (isHopeless || ++job.failuresInARow >= MAX_FAILURES_IN_A_ROW) {
+        if (isHopeless || ++job.failuresInARow >= SearchRecord.MAX_FAILURES_IN_A_ROW) {
             if (Files.exists(run)) {
                 listener.line("logs     " + Files.move(run, directory.kept(number)));
             }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What entries of journals add up to. Its size depends on the kinds of faults, events and findings, and not on the
@@ -23,6 +24,9 @@ import java.util.function.Function;
 public final class SearchRecord {
     /** Fewer passed episodes show too little, and so do fewer than a third of all. */
     private static final int LEAST_PASSED = 3;
+
+    /** So many episodes that could not be run end a search. */
+    static final int MAX_FAILURES_IN_A_ROW = 3;
 
     private static final int MAX_REASONS = 30;
     private static final int REASON_LENGTH = 240;
@@ -49,6 +53,7 @@ public final class SearchRecord {
     private long millis;
     private long failover;
     private long leaderChanges;
+    private long unstartedInARow;
     private long withFaults;
     private long passedWithFaults;
 
@@ -107,6 +112,8 @@ public final class SearchRecord {
         operations += episode.operations();
         millis += episode.millis();
         failover = episode.failover();
+        boolean isUnstarted = episode.conclusion().equals(Conclusion.FAILED.text()) && episode.millis() == 0;
+        unstartedInARow = isUnstarted ? unstartedInARow + 1 : 0;
         conclusions.merge(episode.conclusion(), 1L, Long::sum);
         if (!episode.plan().isEmpty() && !episode.measuring()) {
             withFaults++;
@@ -142,25 +149,11 @@ public final class SearchRecord {
         if (!occurrences.isEmpty() || !findings.isEmpty()) {
             return Conclusion.VIOLATED;
         }
-        if (passed() == 0 && conclusions.getOrDefault(Conclusion.FAILED.text(), 0L) > episodes / 2) {
+        if (unstartedInARow >= MAX_FAILURES_IN_A_ROW
+                || (passed() == 0 && conclusions.getOrDefault(Conclusion.FAILED.text(), 0L) > episodes / 2)) {
             return Conclusion.FAILED;
         }
-        // Measurements and bursts nearly always pass, so they must not make up for the other episodes.
-        return havePassedTooFew() || havePassedTooFewWithFaults() || situations.isEmpty() || lacksFailover()
-                ? Conclusion.UNKNOWN
-                : Conclusion.EXPECTED;
-    }
-
-    private boolean havePassedTooFewWithFaults() {
-        return passedWithFaults * 3 < Math.max(1, withFaults);
-    }
-
-    private boolean lacksFailover() {
-        return !hasFailedOver && scopes.stream().anyMatch(Entry.Scope::needsFailover);
-    }
-
-    private boolean havePassedTooFew() {
-        return passed() < LEAST_PASSED || passed() * 3 < episodes;
+        return shortfall() == null ? Conclusion.EXPECTED : Conclusion.UNKNOWN;
     }
 
     public String sentence() {
@@ -173,22 +166,27 @@ public final class SearchRecord {
         };
     }
 
-    private String shortfall() {
+    /** Why too little was tested; null if it was enough. */
+    private @Nullable String shortfall() {
         if (passed() > 0 && situations.isEmpty()) {
             return "no fault took effect in " + count(episodes, "episode");
         }
-        if (withFaults == 0 && !havePassedTooFew()) {
+        if (passed() < LEAST_PASSED || passed() * 3 < episodes) {
+            return passed() + " of " + count(episodes, "episode") + " passed, and none failed; at least " + LEAST_PASSED
+                    + ", and a third of all, must pass";
+        }
+        if (withFaults == 0) {
             return "the time was over before the first episode with random faults; give it a longer --time";
         }
-        if (!havePassedTooFew() && !havePassedTooFewWithFaults()) {
-            return "no other node took over from a leader in an episode that passed; if none is meant to, add"
-                    + " 'failover: false' to the system file";
+        // Measurements and bursts nearly always pass, so they must not make up for the other episodes.
+        if (passedWithFaults * 3 < withFaults) {
+            return passedWithFaults + " of " + count(withFaults, "episode")
+                    + " with faults passed, and none failed; a third of them must pass";
         }
-        return havePassedTooFew()
-                ? passed() + " of " + count(episodes, "episode") + " passed, and none failed; at least " + LEAST_PASSED
-                        + ", and a third of all, must pass"
-                : passedWithFaults + " of " + count(withFaults, "episode")
-                        + " with faults passed, and none failed; a third of them must pass";
+        return !hasFailedOver && scopes.stream().anyMatch(Entry.Scope::needsFailover)
+                ? "no other node took over from a leader in an episode that passed; if none is meant to, add"
+                        + " 'failover: false' to the system file"
+                : null;
     }
 
     private static String count(long number, String noun) {

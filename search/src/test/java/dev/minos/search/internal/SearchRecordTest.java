@@ -78,6 +78,16 @@ final class SearchRecordTest {
     }
 
     @Test
+    void aSearchWhoseClustersStoppedStartingHasFailedWhateverPassedBefore() {
+        SearchRecord search = new SearchRecord();
+        add(search, 9, Conclusion.EXPECTED, "0s +1s kill n1");
+        add(search, 2, Conclusion.FAILED);
+        assertEquals(Conclusion.EXPECTED, search.conclusion());
+        add(search, 1, Conclusion.FAILED);
+        assertEquals(Conclusion.FAILED, search.conclusion());
+    }
+
+    @Test
     void measurementsAndBurstsAloneAreTooLittle() {
         SearchRecord search = new SearchRecord();
         add(search, 2, Conclusion.EXPECTED, true, "0s +1s isolate first-leader");
