@@ -6,6 +6,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.system.Means;
 import dev.minos.system.Rig;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.Wiring;
 import dev.minos.system.described.SystemDescription;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 record LocalProcesses(Store store) implements Place {
     @Override
     public SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Links links) throws IOException {
-        Rig rig = Rig.of(scenario.needs());
+        // A cut that drops packets makes TCP back off for longer than the faults of an episode last.
+        Rig rig = scenario.generated() && !scenario.needs().contains(Need.PACKETS)
+                ? new Rig(scenario.needs(), Wiring.Kind.PROXY, null, null)
+                : Rig.of(scenario.needs());
         Path capture = links == Links.CAPTURED ? directory.packets() : null;
         boolean packets = links != Links.AS_NEEDED || needsNamespaces();
         return store.make(scenario, directory, seed, packets ? rig.withPackets(capture) : rig);

@@ -5,6 +5,7 @@ import dev.minos.fault.Durations;
 import dev.minos.fault.Evidence;
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
+import dev.minos.fault.ProxyNetwork;
 import dev.minos.fault.Trouble;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,6 +20,9 @@ import java.util.function.BinaryOperator;
 /** A rule on a network, proven by probes over each of its links. */
 public class LinkEffect extends RuleEffect {
     private static final Duration SILENCE = Duration.ofMillis(150);
+    /** Through a proxy in this process, a probe takes less than a millisecond. */
+    private static final Duration SILENCE_OF_A_PROXY = Duration.ofMillis(50);
+
     private static final Duration FIRST_PATIENCE = Duration.ofMillis(500);
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final int ATTEMPTS = 10;
@@ -72,9 +76,10 @@ public class LinkEffect extends RuleEffect {
         Duration delay = rule.links().stream()
                 .map(link -> Network.Rule.longestDelay(List.of(link), rules))
                 .reduce(Duration.ZERO, BinaryOperator.maxBy(Duration::compareTo));
+        Duration silence = network instanceof ProxyNetwork ? SILENCE_OF_A_PROXY : SILENCE;
         Map<Link, Network.Probe> probes = new TreeMap<>();
         for (Map.Entry<Boolean, SortedSet<Link>> part : bySilence.entrySet()) {
-            probes.putAll(network.probe(part.getValue(), delay.plus(part.getKey() ? SILENCE : ifOpen)));
+            probes.putAll(network.probe(part.getValue(), delay.plus(part.getKey() ? silence : ifOpen)));
         }
         boolean proven = true;
         SortedMap<String, String> facts = new TreeMap<>();

@@ -56,9 +56,10 @@ public record Judge(
     public record Checked(
             ModeResult result, CheckResult check, @Nullable String vacuous) {}
 
-    /** Each mode of a scenario, with its measures. */
+    /** Each mode of a scenario, with its measures unless the scenario was generated. */
     public static List<ModeResult> all(History history, Scenario scenario) {
-        Judge judge = new Judge(scenario.workload(), OPTIONS, OPTIONS.withTimeout(MEASURING));
+        // With the many indeterminate writes of an episode, measuring can take longer than the episode did.
+        Judge judge = new Judge(scenario.workload(), OPTIONS, scenario.generated() ? null : OPTIONS.withTimeout(MEASURING));
         return scenario.workload().modes().stream()
                 .map(mode -> judge.check(history, mode, scenario.expected(mode)).result())
                 .toList();

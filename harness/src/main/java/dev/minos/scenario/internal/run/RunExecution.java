@@ -331,6 +331,9 @@ public final class RunExecution {
         boolean canProveLoss = isAsked
                 && allStopped
                 && tally == null
+                // An episode that was stopped at a violation has its finding, and a broken store can take minutes to
+                // read.
+                && !(scenario.generated() && state.hasFailed())
                 && scenario.workload().kind().isOfRegisters();
         Duration patience = BoundedLag.of(system, LossCheck.PATIENCE);
         long rereadFromNanos = run.clock().getAsLong();
