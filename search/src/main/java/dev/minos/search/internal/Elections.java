@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class Elections {
     private static final long LEAST_MILLIS = 100;
     /** A shorter election timeout gains little, since a cut takes as long to verify. */
-    private static final long FASTEST_TIMEOUT = 150;
+    private static final long FASTEST_TIMEOUT = 75;
     /** A store that takes longer to start, such as one on a JVM, also pauses for longer. */
-    private static final Duration LIGHT_START = Duration.ofSeconds(3);
+    private static final Duration LIGHT_START = Duration.ofMillis(1800);
 
     /** The store's own election timeout, or 0 if its file does not declare it. */
     private final long declared;
@@ -92,6 +92,10 @@ final class Elections {
         if (usual > 0) {
             current = current == 0 ? usual : (current + usual) / 2;
         }
+        if (isProven) {
+            // Whatever took longer was waiting for a slow link or a restart, for which chains allow separately.
+            current = Math.min(current, timeout * 7 / 4);
+        }
     }
 
     /**
@@ -123,11 +127,11 @@ final class Elections {
     /** The election timeout for the next cluster in milliseconds; 0 unless it is clearly shorter than the store's own. */
     long timeout(Duration startUp) {
         if (timeout < 0) {
-            timeout = startUp.compareTo(LIGHT_START) < 0 ? FASTEST_TIMEOUT : 2 * FASTEST_TIMEOUT;
+            timeout = FASTEST_TIMEOUT << Math.min(2, startUp.dividedBy(LIGHT_START));
         }
         // An election takes between one and two timeouts, but a measurement includes split votes and the machine's
         // load.
-        return (declared > 0 ? 3 * timeout <= 2 * declared : 5 * timeout < 2 * own) ? timeout : 0;
+        return (declared > 0 ? 3 * timeout <= 2 * declared : 2 * timeout < own) ? timeout : 0;
     }
 
     /** Whether the store has kept one leader with the current {@link #timeout} while nothing was wrong. */

@@ -34,14 +34,17 @@ final class Episodes {
 
     private static final int EPISODES_OF_ONE_NODE = 4;
     /** The share of the time that dense episodes get. Each further workload takes some of it for the others. */
-    private static final double DENSE_SHARE = 0.85;
+    private static final double DENSE_SHARE = 0.92;
 
-    private static final double SHARE_OF_A_WORKLOAD = 0.04;
+    private static final double SHARE_OF_A_WORKLOAD = 0.05;
     /** An episode without a verdict counts so many times its length against its kind. */
     private static final int WASTE_PENALTY = 3;
 
     /** Of the failover time, without a reported leader. More nodes are removed only while none has mattered. */
     private static final int MEASUREMENTS = 3;
+
+    /** The tour takes several episodes, since the time is looked at only between them. */
+    private static final int FAMILIES_OF_A_LEG = 3;
 
     private static final int MAX_REGRESSIONS = 5;
     private static final int MAX_ATTEMPTS = 50;
@@ -63,12 +66,14 @@ final class Episodes {
     /** The workloads that have yet to get their burst of contention. */
     private final Deque<String> bursts = new ArrayDeque<>();
 
+    /** The families that a slow store has yet to see. */
+    private final Deque<FaultFamily> tour = new ArrayDeque<>(List.of(FaultFamily.values()));
+
     private @Nullable ClusterSettings cluster;
     /** Whether the cluster has a shorter election timeout than the store's own. */
     private boolean isHurried;
 
     private boolean isOpening = true;
-    private boolean hasToured;
     /** Whether the leader has acknowledged writes while it was away, so that a measurement must wait for a new one. */
     private boolean leaderLingers;
 
@@ -180,10 +185,11 @@ final class Episodes {
         if (isHurried && !elections.isProven() && settings.nodes() > 1) {
             return next(Kind.TRIAL, generator.burst(number, settings, generator.mainWorkload(), speed()), settings);
         }
-        if (speed().isSlow() && !hasToured) {
-            hasToured = true;
-            return next(
-                    Kind.SPARSE, generator.tour(number, settings, List.of(FaultFamily.values()), speed()), settings);
+        tour.removeIf(family -> scope.repertoire().faults().stream().noneMatch(family.templates()::contains));
+        if (speed().isSlow() && !tour.isEmpty()) {
+            List<FaultFamily> leg = tour.stream().limit(FAMILIES_OF_A_LEG).toList();
+            tour.removeAll(leg);
+            return next(Kind.SPARSE, generator.tour(number, settings, leg, speed()), settings);
         }
         double share = DENSE_SHARE
                 - SHARE_OF_A_WORKLOAD * (scope.repertoire().workloads().size() - 1);

@@ -41,10 +41,10 @@ final class ElectionsTest {
 
     @Test
     void aStoreIsHurriedOnlyWhileThatIsClearlyFasterThanItsOwnTimeout() {
-        assertEquals(0, new Elections(Duration.ofMillis(150)).timeout(QUICK_START));
+        assertEquals(0, new Elections(Duration.ofMillis(100)).timeout(QUICK_START));
 
         Elections elections = new Elections(Duration.ofSeconds(1));
-        for (long expected : new long[] {150, 300, 600, 0}) {
+        for (long expected : new long[] {75, 150, 300, 600, 0}) {
             assertEquals(expected, elections.timeout(QUICK_START));
             elections.slowDown();
         }

@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.generate;
 
 import dev.minos.fault.Alias;
+import dev.minos.fault.Need;
 import dev.minos.scenario.internal.generate.FaultTemplate.Effect;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,25 +11,33 @@ import java.util.stream.IntStream;
 /**
  * Draws the faults of a dense episode. Used once, by one thread.
  *
- * <p>A chain begins in a healthy cluster and consists of a few faults, each of which comes {@code instead} of the one
+ * <p>A chain begins in a healthy cluster and consists of a few steps, each of which comes {@code instead} of the one
  * before. The cluster is therefore never whole within a chain: a node that returns is needed at once, with the log and
  * the term that it has, and a link that stays cut delivers its bytes several terms late. While a leader is cut off, the
- * next fault waits for the election and strikes the candidate, the new leader or its voter. Otherwise it comes after a
+ * next step waits for the election and strikes the candidate, the new leader or its voter. Otherwise it comes after a
  * random time, often while the node that has just returned is catching up.
  *
  * <p>Each episode has habits of its own, as in swarm testing (Groce et al., ISSTA 2012). Independent draws would rarely
  * give five similar steps in a row.
  */
 final class Chains {
-    /** Cuts are the cheapest way to change a leader, and they keep what the nodes have in memory. */
+    /** Cuts and pauses are the cheapest ways to change a leader, and they keep what the nodes have in memory. */
     private static final Map<FaultFamily, Double> WEIGHTS =
-            Map.of(FaultFamily.PARTITION, 6.0, FaultFamily.KILL, 2.0, FaultFamily.PAUSE, 1.0, FaultFamily.POWER, 2.5);
+            Map.of(FaultFamily.PARTITION, 4.0, FaultFamily.KILL, 2.0, FaultFamily.PAUSE, 2.0, FaultFamily.POWER, 1.5);
 
-    /** A cut is verified for this long, so it cannot be shorter. */
-    private static final long LEAST_MILLIS = 150;
+    /** A cut is verified for about this long, so it cannot be shorter. */
+    private static final long LEAST_MILLIS = 60;
 
     /** A power failure holds up the disks before it strikes. */
-    private static final long POWER_MILLIS = 300;
+    private static final long POWER_MILLIS = 200;
+
+    /** A ramp lasts for up to six elections. */
+    private static final long LONGEST_RAMPED_ELECTION = 2_000;
+
+    private static final String ISOLATE = "isolate {node}";
+    private static final String DEAFEN = "cut all>{node}";
+    private static final String MUTE = "cut {node}>all";
+    private static final String CRASH = "(kill|unsync-drop) \\{node}";
 
     private final Choices choices;
     private final List<FaultTemplate> possible;
@@ -44,8 +53,15 @@ final class Chains {
     private final double leaderShare;
     private final double isolationShare;
     private final double restartShare;
+    /** Of the steps at which a second node has a bad link, so that the election fails or is contested. */
+    private final double contestShare;
+    /** Of the new leaders that get no time to serve. */
+    private final double hasteShare;
+
     /** What the lines so far are expected to take. */
     private long length;
+    /** Whether the last step has left a node that must start. */
+    private boolean wasDown;
 
     /** When a step begins, and how long the step before may have to wait for that. */
     private record Start(String at, String trigger, long longest, Roles roles) {}
@@ -62,22 +78,43 @@ final class Chains {
         UNKNOWN
     }
 
+    /** What happens before the first leader of a chain is struck. The logs then differ when the election begins. */
+    private enum Opening {
+        /** A follower is away and falls behind. */
+        LAGGARD,
+        NONE,
+        /** The followers get entries that the leader does not know them to have. */
+        DEAF_LEADER,
+        /** Replies take longer and longer, so that the leader has no reason to step down. */
+        LATE_REPLIES,
+        /** The followers crash, and the leader is gone before it can repair what they have lost. */
+        CRASHED_FOLLOWERS
+    }
+
     Chains(Repertoire repertoire, ClusterSettings cluster, Generator.Speed speed, Choices choices) {
         this.choices = choices;
-        possible = repertoire.faults().stream().filter(cluster::supports).toList();
+        List<FaultTemplate> supported =
+                repertoire.faults().stream().filter(cluster::supports).toList();
+        List<FaultTemplate> quick =
+                supported.stream().filter(fault -> !fault.effect().restarts()).toList();
+        // A restart takes as long as several elections, and longer still under a clock that can be set.
+        boolean restarts = cluster.needs().contains(Need.DISK)
+                || quick.stream().noneMatch(Chains::suits)
+                || (!cluster.needs().contains(Need.CLOCK) && !choices.leastTried("chain quick", List.of(true, false), 0.5));
+        possible = restarts ? supported : quick;
         seesElections = repertoire.reportsLeader();
         nodes = cluster.nodes();
         election = speed.election().toMillis();
         restart = speed.restart().toMillis();
-        boolean isSlow = possible.stream().anyMatch(fault -> fault.text().startsWith("slow all>all"))
-                && choices.leastTried("chain links", List.of("slow", "fast"), 0.6)
+        boolean isSlow = has("slow all>all.*")
+                && choices.leastTried("chain links", List.of("slow", "fast"), 0.7)
                         .equals("slow");
-        delay = isSlow ? choices.between(12, Math.max(30, election * 0.08)) : 0;
-        leaderShare = choices.leastTried("chain leaders", List.of(0.9, 0.65), 0.7);
-        isolationShare = choices.leastTried("chain isolation", List.of(0.3, 0.85), 0.7);
-        // A restart that takes many elections would take most of the episode.
-        restartShare = choices.leastTried("chain restarts", List.of(0.12, 0.5, 0.0), 0.7)
-                * Math.min(1, 2.0 * election / Math.max(1, restart));
+        delay = isSlow ? choices.between(8, Math.max(22, election * 0.08)) : 0;
+        leaderShare = choices.leastTried("chain leaders", List.of(0.55, 0.9), 0.9);
+        isolationShare = choices.leastTried("chain isolation", List.of(0.4, 0.9), 0.8);
+        restartShare = choices.any(List.of(0.15, 0.5)) * Math.min(1, 4.0 * election / Math.max(1, restart));
+        contestShare = choices.leastTried("chain contests", List.of(0.05, 0.4), 0.7);
+        hasteShare = choices.leastTried("chain haste", isSlow ? List.of(0.9, 0.55) : List.of(0.3, 0.6), 0.8);
     }
 
     /** Whether a fault can be a link of a chain. */
@@ -99,49 +136,91 @@ final class Chains {
     }
 
     private void chain() {
-        long rest = choices.between(election * 0.2, (double) election);
+        long rest = elections(0.2, 1);
         length += rest;
+        wasDown = false;
         // The first fault leaves the slow links time to be verified.
-        Start start = new Start(
-                lines.isEmpty() ? LEAST_MILLIS + 3 * delay + "ms" : "then " + rest + "ms",
+        Start start = opening(new Start(
+                lines.isEmpty() ? 2 * LEAST_MILLIS + 3 * delay + "ms" : "then " + rest + "ms",
                 " on leader within " + (8 * election + 2 * restart) + "ms",
                 0,
-                Roles.LEADER);
-        boolean wasDown = false;
-        String node = "";
-        for (long left = choices.between(2, 7); left > 0; left--) {
-            node = target(start.roles(), node);
-            FaultTemplate fault = fault();
-            boolean restarts = choices.chance(restartShare)
-                    && fault.effect() == Effect.REMOVES
-                    && (node.equals(Alias.IT) || start.roles() == Roles.ELECTED);
-            String beside = restarts ? restart(node) : clock(node);
+                Roles.LEADER));
+        String node = Alias.IT;
+        for (long left = choices.between(2, 6); left > 0; left--) {
+            FaultTemplate fault = start.roles() == Roles.CANDIDATE && choices.chance(0.5) ? any(DEAFEN) : fault();
+            boolean deposes = (start.roles() == Roles.UNKNOWN || node.equals(Alias.IT))
+                    && fault.effect().leavesQuorum()
+                    // A leader that only hears nothing may go on sending heartbeats.
+                    && fault.text().matches("\\S+ \\{node}(>all|,\\{other})?");
+            if (deposes && left > 1 && has(DEAFEN) && choices.chance(contestShare)) {
+                // Whatever the second node has asked for reaches it only after it has been away.
+                String second = other(node);
+                start = step(start, line(fault, node), badLink(second), after(elections(1.3, 3), Roles.UNKNOWN));
+                wasDown = fault.effect().restarts();
+                node = choices.chance(0.7) ? second : other(second);
+                continue;
+            }
+            boolean restarts = fault.effect() == Effect.REMOVES && has(CRASH) && choices.chance(restartShare);
             // The nodes that are left may need one that is still starting.
             long wait = wasDown || restarts ? restart : 0;
-            // A leader that only hears nothing may go on sending heartbeats, so no election is awaited after that.
-            boolean deposes = fault.effect().leavesQuorum()
-                    && (start.roles() == Roles.UNKNOWN || node.equals(Alias.IT))
-                    && fault.text().matches("\\S+ \\{node}(>all|,\\{other})?");
-            Start next = left == 1 ? end(fault, deposes, wait) : next(fault, deposes, wait);
-            lines.add(start.at() + " +" + next.longest() + "ms" + start.trigger()
-                    + (start.trigger().isEmpty() ? " " : ": ") + fault.line(node, other(node), election, choices));
-            if (!beside.isEmpty()) {
-                lines.add("with 0s +" + (restarts ? 1 : next.longest()) + "ms " + beside);
-            }
-            wasDown = fault.effect().restarts();
-            start = next;
+            Start next = left == 1 ? end(fault, deposes, wait) : next(fault, deposes, wait, start.roles());
+            start = step(start, line(fault, node), restarts ? restart(node) : clock(node), next);
+            wasDown = fault.effect().restarts() || (restarts && !deposes);
+            node = target(start.roles());
         }
     }
 
-    private String target(Roles roles, String before) {
-        if (roles == Roles.CANDIDATE || choices.chance(roles == Roles.LEADER ? leaderShare - 0.1 : leaderShare)) {
+    /** @param beside a second fault with its duration, or nothing */
+    private Start step(Start start, String fault, String beside, Start next) {
+        lines.add(start.at() + " +" + next.longest() + "ms" + start.trigger()
+                + (start.trigger().isEmpty() ? " " : ": ") + fault);
+        if (!beside.isEmpty()) {
+            lines.add("with 0s " + (beside.startsWith("+") ? "" : "+" + next.longest() + "ms ") + beside);
+        }
+        return next;
+    }
+
+    /** Returns when the leader is to be struck. */
+    private Start opening(Start start) {
+        List<Opening> openings = new ArrayList<>(List.of(Opening.values()));
+        openings.removeIf(opening -> switch (opening) {
+            case LAGGARD, NONE -> false;
+            case DEAF_LEADER -> !has(DEAFEN);
+            case LATE_REPLIES -> !has(MUTE) || !has("ramp .*") || election > LONGEST_RAMPED_ELECTION;
+            case CRASHED_FOLLOWERS -> !has(CRASH) || restart > 12 * election;
+        });
+        return switch (choices.leastTried("chain opening", openings, 0.7)) {
+            case NONE -> start;
+            case LAGGARD -> {
+                String away = other(Alias.IT);
+                FaultTemplate fault = fault();
+                wasDown = fault.effect().restarts();
+                yield step(start, line(fault, away), "", after(elections(0.4, 3) + standstill(fault), Roles.LEADER));
+            }
+            case DEAF_LEADER -> step(start, line(any(DEAFEN), Alias.IT), "", after(elections(0.2, 0.9), Roles.LEADER));
+            case CRASHED_FOLLOWERS -> {
+                FaultTemplate fault = any(has("unsync-drop \\{node}") ? "unsync-drop \\{node}" : CRASH);
+                wasDown = true;
+                yield step(
+                        start, line(fault, "others"), "", after(elections(0.2, 0.6) + standstill(fault), Roles.LEADER));
+            }
+            case LATE_REPLIES -> {
+                long late = elections(2.5, 4) + 4 * delay;
+                long rise = late * 3 / 2;
+                length += rise + late;
+                step(start, "ramp all>it " + late + "ms over " + rise + "ms", "", new Start("", "", 1, Roles.LEADER));
+                lines.add("with " + rise + "ms +" + late + "ms " + line(any(MUTE), Alias.IT));
+                yield new Start("then 0s", start.trigger(), 0, Roles.LEADER);
+            }
+        };
+    }
+
+    private String target(Roles roles) {
+        if (roles == Roles.CANDIDATE || choices.chance(roles == Roles.UNKNOWN ? 0.4 : leaderShare)) {
             return Alias.IT;
         }
-        if (roles == Roles.ELECTED) {
-            // Without the voter, the new leader depends on the old one, whose log has a tail that nobody else has.
-            return Alias.other(choices.chance(0.7) ? 2 : 1);
-        }
-        return !before.isEmpty() && choices.chance(0.25) ? before : other(Alias.IT);
+        // Without the voter, the new leader depends on the old one, whose log has a tail that no other node has.
+        return roles == Roles.ELECTED ? Alias.other(choices.chance(0.8) ? 2 : 1) : other(Alias.IT);
     }
 
     private String other(String node) {
@@ -151,14 +230,33 @@ final class Chains {
                 .toList());
     }
 
+    private String line(FaultTemplate fault, String node) {
+        return fault.line(node, other(node), election, choices);
+    }
+
+    /** @param text of a template, or a regular expression for it */
+    private List<FaultTemplate> all(String text) {
+        boolean isPlain = text.contains("{") && !text.contains("\\");
+        return possible.stream()
+                .filter(fault ->
+                        isPlain ? fault.text().equals(text) : fault.text().matches(text))
+                .toList();
+    }
+
+    private boolean has(String text) {
+        return !all(text).isEmpty();
+    }
+
+    private FaultTemplate any(String text) {
+        return choices.any(all(text));
+    }
+
     private FaultTemplate fault() {
         List<FaultTemplate> suitable = possible.stream().filter(Chains::suits).toList();
         // In a larger cluster, one node that is cut off leaves the others a spare.
-        String cut = nodes >= 5 && choices.chance(0.7) ? "partition {node},{other}" : "isolate {node}";
-        List<FaultTemplate> isolating =
-                suitable.stream().filter(fault -> fault.text().equals(cut)).toList();
-        if (!isolating.isEmpty() && choices.chance(isolationShare)) {
-            return isolating.get(0);
+        String cut = nodes >= 5 && choices.chance(0.7) ? "partition {node},{other}" : ISOLATE;
+        if (has(cut) && choices.chance(isolationShare)) {
+            return any(cut);
         }
         FaultFamily family = choices.leastTried(
                 "chain family",
@@ -172,58 +270,82 @@ final class Chains {
                 FaultTemplate::weight);
     }
 
+    /** The node hears the others late or not at all. */
+    private String badLink(String node) {
+        return has("slow all>\\{node}.*") && choices.chance(0.3)
+                ? "slow all>" + node + " " + elections(0.3, 1.2) + "ms"
+                : line(any(DEAFEN), node);
+    }
+
     /** Restarts a node at once, mostly a voter. It must remember what it has promised to the node that is now away. */
     private String restart(String away) {
         String node = !away.equals(Alias.other(2)) && choices.chance(0.6) ? Alias.other(2) : other("");
-        List<FaultTemplate> ways = possible.stream()
-                .filter(fault -> fault.text().matches("(kill|unsync-drop) \\{node}"))
-                .toList();
-        return ways.isEmpty() ? "" : choices.any(ways).line(node, node, election, choices);
+        return "+1ms " + line(any(CRASH), node);
     }
 
     /** A wrong clock matters when its node must decide alone whether a lease has ended. */
     private String clock(String away) {
-        return possible.stream()
-                .filter(fault -> fault.text().equals("clock {node} {offset}") && choices.chance(0.6))
-                .map(fault -> fault.line(choices.chance(0.75) ? away : other(away), away, election, choices))
-                .findFirst()
-                .orElse("");
+        String jump = "clock {node} {offset}";
+        return has(jump) && choices.chance(0.6) ? line(any(jump), choices.chance(0.8) ? away : other(away)) : "";
     }
 
-    private Start next(FaultTemplate fault, boolean deposes, long wait) {
-        if (!deposes || choices.chance(0.12)) {
+    private static long standstill(FaultTemplate fault) {
+        return FaultFamily.of(fault) == FaultFamily.POWER ? POWER_MILLIS : 0;
+    }
+
+    /** A random time between so many elections, in milliseconds. */
+    private long elections(double least, double most) {
+        return choices.between(least * election, most * election);
+    }
+
+    /** The next step comes after a round trip and this time, whatever has happened by then. */
+    private Start after(long millis, Roles roles) {
+        long time = 2 * delay + millis;
+        length += time;
+        return new Start("instead " + time + "ms", "", time + LEAST_MILLIS, roles);
+    }
+
+    private Start next(FaultTemplate fault, boolean deposes, long wait, Roles roles) {
+        // If the node that is struck was not the leader, no election need follow.
+        boolean mayElect = deposes && roles != Roles.UNKNOWN;
+        if (!mayElect || choices.chance(0.08)) {
             // From a few round trips, which interrupts a catch-up, to several elections.
-            long time =
-                    choices.between(30.0 + 2 * delay, election * (fault.effect().leavesQuorum() ? 2.5 : 1.5))
-                            + (choices.chance(0.5) ? wait : 0)
-                            + (FaultFamily.of(fault) == FaultFamily.POWER ? POWER_MILLIS : 0);
-            length += time;
-            boolean hasLeader = !deposes && fault.effect().leavesQuorum();
-            if (choices.chance(0.75) && hasLeader) {
-                // A node that returns with a higher term may have ended the leadership.
-                long limit = 3 * election + 3 * wait;
-                return new Start(
-                        "instead " + time + "ms", " on leader within " + limit + "ms", time + limit, Roles.LEADER);
+            boolean leavesQuorum = fault.effect().leavesQuorum();
+            if (!deposes && leavesQuorum && roles == Roles.ELECTED && choices.chance(hasteShare)) {
+                // The leader is in the middle of repairing the log of the node that has returned.
+                return after(choices.between(10.0 + delay, 40.0 + 7 * delay) + standstill(fault), Roles.LEADER);
             }
-            return new Start(
-                    "instead " + time + "ms", "", time + LEAST_MILLIS, hasLeader ? Roles.LEADER : Roles.UNKNOWN);
+            Start timed = after(
+                    elections(roles == Roles.UNKNOWN ? 1.2 : 0.4, leavesQuorum ? 2.5 : 1.5)
+                            + (choices.chance(0.5) ? wait : 0)
+                            + standstill(fault),
+                    !deposes && leavesQuorum && roles != Roles.UNKNOWN ? Roles.LEADER : Roles.UNKNOWN);
+            // A node that returns with a higher term may have ended the leadership.
+            long limit = 4 * election + 2 * wait;
+            return leavesQuorum
+                            && !mayElect
+                            && choices.chance(0.75)
+                            && fault.text().matches("\\S+ \\{node}")
+                    ? new Start(timed.at(), " on leader within " + limit + "ms", timed.longest() + limit, Roles.LEADER)
+                    : timed;
         }
-        long limit = 4 * (election + 2 * delay) + 3 * wait;
+        long limit = 5 * (election + 2 * delay) + 2 * wait + standstill(fault);
         if (!seesElections) {
-            long time = choices.between(election * 0.7, election * 2.0) + wait / 2;
+            long time = elections(0.7, 2) + wait / 2;
             length += time + LEAST_MILLIS;
             return new Start(
                     "instead " + time + "ms", " on leader within " + limit + "ms", time + limit, Roles.ELECTED);
         }
-        boolean strikesCandidate =
-                choices.chance(delay > 0 ? 0.2 : 0.05) && fault.verb().equals("isolate");
+        boolean strikesCandidate = has(DEAFEN)
+                && choices.chance(delay > 0 ? 0.12 : 0.03)
+                && fault.verb().equals("isolate");
         // Before its first entry has left, while its first entries are replicated, or after it has served.
-        long after = switch (strikesCandidate ? "at once" : choices.any(List.of("at once", "soon", "later"))) {
-            case "at once" -> 0;
-            case "soon" -> choices.between(Math.max(5.0, (double) delay), 30.0 + 7 * delay);
-            default -> choices.between(30.0 + 4 * delay, 30.0 + 4 * delay + election);
-        };
-        length += election + 3 * delay + after + wait / 2;
+        long after = !strikesCandidate && !choices.chance(hasteShare)
+                ? choices.between(30.0 + 4 * delay, 30.0 + 4 * delay + 1.5 * election)
+                : strikesCandidate || choices.chance(0.5)
+                        ? 0
+                        : choices.between(Math.max(3.0, (double) delay), 15.0 + 6 * delay);
+        length += election + 4 * delay + after + wait / 2 + standstill(fault);
         String trigger = " on " + (strikesCandidate ? "election" : "new-leader")
                 + (after == 0 ? "" : " after " + after + "ms") + " within " + limit + "ms";
         return new Start("instead 0s", trigger, limit + after, strikesCandidate ? Roles.CANDIDATE : Roles.ELECTED);
@@ -232,7 +354,7 @@ final class Chains {
     /** The last fault lasts until what the chain has left behind can have been elected and read. */
     private Start end(FaultTemplate fault, boolean deposes, long wait) {
         long time = fault.effect().leavesQuorum()
-                ? choices.between(election * (deposes ? 1.0 : 0.3), election * 2.0) + wait / 2
+                ? elections(deposes ? 1.2 : 0.3, 2.5) + 4 * delay + wait / 2
                 : choices.between(20, (double) election);
         length += time + LEAST_MILLIS;
         return new Start("", "", time, Roles.UNKNOWN);

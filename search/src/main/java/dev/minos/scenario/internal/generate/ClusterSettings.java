@@ -1,12 +1,12 @@
 package dev.minos.scenario.internal.generate;
 
 import dev.minos.fault.Need;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What is fixed when a cluster starts, and so holds for several episodes.
@@ -24,13 +24,12 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
     /**
      * @param electionTimeout the least time without a leader after which a node stands, in milliseconds; 0 for the
      *     store's own
-     * @param isCostly whether a cluster takes so long to start that it gets the means for every fault
      */
-    static ClusterSettings draw(Repertoire repertoire, Choices choices, long electionTimeout, boolean isCostly) {
+    static ClusterSettings draw(Repertoire repertoire, Choices choices, long electionTimeout, Generator.Speed speed) {
         List<Integer> sizes = repertoire.sizes().stream()
                 .filter(size -> repertoire.faults().stream().anyMatch(fault -> fault.leastNodes() <= size))
                 .toList();
-        Set<Need> needs = needs(repertoire, choices, isCostly);
+        Set<Need> needs = needs(repertoire, choices, speed);
         boolean hasDisks = needs.contains(Need.DISK);
         String subject = hasDisks ? "nodes with disks" : "nodes";
         // No replica makes up for what the disk of a single node has lost. But it has few situations, so once is
@@ -43,7 +42,7 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
                 String::valueOf,
                 size -> size == 1
                         ? (isSingleDue ? 10 : 0.03)
-                        : size.equals(repertoire.sizes().get(0)) ? 1 : 0.18);
+                        : size.equals(repertoire.sizes().get(0)) ? 1 : 0.12);
         Map<String, String> options = new TreeMap<>();
         if (electionTimeout > 0 && repertoire.options().contains("election-timeout")) {
             options.put("election-timeout", electionTimeout + "ms.." + 2 * electionTimeout + "ms");
@@ -53,7 +52,9 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
         }
         if (repertoire.options().contains("snapshot-every")) {
             // Frequent snapshots test their transfer, but they also repair a replica that has gone wrong.
-            String every = choices.leastTried("snapshot-every", List.of("30", DEFAULT, "10", "300"), 0.6);
+            String every = speed.isLight()
+                    ? choices.leastTried("snapshot-every", List.of("20", "1000", "3", DEFAULT), 0.75)
+                    : choices.leastTried("snapshot-every", List.of("30", DEFAULT, "10", "300"), 0.6);
             options.put("snapshot-every", every);
             // Only whole segments of a log are dropped.
             options.put("segment-bytes", every.equals(DEFAULT) ? DEFAULT : "16384");
@@ -68,33 +69,27 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
     }
 
     /** Disks and clocks that can fail make nodes slower, so not every cluster has them. */
-    private static Set<Need> needs(Repertoire repertoire, Choices choices, boolean isCostly) {
+    private static Set<Need> needs(Repertoire repertoire, Choices choices, Generator.Speed speed) {
         if (repertoire.carriesMessages()) {
             // Losing and reordering their messages costs nothing.
             return Set.of(Need.PACKETS);
         }
-        List<List<Need>> possible = new ArrayList<>();
-        for (List<Need> needs :
-                List.of(List.<Need>of(), List.of(Need.DISK), List.of(Need.CLOCK), List.of(Need.PACKETS))) {
-            List<Need> used = needs.stream()
-                    .filter(need -> repertoire.faults().stream()
-                            .anyMatch(fault -> fault.needs().contains(need)))
-                    .toList();
-            boolean isOfUse = needs.isEmpty()
-                    ? repertoire.faults().stream()
-                            .anyMatch(fault -> fault.needs().isEmpty())
-                    : !used.isEmpty();
-            if (isOfUse) {
-                possible.add(used);
-            }
+        Set<Need> used = repertoire.faults().stream()
+                .flatMap(fault -> fault.needs().stream())
+                .collect(Collectors.toUnmodifiableSet());
+        if (speed.isSlow()) {
+            // There will be too few clusters to take turns.
+            return used;
         }
-        if (isCostly) {
-            return possible.stream().flatMap(List::stream).collect(Collectors.toUnmodifiableSet());
-        }
+        List<List<Need>> possible = Stream.of(List.<Need>of(), List.of(Need.DISK), List.of(Need.CLOCK), List.of(Need.PACKETS))
+                .map(needs -> needs.stream().filter(used::contains).toList())
+                .filter(needs -> repertoire.faults().stream().anyMatch(fault -> needs.containsAll(fault.needs())))
+                .distinct()
+                .toList();
         return possible.isEmpty()
                 ? Set.of()
                 : Set.copyOf(choices.leastTried(
-                        "means", possible, String::valueOf, needs -> needs.contains(Need.PACKETS) ? 0.3 : 1));
+                        "means", possible, String::valueOf, needs -> needs.isEmpty() ? 1 : needs.contains(Need.PACKETS) ? 0.15 : 0.6));
     }
 
     public boolean supports(FaultTemplate fault) {

@@ -28,14 +28,42 @@ final class Contention {
                 : old.groups().stream()
                         .map(group -> new ClientGroup(group.clients(), group.rate() * FASTER, group.mix()))
                         .toList();
-        Workload workload = new Workload(
-                old.kind(),
-                isOfRegisters ? 2 : old.keys(),
-                TIMEOUT,
-                groups,
-                old.levels(),
-                old.systemModes(),
-                old.maxStaleness());
+        return with(clients, isOfRegisters ? 2 : old.keys(), TIMEOUT, groups);
+    }
+
+    /**
+     * Many slow clients, so that some still have a request to send while the others wait for a node that is away. A
+     * deposed leader thus collects a long tail, and a new one has work at once.
+     */
+    static Scenario spread(Scenario clients, Choices choices) {
+        Workload old = clients.workload();
+        if (!clients.description().equals(Workloads.DESCRIPTION) || !old.kind().isOfRegisters()) {
+            return clients;
+        }
+        int nodes = clients.nodes();
+        int writers = nodes * choices.leastTried("writers", nodes > 3 ? List.of(1, 2) : List.of(2, 4), 0.6);
+        OperationKind read = OperationKind.of("read");
+        Map<OperationKind, Integer> reads = Map.of(read.inMode("consistent"), 1);
+        Map<OperationKind, Integer> mixed = old.groups().get(0).mix();
+        // The clients of a group send at the same moments, so the rates have no common divisor.
+        List<ClientGroup> groups = List.of(
+                new ClientGroup(writers, 13, mixed),
+                new ClientGroup(writers, 7, mixed),
+                new ClientGroup(writers, 5, Map.of(OperationKind.of("write"), 1)),
+                new ClientGroup(writers, 3, Map.of(OperationKind.of("write"), 1)),
+                new ClientGroup(nodes, 47, reads),
+                new ClientGroup(nodes, 17, reads),
+                new ClientGroup(2 * nodes, 11, reads),
+                old.groups().get(old.groups().size() - 1));
+        // With few keys, the tail of a log overwrites what was lost. With many, no read meets the few newer writes.
+        int keys = choices.leastTried("keys of chains", List.of(24, 60, 6, 2), 0.7);
+        return with(clients, keys, old.timeout(), groups);
+    }
+
+    private static Scenario with(Scenario clients, int keys, Duration timeout, List<ClientGroup> groups) {
+        Workload old = clients.workload();
+        Workload workload =
+                new Workload(old.kind(), keys, timeout, groups, old.levels(), old.systemModes(), old.maxStaleness());
         return ScenarioBuilder.of(clients, draft -> draft.workload = workload);
     }
 

@@ -37,11 +37,12 @@ public final class Generator {
     /** Only what must outlast a failover grows with it beyond this. Timeouts, delays and rests do not. */
     static final long LONGEST_SCALE_MILLIS = 5_000;
 
+    private static final Speed UNMEASURED = new Speed(USUAL_FAILOVER, USUAL_FAILOVER, USUAL_FAILOVER, Duration.ZERO);
     private static final Duration BURST = Duration.ofSeconds(1);
     /** Long enough to pay for the final reads, and short enough that they find what a later fault would repair. */
-    private static final long SHORTEST_DENSE_MILLIS = 7_000;
+    private static final long SHORTEST_DENSE_MILLIS = 3_000;
 
-    private static final long ELECTIONS_OF_DENSE = 10;
+    private static final long ELECTIONS_OF_DENSE = 12;
     private static final long LONGEST_DENSE_MILLIS = 30_000;
 
     private static final int MAX_LOG_LINES = 40;
@@ -86,6 +87,11 @@ public final class Generator {
         public boolean isTooSlowForChains() {
             return failover.toSeconds() >= 15;
         }
+
+        /** Whether it is so quick that even very frequent snapshots should cost them little. */
+        boolean isLight() {
+            return restart.toMillis() < 800 || election.toMillis() < 200;
+        }
     }
 
     /**
@@ -129,7 +135,7 @@ public final class Generator {
     public ClusterSettings cluster(long number) {
         reseed(-number);
         long timeout = choices.leastTried("election-timeout", List.of(300L, 500L, 0L), 0.4);
-        return ClusterSettings.draw(repertoire, choices, timeout, false);
+        return ClusterSettings.draw(repertoire, choices, timeout, UNMEASURED);
     }
 
     /**
@@ -138,7 +144,7 @@ public final class Generator {
      */
     public ClusterSettings cluster(long number, long electionTimeout, Speed speed) {
         reseed(-number);
-        return ClusterSettings.draw(repertoire, choices, electionTimeout, speed.isSlow());
+        return ClusterSettings.draw(repertoire, choices, electionTimeout, speed);
     }
 
     /** An episode without faults, in which the clients of a workload get in each other's way as much as they can. */
@@ -164,7 +170,7 @@ public final class Generator {
     public Episode dense(long number, ClusterSettings cluster, Speed speed) {
         reseed(number);
         long election = speed.election().toMillis();
-        Scenario clients = source(mainWorkload()).draw(cluster.nodes(), election, choices);
+        Scenario clients = Contention.spread(source(mainWorkload()).draw(cluster.nodes(), election, choices), choices);
         List<String> lines = new Chains(repertoire, cluster, speed, choices)
                 .lines(Math.min(LONGEST_DENSE_MILLIS, SHORTEST_DENSE_MILLIS + ELECTIONS_OF_DENSE * election));
         Scenario checked = clients.workload().kind().isOfRegisters() ? clients.withStopAtViolation() : clients;
