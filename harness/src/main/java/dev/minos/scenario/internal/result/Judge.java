@@ -59,7 +59,8 @@ public record Judge(
     /** Each mode of a scenario, with its measures unless the scenario was generated. */
     public static List<ModeResult> all(History history, Scenario scenario) {
         // With the many indeterminate writes of an episode, measuring can take longer than the episode did.
-        Judge judge = new Judge(scenario.workload(), OPTIONS, scenario.generated() ? null : OPTIONS.withTimeout(MEASURING));
+        Judge judge =
+                new Judge(scenario.workload(), OPTIONS, scenario.generated() ? null : OPTIONS.withTimeout(MEASURING));
         return scenario.workload().modes().stream()
                 .map(mode -> judge.check(history, mode, scenario.expected(mode)).result())
                 .toList();

@@ -100,7 +100,8 @@ final class Chains {
         // A restart takes as long as several elections, and longer still under a clock that can be set.
         boolean restarts = cluster.needs().contains(Need.DISK)
                 || quick.stream().noneMatch(Chains::suits)
-                || (!cluster.needs().contains(Need.CLOCK) && !choices.leastTried("chain quick", List.of(true, false), 0.5));
+                || (!cluster.needs().contains(Need.CLOCK)
+                        && !choices.leastTried("chain quick", List.of(true, false), 0.5));
         possible = restarts ? supported : quick;
         seesElections = repertoire.reportsLeader();
         nodes = cluster.nodes();

@@ -81,7 +81,8 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
             // There will be too few clusters to take turns.
             return used;
         }
-        List<List<Need>> possible = Stream.of(List.<Need>of(), List.of(Need.DISK), List.of(Need.CLOCK), List.of(Need.PACKETS))
+        List<List<Need>> possible = Stream.of(
+                        List.<Need>of(), List.of(Need.DISK), List.of(Need.CLOCK), List.of(Need.PACKETS))
                 .map(needs -> needs.stream().filter(used::contains).toList())
                 .filter(needs -> repertoire.faults().stream().anyMatch(fault -> needs.containsAll(fault.needs())))
                 .distinct()
@@ -89,7 +90,10 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
         return possible.isEmpty()
                 ? Set.of()
                 : Set.copyOf(choices.leastTried(
-                        "means", possible, String::valueOf, needs -> needs.isEmpty() ? 1 : needs.contains(Need.PACKETS) ? 0.15 : 0.6));
+                        "means",
+                        possible,
+                        String::valueOf,
+                        needs -> needs.isEmpty() ? 1 : needs.contains(Need.PACKETS) ? 0.15 : 0.6));
     }
 
     public boolean supports(FaultTemplate fault) {
