@@ -18,7 +18,7 @@ final class Elections {
     /** A shorter election timeout gains little, since a cut takes as long to verify. */
     private static final long FASTEST_TIMEOUT = 75;
     /** A store that takes longer to start, such as one on a JVM, also pauses for longer. */
-    private static final Duration LIGHT_START = Duration.ofMillis(1800);
+    private static final Duration LIGHT_START = Duration.ofMillis(2500);
 
     /** The store's own election timeout, or 0 if its file does not declare it. */
     private final long declared;
@@ -127,7 +127,7 @@ final class Elections {
     /** The election timeout for the next cluster in milliseconds; 0 unless it is clearly shorter than the store's own. */
     long timeout(Duration startUp) {
         if (timeout < 0) {
-            timeout = FASTEST_TIMEOUT << Math.min(2, startUp.dividedBy(LIGHT_START));
+            timeout = startUp.compareTo(LIGHT_START) < 0 ? FASTEST_TIMEOUT : 4 * FASTEST_TIMEOUT;
         }
         // An election takes between one and two timeouts, but a measurement includes split votes and the machine's
         // load.

@@ -182,7 +182,7 @@ final class Episodes {
 
     private Next drawn(long number) {
         ClusterSettings settings = cluster == null || isUsedUp(cluster) ? another(number) : cluster;
-        if (isHurried && !elections.isProven() && settings.nodes() > 1) {
+        if (isHurried && !elections.isProven() && settings.nodes() > 1 && !settings.isRelaxed()) {
             return next(Kind.TRIAL, generator.burst(number, settings, generator.mainWorkload(), speed()), settings);
         }
         tour.removeIf(family -> scope.repertoire().faults().stream().noneMatch(family.templates()::contains));
@@ -296,7 +296,9 @@ final class Episodes {
             case MEASURING -> elections.measured(result, changes);
             case TRIAL -> tried(hasPassed && changes.isEmpty());
             case DENSE -> {
-                elections.learn(result, changes);
+                if (cluster != null && !cluster.isRelaxed()) {
+                    elections.learn(result, changes);
+                }
                 denseMillis += cost;
             }
             case SPARSE -> sparseMillis += cost;

@@ -105,17 +105,20 @@ final class Chains {
         possible = restarts ? supported : quick;
         seesElections = repertoire.reportsLeader();
         nodes = cluster.nodes();
-        election = speed.election().toMillis();
+        election = speed.election().toMillis() * (cluster.isRelaxed() ? 2 : 1);
         restart = speed.restart().toMillis();
-        boolean isSlow = has("slow all>all.*")
-                && choices.leastTried("chain links", List.of("slow", "fast"), 0.7)
+        boolean isSlow = !cluster.isRelaxed()
+                && has("slow all>all.*")
+                && choices.leastTried("chain links", List.of("slow", "fast"), 0.4)
                         .equals("slow");
         delay = isSlow ? choices.between(8, Math.max(22, election * 0.08)) : 0;
-        leaderShare = choices.leastTried("chain leaders", List.of(0.55, 0.9), 0.9);
+        leaderShare = cluster.isRelaxed() ? 0.9 : choices.leastTried("chain leaders", List.of(0.55, 0.9), 0.9);
         isolationShare = choices.leastTried("chain isolation", List.of(0.4, 0.9), 0.8);
         restartShare = choices.any(List.of(0.15, 0.5)) * Math.min(1, 4.0 * election / Math.max(1, restart));
         contestShare = choices.leastTried("chain contests", List.of(0.05, 0.4), 0.7);
-        hasteShare = choices.leastTried("chain haste", isSlow ? List.of(0.9, 0.55) : List.of(0.3, 0.6), 0.8);
+        hasteShare = cluster.isRelaxed()
+                ? 0.15
+                : choices.leastTried("chain haste", isSlow ? List.of(0.9, 0.55) : List.of(0.3, 0.6), 0.8);
     }
 
     /** Whether a fault can be a link of a chain. */

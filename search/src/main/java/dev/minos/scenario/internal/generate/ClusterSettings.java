@@ -12,20 +12,22 @@ import java.util.stream.Stream;
  * What is fixed when a cluster starts, and so holds for several episodes.
  *
  * @param needs what its nodes are given for faults of disks, clocks and packets
+ * @param isRelaxed whether its election timeout is twice the shortest that the store bears
  */
-public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> needs) {
+public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> needs, boolean isRelaxed) {
     private static final String DEFAULT = "default";
+    static final long QUICK_ELECTION_MILLIS = 200;
 
     /** The store as it comes. */
     public static ClusterSettings plain(Repertoire repertoire) {
-        return new ClusterSettings(repertoire.sizes().get(0), Map.of(), Set.of());
+        return new ClusterSettings(repertoire.sizes().get(0), Map.of(), Set.of(), false);
     }
 
     /**
-     * @param electionTimeout the least time without a leader after which a node stands, in milliseconds; 0 for the
+     * @param shortestTimeout the least time without a leader after which a node stands, in milliseconds; 0 for the
      *     store's own
      */
-    static ClusterSettings draw(Repertoire repertoire, Choices choices, long electionTimeout, Generator.Speed speed) {
+    static ClusterSettings draw(Repertoire repertoire, Choices choices, long shortestTimeout, Generator.Speed speed) {
         List<Integer> sizes = repertoire.sizes().stream()
                 .filter(size -> repertoire.faults().stream().anyMatch(fault -> fault.leastNodes() <= size))
                 .toList();
@@ -43,6 +45,12 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
                 size -> size == 1
                         ? (isSingleDue ? 10 : 0.03)
                         : size.equals(repertoire.sizes().get(0)) ? 1 : 0.12);
+        // A deposed leader believes in its lease for a part of the timeout. In a very short one, no request completes.
+        boolean isRelaxed = shortestTimeout > 0
+                && speed.election().toMillis() < QUICK_ELECTION_MILLIS
+                && (needs.contains(Need.CLOCK)
+                        || (needs.isEmpty() && !choices.leastTried("hurried", List.of(true, false), 0.3)));
+        long electionTimeout = isRelaxed ? 2 * shortestTimeout : shortestTimeout;
         Map<String, String> options = new TreeMap<>();
         if (electionTimeout > 0 && repertoire.options().contains("election-timeout")) {
             options.put("election-timeout", electionTimeout + "ms.." + 2 * electionTimeout + "ms");
@@ -65,7 +73,7 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
         options.put("failpoints", needs.contains(Need.PACKETS) ? DEFAULT : "true");
         options.keySet().retainAll(repertoire.options());
         options.values().removeIf(DEFAULT::equals);
-        return new ClusterSettings(nodes, options, needs);
+        return new ClusterSettings(nodes, options, needs, isRelaxed);
     }
 
     /** Disks and clocks that can fail make nodes slower, so not every cluster has them. */
@@ -93,7 +101,7 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
                         "means",
                         possible,
                         String::valueOf,
-                        needs -> needs.isEmpty() ? 1 : needs.contains(Need.PACKETS) ? 0.15 : 0.6));
+                        needs -> needs.isEmpty() ? 1 : needs.contains(Need.PACKETS) ? 0.15 : 0.5));
     }
 
     public boolean supports(FaultTemplate fault) {

@@ -90,7 +90,7 @@ public final class Generator {
 
         /** Whether it is so quick that even very frequent snapshots should cost them little. */
         boolean isLight() {
-            return restart.toMillis() < 800 || election.toMillis() < 200;
+            return restart.toMillis() < 800 || election.toMillis() < ClusterSettings.QUICK_ELECTION_MILLIS;
         }
     }
 
