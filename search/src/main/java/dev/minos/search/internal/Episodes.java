@@ -294,7 +294,12 @@ final class Episodes {
         long cost = result.took().toMillis() * (hasPassed ? 1 : WASTE_PENALTY);
         switch (episode.kind()) {
             case MEASURING -> elections.measured(result, changes);
-            case TRIAL -> tried(hasPassed && changes.isEmpty());
+            case TRIAL -> {
+                // One election may be due to the start of the cluster, so the trial is then repeated.
+                if (!hasPassed || changes.size() != 1 || onCluster > 0) {
+                    tried(hasPassed && changes.isEmpty());
+                }
+            }
             case DENSE -> {
                 if (cluster != null && !cluster.isRelaxed()) {
                     elections.learn(result, changes);

@@ -31,7 +31,7 @@ final class StatusSampler implements AutoCloseable {
     private static final Duration STEADY_INTERVAL = Duration.ofMillis(500);
     private static final Duration STEADY_AFTER = Duration.ofSeconds(1);
 
-    private static final Duration ARMED_INTERVAL = Duration.ofMillis(20);
+    private static final Duration ARMED_INTERVAL = Duration.ofMillis(10);
 
     private final SystemUnderTest system;
     private final LongSupplier nanos;

@@ -111,14 +111,14 @@ final class Chains {
                 && has("slow all>all.*")
                 && choices.leastTried("chain links", List.of("slow", "fast"), 0.4)
                         .equals("slow");
-        delay = isSlow ? choices.between(8, Math.max(22, election * 0.08)) : 0;
-        leaderShare = cluster.isRelaxed() ? 0.9 : choices.leastTried("chain leaders", List.of(0.55, 0.9), 0.9);
-        isolationShare = choices.leastTried("chain isolation", List.of(0.4, 0.9), 0.8);
+        delay = isSlow ? choices.between(11, Math.max(22, election * 0.08)) : 0;
+        leaderShare = cluster.isRelaxed() ? 0.9 : choices.leastTried("chain leaders", List.of(0.4, 0.9), 0.9);
+        isolationShare = choices.leastTried("chain isolation", List.of(0.9, 0.4), 0.7);
         restartShare = choices.any(List.of(0.15, 0.5)) * Math.min(1, 4.0 * election / Math.max(1, restart));
-        contestShare = choices.leastTried("chain contests", List.of(0.05, 0.4), 0.7);
+        contestShare = choices.leastTried("chain contests", List.of(0.03, 0.35), 0.5);
         hasteShare = cluster.isRelaxed()
                 ? 0.15
-                : choices.leastTried("chain haste", isSlow ? List.of(0.9, 0.55) : List.of(0.3, 0.6), 0.8);
+                : choices.leastTried("chain haste", isSlow ? List.of(0.9, 0.6) : List.of(0.3, 0.6), 0.6);
     }
 
     /** Whether a fault can be a link of a chain. */
@@ -150,7 +150,7 @@ final class Chains {
                 0,
                 Roles.LEADER));
         String node = Alias.IT;
-        for (long left = choices.between(2, 6); left > 0; left--) {
+        for (long left = choices.between(3, 7); left > 0; left--) {
             FaultTemplate fault = start.roles() == Roles.CANDIDATE && choices.chance(0.5) ? any(DEAFEN) : fault();
             boolean deposes = (start.roles() == Roles.UNKNOWN || node.equals(Alias.IT))
                     && fault.effect().leavesQuorum()
@@ -220,7 +220,8 @@ final class Chains {
     }
 
     private String target(Roles roles) {
-        if (roles == Roles.CANDIDATE || choices.chance(roles == Roles.UNKNOWN ? 0.4 : leaderShare)) {
+        if (roles == Roles.CANDIDATE
+                || choices.chance(roles == Roles.UNKNOWN ? 0.4 : roles == Roles.LEADER ? 0.9 : leaderShare)) {
             return Alias.IT;
         }
         // Without the voter, the new leader depends on the old one, whose log has a tail that no other node has.
@@ -317,7 +318,7 @@ final class Chains {
             boolean leavesQuorum = fault.effect().leavesQuorum();
             if (!deposes && leavesQuorum && roles == Roles.ELECTED && choices.chance(hasteShare)) {
                 // The leader is in the middle of repairing the log of the node that has returned.
-                return after(choices.between(10.0 + delay, 40.0 + 7 * delay) + standstill(fault), Roles.LEADER);
+                return after(choices.between(8, 20.0 + 5 * delay) + standstill(fault), Roles.LEADER);
             }
             Start timed = after(
                     elections(roles == Roles.UNKNOWN ? 1.2 : 0.4, leavesQuorum ? 2.5 : 1.5)
@@ -346,9 +347,7 @@ final class Chains {
         // Before its first entry has left, while its first entries are replicated, or after it has served.
         long after = !strikesCandidate && !choices.chance(hasteShare)
                 ? choices.between(30.0 + 4 * delay, 30.0 + 4 * delay + 1.5 * election)
-                : strikesCandidate || choices.chance(0.5)
-                        ? 0
-                        : choices.between(Math.max(3.0, (double) delay), 15.0 + 6 * delay);
+                : strikesCandidate || choices.chance(0.5) ? 0 : choices.between(3.0 + 1.5 * delay, 10.0 + 5 * delay);
         length += election + 4 * delay + after + wait / 2 + standstill(fault);
         String trigger = " on " + (strikesCandidate ? "election" : "new-leader")
                 + (after == 0 ? "" : " after " + after + "ms") + " within " + limit + "ms";

@@ -18,9 +18,13 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
     private static final String DEFAULT = "default";
     static final long QUICK_ELECTION_MILLIS = 200;
 
+    public ClusterSettings(int nodes, Map<String, String> options, Set<Need> needs) {
+        this(nodes, options, needs, false);
+    }
+
     /** The store as it comes. */
     public static ClusterSettings plain(Repertoire repertoire) {
-        return new ClusterSettings(repertoire.sizes().get(0), Map.of(), Set.of(), false);
+        return new ClusterSettings(repertoire.sizes().get(0), Map.of(), Set.of());
     }
 
     /**

@@ -34,8 +34,10 @@ final class Contention {
     /**
      * Many slow clients, so that some still have a request to send while the others wait for a node that is away. A
      * deposed leader thus collects a long tail, and a new one has work at once.
+     *
+     * @param isRelaxed whether a deposed leader lingers, so that more reads should reach it
      */
-    static Scenario spread(Scenario clients, Choices choices) {
+    static Scenario spread(Scenario clients, boolean isRelaxed, Choices choices) {
         Workload old = clients.workload();
         if (!clients.description().equals(Workloads.DESCRIPTION) || !old.kind().isOfRegisters()) {
             return clients;
@@ -51,8 +53,7 @@ final class Contention {
                 new ClientGroup(writers, 7, mixed),
                 new ClientGroup(writers, 5, Map.of(OperationKind.of("write"), 1)),
                 new ClientGroup(writers, 3, Map.of(OperationKind.of("write"), 1)),
-                new ClientGroup(nodes, 47, reads),
-                new ClientGroup(nodes, 17, reads),
+                new ClientGroup(nodes, isRelaxed ? 61 : 23, reads),
                 new ClientGroup(2 * nodes, 11, reads),
                 old.groups().get(old.groups().size() - 1));
         // With few keys, the tail of a log overwrites what was lost. With many, no read meets the few newer writes.

@@ -170,7 +170,8 @@ public final class Generator {
     public Episode dense(long number, ClusterSettings cluster, Speed speed) {
         reseed(number);
         long election = speed.election().toMillis();
-        Scenario clients = Contention.spread(source(mainWorkload()).draw(cluster.nodes(), election, choices), choices);
+        Scenario clients = Contention.spread(
+                source(mainWorkload()).draw(cluster.nodes(), election, choices), cluster.isRelaxed(), choices);
         List<String> lines = new Chains(repertoire, cluster, speed, choices)
                 .lines(Math.min(LONGEST_DENSE_MILLIS, SHORTEST_DENSE_MILLIS + ELECTIONS_OF_DENSE * election));
         Scenario checked = clients.workload().kind().isOfRegisters() ? clients.withStopAtViolation() : clients;
