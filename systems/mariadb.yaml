@@ -3,7 +3,7 @@
 name: mariadb
 description: One MariaDB server with InnoDB, with its isolation levels side by side.
 driver: jdbc
-compose: {port: 3306}
+compose: {store: mariadb, port: 3306}
 nodes: 1
 path: [/usr/sbin, /usr/libexec]
 user: mysql
@@ -34,7 +34,7 @@ init: [mariadb-install-db, '--defaults-file=my.cnf', --skip-test-db, --skip-name
 command: [mariadbd, '--defaults-file={home}/my.cnf', '--init-file={home}/start.sql']
 
 url: jdbc:mariadb://{sql}/minos
-properties: {user: minos}
+properties: {user: minos, createDatabaseIfNotExist: 'true'}
 # read_only is a number up to MariaDB 11, and an enumeration from 12.
 status:
   leads: SELECT CAST(@@read_only AS CHAR) IN ('0', 'OFF')

@@ -5,7 +5,7 @@
 name: nats
 description: A NATS JetStream key-value bucket with three replicas; reads go to the stream's leader or to any replica.
 driver: process
-compose: {port: 4222, other-ports: {cluster: 6222}}
+compose: {store: nats, port: 4222, other-ports: {cluster: 6222}}
 nodes: 3
 network: namespace
 ports: {client: nats, peer: cluster}

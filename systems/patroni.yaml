@@ -5,7 +5,7 @@
 name: patroni
 description: PostgreSQL under Patroni, which holds the primary's lease in etcd; reads go to the primary or to the client's own node.
 driver: jdbc
-compose: {port: 5432}
+compose: {store: patroni, port: 5432}
 # Members announce their addresses, so links are cut in network namespaces.
 network: namespace
 ports: {client: [sql], peer: [rest, etcd, raft]}

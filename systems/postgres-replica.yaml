@@ -4,7 +4,7 @@
 name: postgres-replica
 description: PostgreSQL with one asynchronous streaming replica; reads go to the primary or to the client's own node.
 driver: jdbc
-compose: {port: 5432}
+compose: {store: postgres-replica, port: 5432}
 nodes: 2
 failover: false
 program: postgres

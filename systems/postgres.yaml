@@ -3,7 +3,7 @@
 name: postgres
 description: One PostgreSQL server, with its three isolation levels side by side.
 driver: jdbc
-compose: {port: 5432}
+compose: {store: postgres, port: 5432}
 nodes: 1
 program: postgres
 path: ['/usr/lib/postgresql/*/bin', '/usr/pgsql-*/bin']

@@ -4,7 +4,7 @@
 name: redis-sentinel
 description: Redis with asynchronous replication and Sentinel; reads go to the primary or to the client's own node.
 driver: redis
-compose: {port: 6379, other-ports: {sentinel: 26379}}
+compose: {store: redis-sentinel, port: 6379, other-ports: {sentinel: 26379}}
 network: namespace
 ports: {client: [redis, sentinel]}
 requires: [redis-sentinel, --version]

@@ -3,7 +3,7 @@
 name: redis
 description: A single Redis server with an append-only file; transactions are MULTI/EXEC.
 driver: redis
-compose: {port: 6379}
+compose: {store: redis, port: 6379}
 nodes: 1
 command: [redis-server, --bind, '{host}', --port, '{redis-port}', --dir, '{data}', --protected-mode, 'no',
           --save, '', --appendonly, 'yes', --appendfsync, always]

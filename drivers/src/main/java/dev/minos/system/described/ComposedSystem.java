@@ -34,7 +34,7 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
     public ComposedSystem(SystemDescription description, Site site) throws IOException {
         super(site);
         this.description = description;
-        Nodes containers = new Containers(site.directory().toAbsolutePath());
+        Nodes containers = new Containers(site.directory().toAbsolutePath(), site.layout());
         this.connector = description.driver().connect(containers);
         this.statuses = description.statuses(connector, containers);
         this.access = description.access(connector, containers, client -> client);
@@ -43,7 +43,8 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
     /** @param nodes as {@code --compose-nodes} gives them */
     public static Layout.Store store(SystemDescription description, List<String> nodes) {
         ComposeSettings settings = description.compose();
-        return new Layout.Store(description.name(), settings.ports(), nodes.isEmpty() ? settings.nodes() : nodes);
+        String name = settings.store().isEmpty() ? description.name() : settings.store();
+        return new Layout.Store(name, settings.ports(), nodes.isEmpty() ? settings.nodes() : nodes);
     }
 
     @Override
@@ -95,10 +96,15 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
         private final String prefix = "minos-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + "-";
 
         private final Path directory;
+        private final Map<String, Map<String, String>> logins = new HashMap<>();
         private final Map<String, Map<String, String>> values = new ConcurrentHashMap<>();
 
-        Containers(Path directory) {
+        Containers(Path directory, Layout layout) {
             this.directory = directory;
+            String store = description.compose().store();
+            for (Port port : store.isEmpty() ? List.<Port>of() : description.ports()) {
+                logins.put(port.name(), layout.login(store, port.name()));
+            }
         }
 
         @Override
@@ -127,6 +133,8 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
                 all.putIfAbsent("home", directory.resolve(node).toString());
                 all.put("data", directory(node).toString());
                 all.put("here", Placeholders.HERE);
+                logins.forEach((port, login) -> login.forEach((field, value) -> all.put(
+                        (port.equals(description.ports().get(0).name()) ? "login" : port) + "." + field, value)));
                 return Map.copyOf(all);
             });
         }

@@ -8,11 +8,11 @@ import dev.minos.system.Capability;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.described.SystemDescription;
 import dev.minos.system.hosts.HostsFile;
-import dev.minos.system.internal.compose.ComposeFile;
 import dev.minos.system.internal.compose.ComposeSystem;
 import dev.minos.system.internal.compose.ContainerFaults;
 import dev.minos.system.internal.compose.Engine;
 import dev.minos.system.internal.compose.Layout;
+import dev.minos.system.internal.compose.Roles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,14 +45,21 @@ public record ComposeProject(
     public static ComposeProject of(Place place, List<Path> files, List<String> nodes) throws IOException {
         Contents contents = place.inContainers(nodes);
         Engine engine = Engine.find();
-        Layout layout = new Layout(ComposeFile.resolve(engine, files), contents.known());
+        Roles roles = Roles.of(engine, files);
+        Layout layout = new Layout(roles, contents.known());
         Set<String> said = ConcurrentHashMap.newKeySet();
         Consumer<String> told =
                 line -> Stream.of(line).filter(said::add).forEach(once -> System.err.println("compose  " + once));
-        told.accept(layout.toString());
+        List<String> chosen = nodes;
+        if (!layout.doubtful().isEmpty()) {
+            chosen = new Trial(engine, roles, contents, told).nodes(layout.entries(layout.nodes()), layout.doubtful());
+            layout = new Layout(roles, contents.known().withNodes(chosen));
+        }
+        SystemDescription description = place.store().description();
+        told.accept((description == null ? Places.MINOS : description.name()) + ": " + layout);
         List<String> arguments = Stream.concat(
                         files.stream().map(file -> FILE + file.toAbsolutePath()),
-                        nodes.stream().map(node -> NODE + node))
+                        chosen.stream().map(node -> NODE + node))
                 .toList();
         return new ComposeProject(place.store(), contents, engine, layout, arguments, told);
     }

@@ -252,11 +252,6 @@ public final class ComposeFile {
         return root.path(key);
     }
 
-    /** Whether some service is named after this system's product. */
-    public boolean runs(String system) {
-        return services.stream().anyMatch(service -> service.runs(system));
-    }
-
     /** Sorted by name. */
     List<Service> services() {
         return List.copyOf(services);

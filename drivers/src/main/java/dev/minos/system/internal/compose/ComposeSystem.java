@@ -249,7 +249,7 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
     protected final InetSocketAddress address(String node, String port) {
         InetAddress host = project.subnet()
                 .address(layout.owner(layout.provider(node, port)).id());
-        return layout.port(port) == 0 ? address(node) : new InetSocketAddress(host, layout.port(port));
+        return layout.port(node, port) == 0 ? address(node) : new InetSocketAddress(host, layout.port(node, port));
     }
 
     /**

@@ -1,31 +1,31 @@
 package dev.minos.system.internal.compose;
 
 import dev.minos.fault.internal.kind.Services;
+import dev.minos.system.internal.compose.Roles.Part;
 import dev.minos.system.internal.spi.SystemFileException;
 import dev.minos.yaml.internal.Suggestion;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Which containers of a project are the store's nodes, and where they listen. Immutable. */
 public final class Layout {
-    /** Words in the names of services that use the store's image for something else. */
-    private static final Pattern AUXILIARY = Pattern.compile(
-            "(?i)(.*[^a-z])?(init|initdb|setup|bootstrap|seed|migrate|client|cli|ctl|tools?|proxy|gateway|exporter|backup|bench|tests?)([^a-z].*)?");
-
+    private static final String PORT = "(?:[^,]*:)?([1-9]\\d{1,4})(?:[,/].*)?";
     private static final String OTHER = Services.PREFIX;
 
     private final ComposeFile file;
+    private final Roles roles;
     private final Store store;
+    private final List<Part> nodes;
+    private final List<Part> doubtful;
     private final List<Instance> instances = new ArrayList<>();
-    private final Map<String, Integer> givenPorts = new HashMap<>();
+    /** Of ports, since clients ask for them with every request. */
+    private final Map<String, Integer> numbers = new ConcurrentHashMap<>();
 
     /**
      * What is known of the store.
@@ -33,7 +33,17 @@ public final class Layout {
      * @param ports the usual number of each port by name, the client port first; may be empty
      * @param nodes {@code SERVICE} or {@code SERVICE:PORT}; empty to find them
      */
-    public record Store(String name, Map<String, Integer> ports, List<String> nodes) {}
+    public record Store(String name, Map<String, Integer> ports, List<String> nodes) {
+        public static final Store UNKNOWN = new Store("", Map.of(), List.of());
+
+        public Store withNodes(List<String> given) {
+            return new Store(name, ports, given);
+        }
+
+        int port() {
+            return ports.values().stream().findFirst().orElse(0);
+        }
+    }
 
     /**
      * One container.
@@ -52,14 +62,17 @@ public final class Layout {
         }
     }
 
-    public Layout(ComposeFile file, Store store) throws SystemFileException {
-        this.file = file;
+    public Layout(Roles roles, Store store) throws SystemFileException {
+        this.file = roles.file;
+        this.roles = roles;
         this.store = store;
-        List<Service> nodes = store.nodes().isEmpty() ? find() : named();
-        Stream.concat(nodes.stream(), file.services().stream()).distinct().forEach(service -> {
+        this.nodes = store.nodes().isEmpty() ? roles.group(store) : named();
+        this.doubtful = store.nodes().isEmpty() ? roles.doubtful(nodes) : List.of();
+        List<Service> first = nodes.stream().map(Part::service).toList();
+        Stream.concat(first.stream(), file.services().stream()).distinct().forEach(service -> {
             for (int number = 1; number <= service.replicas(); number++) {
                 String name = service.name() + (service.replicas() > 1 ? "-" + number : "");
-                String id = nodes.contains(service) ? "n" + (instances.size() + 1) : OTHER + name;
+                String id = first.contains(service) ? "n" + (instances.size() + 1) : OTHER + name;
                 instances.add(new Instance(id, name, service, number));
             }
         });
@@ -84,9 +97,9 @@ public final class Layout {
         }
     }
 
-    private List<Service> named() throws SystemFileException {
+    private List<Part> named() throws SystemFileException {
         List<String> names = file.services().stream().map(Service::name).toList();
-        List<Service> nodes = new ArrayList<>();
+        List<Part> named = new ArrayList<>();
         for (String entry : store.nodes()) {
             String name = entry.replaceFirst(":([1-5]?\\d{1,4}|6[0-4]\\d{3})$", "");
             if (!names.contains(name)) {
@@ -94,144 +107,83 @@ public final class Layout {
                         file.file() + ": There is no active service '" + name + "'." + Suggestion.of(name, names));
             }
             if (!name.equals(entry)) {
-                givenPorts.put(name, Integer.parseInt(entry.substring(name.length() + 1)));
+                numbers.put(name, Integer.parseInt(entry.substring(name.length() + 1)));
             }
-            nodes.add(file.services().get(names.indexOf(name)));
+            named.add(roles.part(file.services().get(names.indexOf(name))));
         }
-        return nodes;
+        return named;
     }
 
-    /** The services of the image that looks most like the store: by its port, by its name, and then by their number. */
-    private List<Service> find() throws SystemFileException {
-        List<Service> lasting = file.services().stream()
-                .filter(service -> !isAuxiliary(service))
-                .toList();
-        Map<String, List<Service>> byImage = new LinkedHashMap<>();
-        for (Service service : lasting.isEmpty() ? file.services() : lasting) {
-            // Versions may differ, as in an upgrade.
-            String image = service.json().has("build")
-                    ? service.json().get("build").path("context")
-                            + service.json().get("build").path("dockerfile").asText()
-                    : service.image().replaceFirst("(:[^:/]*)?(@.*)?$", "");
-            byImage.computeIfAbsent(image, any -> new ArrayList<>()).add(service);
-        }
-        List<List<Service>> ranked = byImage.values().stream()
-                .map(this::alike)
-                .sorted(Comparator.comparingInt(this::score).reversed())
-                .toList();
-        if (ranked.size() > 1 && score(ranked.get(0)) == score(ranked.get(1))) {
-            throw new SystemFileException(file.file() + ": It is not clear which of "
-                    + file.services().stream().map(Service::name).collect(Collectors.joining(", "))
-                    + " are the nodes: name them with --compose-nodes.");
-        }
-        return ranked.get(0);
+    /** The nodes that the file does not show to be members of the cluster, as {@link #entries} names them. */
+    public List<String> doubtful() {
+        return entries(Roles.where(nodes(), node -> doubtful.contains(part(node))));
     }
 
-    private int score(List<Service> group) {
-        boolean byName = group.stream().anyMatch(service -> service.runs(store.name()));
-        return (byName ? 2000 : 0)
-                + (group.stream().anyMatch(this::listens) ? 1000 : 0)
-                + group.stream().mapToInt(Service::replicas).sum();
+    private Part part(String id) {
+        return roles.part(instance(id).service());
     }
 
-    private boolean listens(Service service) {
-        return service.ports().containsKey(usualPort());
-    }
-
-    private boolean isAuxiliary(Service service) {
-        return AUXILIARY.matcher(service.name()).matches()
-                || !companionPort(service).isEmpty()
-                || file.services().stream()
-                        .anyMatch(other ->
-                                Service.COMPLETED.equals(other.dependencies().get(service.name())));
-    }
-
-    /** The port that a service provides apart from the nodes, as a Sentinel does; empty if none. */
-    private String companionPort(Service service) {
-        return store.ports().keySet().stream()
-                .skip(1)
-                .filter(port -> port.equals("sentinel")
-                        && (service.name().contains(port)
-                                || service.commandLine().matches("(?s).*(redis|valkey|-)-sentinel\\b.*")))
-                .filter(port ->
-                        !service.commandLine().matches("(?s).*-server\\b.*(&|;|\\n).*(redis|valkey|-)-sentinel\\b.*"))
-                .findFirst()
-                .orElse("");
-    }
-
-    /** Without a service that runs another program than most, and that none of them refers to. */
-    private List<Service> alike(List<Service> group) {
-        return group.stream()
-                .filter(service -> {
-                    long same = group.stream()
-                            .filter(other -> other.program().equals(service.program()))
-                            .mapToInt(Service::replicas)
-                            .sum();
-                    long all = group.stream().mapToInt(Service::replicas).sum();
-                    boolean isOdd = 2 * same < all
-                            && group.stream().map(Service::program).distinct().count() < all;
-                    return !isOdd
-                            || listens(service)
-                            || group.stream()
-                                    .anyMatch(other -> !other.name().equals(service.name())
-                                            && names(service).stream().anyMatch(other::mentions));
-                })
-                .toList();
-    }
-
-    private int usualPort() {
-        return store.ports().values().stream().findFirst().orElse(0);
-    }
-
-    /** The usual port, unless the service plainly uses another one. */
+    /** What its settings say, or else the usual port unless it plainly offers another. */
     public int clientPort(String node) {
-        Service service = instance(node).service();
-        Map<Integer, Integer> ports = owner(instance(node)).service().ports();
-        int usual = usualPort();
-        Matcher option = Pattern.compile(
-                        "(?i)(?:listen.client.urls|--http|-http-addr|--port)[= ](?:\\S*:)?(\\d{2,5})\\b")
-                .matcher(service.settings());
-        int plain = option.find() ? Integer.parseInt(option.group(1)) : 0;
-        if (givenPorts.containsKey(service.name())) {
-            return givenPorts.get(service.name());
-        }
-        if (ports.containsKey(usual) || plain != 0 || service.mentions(Integer.toString(usual))) {
-            return plain == 0 || ports.containsKey(usual) ? usual : plain;
-        }
-        return ports.keySet().stream()
-                .filter(port -> usual == 0 || ports.getOrDefault(port, 0) == usual || service.mentions(port.toString()))
-                .filter(port -> !store.ports().containsValue(port))
-                .findFirst()
-                .orElse(usual);
+        return numbers.computeIfAbsent(service(node), name -> {
+            int usual = store.port();
+            Part owner = part(owner(instance(node)).id());
+            Map<Integer, Integer> ports = owner.service().ports();
+            Predicate<Integer> isMeant = port -> usual == 0
+                    || ports.getOrDefault(port, 0) == usual
+                    || (!owner.isShipped()
+                            && !owner.service().mentions("" + usual)
+                            && owner.service().mentions("" + port));
+            Stream<Integer> offered =
+                    owner.startup().values("^@port").map(Integer::valueOf).filter(isMeant);
+            return Stream.concat(setPorts(node, "client"), ports.containsKey(usual) ? Stream.empty() : offered)
+                    .filter(port -> port == usual || !store.ports().containsValue(port))
+                    .findFirst()
+                    .orElse(usual);
+        });
     }
 
-    /** The number of a named port other than the client port; 0 if unknown. */
-    int port(String name) {
-        return store.ports().getOrDefault(name, 0);
+    /** The numbers that a container's settings give a port; those that it also offers come first. */
+    private Stream<Integer> setPorts(String id, String name) {
+        return part(id).product()
+                .values("ports/" + name, List.of(part(id).startup()))
+                .filter(value -> value.matches(PORT))
+                .map(value -> Integer.valueOf(value.replaceFirst(PORT, "$1")))
+                .sorted(Comparator.comparing(port -> !part(id).service().ports().containsKey(port)));
+    }
+
+    /** The credentials for a port, as the usual images of a system take them. A primary's count before its replicas'. */
+    public Map<String, String> login(String system, String port) {
+        Instance provider = provider("n1", port);
+        Stream<Part> primaryFirst = nodes.stream().sorted(Comparator.comparing(part -> Roles.any(nodes, part::uses)));
+        return provider.isNode()
+                ? Product.named(system).login(primaryFirst.map(Part::startup).toList())
+                : Product.named(port).login(List.of(part(provider.id()).startup()));
+    }
+
+    /** What a container beside the nodes is, such as {@code coordinator}, {@code proxy} or {@code job}; empty if unknown. */
+    public String role(String id) {
+        return roles.role(part(id), nodes);
+    }
+
+    /** The number of a node's named port other than the client port; 0 if unknown. */
+    int port(String node, String name) {
+        int usual = store.ports().getOrDefault(name, 0);
+        return numbers.computeIfAbsent(
+                node + " " + name,
+                any -> setPorts(provider(node, name).id(), name).findFirst().orElse(usual));
     }
 
     /** The services that provide a port apart from the nodes. The k-th belongs to the k-th node in a partition. */
     List<Instance> companions() {
-        return instances.stream()
-                .filter(instance ->
-                        !instance.isNode() && !companionPort(instance.service()).isEmpty())
-                .toList();
-    }
-
-    public boolean hasCompanions() {
-        return !companions().isEmpty();
-    }
-
-    /** Whether the image or program of a node has the store's name. */
-    public boolean runsTheStore() {
-        return nodes().stream().anyMatch(node -> instance(node).service().runs(store.name()));
+        boolean hasPort = store.ports().containsKey(Roles.SENTINEL);
+        return Roles.where(
+                instances, one -> hasPort && !one.isNode() && role(one.id()).equals(Roles.SENTINEL));
     }
 
     /** The container that provides a node's port. */
     Instance provider(String node, String port) {
-        List<Instance> providers = companions().stream()
-                .filter(one -> companionPort(one.service()).equals(port))
-                .toList();
+        List<Instance> providers = port.equals(Roles.SENTINEL) ? companions() : List.of();
         return providers.isEmpty() ? instance(node) : providers.get(nodes().indexOf(node) % providers.size());
     }
 
@@ -245,7 +197,7 @@ public final class Layout {
     }
 
     /** The host names that the file gives a service, the most specific first. */
-    private List<String> names(Service service) {
+    static List<String> names(ComposeFile file, Service service) {
         List<String> names = new ArrayList<>();
         service.json().path("networks").forEach(network -> names.addAll(Service.texts(network.path("aliases"))));
         Stream.of("hostname", "container_name")
@@ -269,7 +221,7 @@ public final class Layout {
         Stream<String> generated = Stream.of("-", "_")
                 .map(glue ->
                         String.join(glue, file.projectName(), instance.service().name(), "" + instance.number()));
-        return Stream.of(generated, names(instance.service()).stream(), Stream.of(instance.defaultHostName()))
+        return Stream.of(generated, names(file, instance.service()).stream(), Stream.of(instance.defaultHostName()))
                 .flatMap(names -> names)
                 .distinct()
                 .toList();
@@ -308,11 +260,20 @@ public final class Layout {
         return instance(node).service().name();
     }
 
+    /** These nodes as {@code --compose-nodes} would name them. */
+    public List<String> entries(List<String> ids) {
+        return ids.stream()
+                .map(node -> service(node) + ":" + clientPort(node))
+                .distinct()
+                .toList();
+    }
+
     @Override
     public String toString() {
-        return nodes().stream()
-                        .map(node -> node + " is " + instance(node).name() + ":" + clientPort(node))
-                        .collect(Collectors.joining(", "))
-                + (others().isEmpty() ? "" : "; beside them " + String.join(", ", others()));
+        Stream<String> chosen =
+                nodes().stream().map(id -> id + " is " + instance(id).name() + ":" + clientPort(id));
+        Stream<String> rest = others().stream().map(id -> (id + " (" + role(id) + ")").replace(" ()", ""));
+        return chosen.collect(Collectors.joining(", "))
+                + (others().isEmpty() ? "" : rest.collect(Collectors.joining(", ", "; beside them ", "")));
     }
 }

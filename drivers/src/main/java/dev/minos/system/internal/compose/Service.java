@@ -104,19 +104,6 @@ record Service(String name, ObjectNode json) {
         return String.join(" ", Commands.concat(texts(json.path("entrypoint")), texts(json.path("command"))));
     }
 
-    /** Without its directory; empty if the image decides. */
-    String program() {
-        return commandLine().strip().split("\\s", 2)[0].replaceFirst("^(-.*|.*/)", "");
-    }
-
-    /** Whether its image or program is named after a system's product, as {@code mongo} after {@code mongodb}. */
-    boolean runs(String system) {
-        String product = system.split("-", 2)[0].replaceFirst("^mongodb$", "mongo");
-        String names = "(.*/)?(cp-)?" + (product.equals("redis") ? "(redis|valkey)" : Pattern.quote(product))
-                + "(d|db|ql|-server)?([:@].*)?";
-        return !product.isEmpty() && (image().matches(names) || program().matches(names));
-    }
-
     /** The variables under {@code environment}. */
     Map<String, String> environment() {
         Map<String, String> variables = new LinkedHashMap<>();

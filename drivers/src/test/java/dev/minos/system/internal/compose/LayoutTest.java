@@ -21,15 +21,15 @@ class LayoutTest {
     void findsTheNodesAmongOtherServices() throws IOException {
         Layout layout = Projects.layout(directory, """
                 services:
-                  kv10: {image: 'example/etcd:3.5', command: 'etcd --listen-client-urls http://0.0.0.0:4001'}
+                  kv10: {image: 'example/etcd:3.5', command: 'etcd --listen-client-urls http://0.0.0.0:4001', links: [kv2]}
                   kv2: {image: 'example/etcd:3.4', command: etcd --name=two}
-                  kv-init: {image: example/etcd}
+                  kv-init: {image: example/etcd, command: etcdctl put a b}
                   web: {image: nginx, deploy: {replicas: 3}}
                   debug: {image: example/etcd, profiles: [never-active], network_mode: host}
                 """);
 
         assertEquals(
-                "n1 is kv2:2379, n2 is kv10:4001; beside them service.kv-init, service.web-1, service.web-2, service.web-3",
+                "n1 is kv2:2379, n2 is kv10:4001; beside them service.kv-init (job), service.web-1 (proxy), service.web-2 (proxy), service.web-3 (proxy)",
                 layout.toString());
         assertEquals("two", layout.instance("n1").service().id());
         assertEquals("kv10", layout.instance("n2").service().id());

@@ -15,9 +15,13 @@ final class Projects {
 
     /** Of a store named etcd, with the file in this directory. */
     static Layout layout(Path directory, String yaml, String... nodes) throws IOException {
+        return new Layout(roles(directory, yaml), new Layout.Store("etcd", Map.of("http", 2379), List.of(nodes)));
+    }
+
+    static Roles roles(Path directory, String yaml) throws IOException {
         Path file = Files.writeString(directory.resolve("compose.yaml"), yaml);
         ObjectNode root =
                 Engine.JSON.valueToTree(new Load(LoadSettings.builder().build()).loadFromString(yaml));
-        return new Layout(new ComposeFile(file, root), new Layout.Store("etcd", Map.of("http", 2379), List.of(nodes)));
+        return new Roles(new ComposeFile(file, root), Engine.JSON.createObjectNode());
     }
 }

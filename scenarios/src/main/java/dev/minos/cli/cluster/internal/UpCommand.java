@@ -84,7 +84,7 @@ public final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--system",
             paramLabel = "NAME|FILE.yaml",
-            description = "With --compose: the store that the project runs. Default: Minos' own nodes.")
+            description = "With --compose: the store that the project runs. Default: found in the project.")
     private String system = Places.MINOS;
 
     @Mixin
@@ -125,7 +125,7 @@ public final class UpCommand implements Callable<Integer> {
         };
         try (LocalCluster cluster = compose.isGiven()
                 ? LocalCluster.start(
-                        ComposeProject.of(Places.of(system), compose.files(), compose.nodes())::make,
+                        ComposeProject.of(Places.of(compose.system(system)), compose.files(), compose.nodes())::make,
                         null,
                         StateFile.ofUser(),
                         tell)

@@ -1,16 +1,16 @@
 package dev.minos.cli.internal.init;
 
-import dev.minos.system.described.ComposedSystem;
 import dev.minos.system.described.ShippedSystems;
 import dev.minos.system.described.SystemDescription;
-import dev.minos.system.internal.compose.ComposeFile;
 import dev.minos.system.internal.compose.Engine;
 import dev.minos.system.internal.compose.Layout;
+import dev.minos.system.internal.compose.Roles;
+import dev.minos.testbed.internal.ComposeProject;
+import dev.minos.testbed.internal.Places;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 
@@ -26,51 +26,38 @@ public final class ComposeDraft {
 
     /** @param nodes as {@code --compose-nodes} gives them */
     public static void write(Path wanted, List<Path> files, List<String> nodes, PrintWriter out) throws IOException {
-        String text = text(ComposeFile.resolve(Engine.find(), files), nodes, out);
+        String text = text(files, nodes, out);
         String options = files.stream()
                 .map(file -> " --compose " + Template.shellWord(file))
                 .collect(Collectors.joining());
         Template.SYSTEM.write(wanted, text, options, out);
     }
 
-    private static String text(ComposeFile project, List<String> nodes, PrintWriter out) throws IOException {
-        SystemDescription known = null;
-        Layout layout = null;
-        // The store with the most nodes. A variant, such as postgres-replica, follows its base and replaces it if the
-        // project has its shape.
-        for (SystemDescription shipped : ShippedSystems.all()) {
-            if (project.runs(shipped.name())) {
-                Layout its = new Layout(project, ComposedSystem.store(shipped, nodes));
-                boolean isBetter;
-                if (shipped.name().contains("-")) {
-                    isBetter = known != null
-                            && shipped.name().startsWith(known.name())
-                            && (shipped.ports().size() > 1
-                                    ? its.hasCompanions()
-                                    : its.nodes().size() > 1);
-                } else {
-                    isBetter = layout == null
-                            || its.nodes().size() > layout.nodes().size();
-                }
-                if (its.runsTheStore() && isBetter) {
-                    known = shipped;
-                    layout = its;
-                }
-            }
+    private static String text(List<Path> files, List<String> nodes, PrintWriter out) throws IOException {
+        Roles roles = Roles.of(Engine.find(), files);
+        SystemDescription known = ShippedSystems.named(roles.system(nodes)).orElse(null);
+        if (known != null) {
+            Layout layout =
+                    ComposeProject.of(Places.of(known.name()), files, nodes).layout();
+            out.println("found " + known.name() + ": " + layout);
+            return fromShipped(known, names(layout));
         }
-        if (known == null || layout == null) {
-            layout = new Layout(project, new Layout.Store("", Map.of(), nodes));
-            out.println("found " + layout);
-            return fromTemplate(layout);
+        Layout layout = new Layout(roles, Layout.Store.UNKNOWN.withNodes(nodes));
+        if (!layout.doubtful().isEmpty()) {
+            throw roles.unclear("These may or may not be nodes: " + String.join(", ", layout.doubtful()));
         }
-        out.println("found " + known.name() + ": " + layout);
-        return fromShipped(known, names(layout));
+        out.println("found a store for which Minos ships no system file: " + layout);
+        out.println(
+                "left to write: how to ask a node for its status, to read and to write, and what the responses mean");
+        return fromTemplate(layout);
     }
 
     static String fromShipped(SystemDescription shipped, String nodes) {
         return SCHEMA + "# Drafted from the shipped system " + shipped.name()
                 + "; docs/reference/system.md explains every key.\n"
-                + "# TODO: add or change user names, passwords and the database if your project has its own.\n"
+                + (shipped.text().contains("compose: {store:")
+                        ? "# With 'store' under 'compose', the credentials come from the project. Remove it to give your own.\n"
+                        : "# TODO: add credentials if your project requires them.\n")
                 + shipped.text()
                         .replaceFirst("\\A(#.*\n)*", "")
                         .replaceAll(LAUNCH, "")
@@ -88,9 +75,6 @@ public final class ComposeDraft {
     }
 
     private static String names(Layout layout) {
-        return layout.nodes().stream()
-                .map(node -> "'" + layout.service(node) + ":" + layout.clientPort(node) + "'")
-                .distinct()
-                .collect(Collectors.joining(", ", "[", "]"));
+        return "['" + String.join("', '", layout.entries(layout.nodes())) + "']";
     }
 }

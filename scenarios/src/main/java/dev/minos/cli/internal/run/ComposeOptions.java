@@ -1,15 +1,27 @@
 package dev.minos.cli.internal.run;
 
+import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.init.ComposeDraft;
+import dev.minos.system.internal.compose.Engine;
+import dev.minos.system.internal.compose.Roles;
 import dev.minos.testbed.internal.Place;
 import dev.minos.testbed.internal.Places;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options that run a system in the containers of a Compose project; a mixin of commands. */
 public final class ComposeOptions {
+    private static final Path DRAFT = Path.of("my-system.yaml");
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command = CommandSpec.create();
+
     @Option(
             names = "--compose",
             paramLabel = "FILE",
@@ -36,6 +48,25 @@ public final class ComposeOptions {
 
     public List<String> nodes() {
         return List.copyOf(nodes);
+    }
+
+    /**
+     * The value of {@code --system}, or without that option the system that the project runs.
+     * For an unknown store, drafts a system file and throws.
+     */
+    public String system(String given) throws IOException {
+        if (!isGiven() || command.commandLine().getParseResult().hasMatchedOption("--system")) {
+            return given;
+        }
+        String found = Roles.of(Engine.find(), files).system(nodes);
+        if (found.isEmpty() && !Files.exists(DRAFT)) {
+            ComposeDraft.write(DRAFT, files, nodes, command.commandLine().getOut());
+        }
+        if (found.isEmpty()) {
+            throw new UsageException("Minos does not know the store of " + files.get(0) + ". Complete " + DRAFT
+                    + ", and add --system " + DRAFT + ".");
+        }
+        return found;
     }
 
     /** The same store in containers if the options ask for that. */

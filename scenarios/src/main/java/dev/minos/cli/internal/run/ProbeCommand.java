@@ -53,8 +53,8 @@ public final class ProbeCommand implements Callable<Integer> {
     @Option(
             names = "--system",
             paramLabel = "NAME|FILE.yaml",
-            required = true,
-            description = "Shipped system or system file to check (docs/reference/system.md).")
+            description =
+                    "Shipped system or system file to check (docs/reference/system.md). Required without --compose.")
     private String file = "";
 
     @Option(
@@ -82,6 +82,10 @@ public final class ProbeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        file = compose.system(file);
+        if (file.isEmpty()) {
+            throw new UsageException("Name the system to probe with --system, or a project with --compose.");
+        }
         Place described = Places.of(file);
         SystemDescription description = described.store().description();
         if (description == null) {

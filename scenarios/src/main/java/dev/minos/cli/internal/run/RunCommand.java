@@ -116,7 +116,7 @@ public final class RunCommand implements Callable<Integer> {
             paramLabel = "minos|FILE.yaml|CLASS",
             defaultValue = Places.MINOS,
             description = "System under test: Minos' own nodes, or a store described by a system file"
-                    + " (docs/reference/system.md).")
+                    + " (docs/reference/system.md). Default: minos, or the store that a Compose project runs.")
     private String system = Places.MINOS;
 
     @Option(
@@ -192,6 +192,7 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     private Place place() throws IOException {
+        system = compose.system(system);
         Place place = compose.around(Places.of(system));
         if ((!network.equals("auto") || pcap) && (compose.isGiven() || hosts != null)) {
             throw new UsageException((compose.isGiven() ? "--compose uses the containers'" : "--hosts uses the hosts'")

@@ -78,7 +78,8 @@ public final class SearchCommand implements Callable<Integer> {
     @Option(
             names = "--system",
             paramLabel = "minos|FILE.yaml|CLASS",
-            description = "System under test, as for 'minos run'. Default: minos.")
+            description =
+                    "System under test, as for 'minos run'. Default: minos, or the store that a Compose project runs.")
     private String system = Places.MINOS;
 
     @Mixin
@@ -311,6 +312,7 @@ public final class SearchCommand implements Callable<Integer> {
         if (maelstrom != null && !system.equals(Places.MINOS)) {
             throw new UsageException("--bin names the system under test: omit --system.");
         }
+        system = maelstrom == null ? compose.system(system) : system;
         Place store = compose.around(
                 maelstrom == null
                         ? Places.of(system)

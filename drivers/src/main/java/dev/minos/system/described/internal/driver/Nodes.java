@@ -29,7 +29,11 @@ public interface Nodes {
                                 && host.equals(address.getAddress().getHostAddress())));
     }
 
-    /** What the {@linkplain NodeShape#placeholders placeholders} stand for at a node. */
+    /**
+     * What the {@linkplain NodeShape#placeholders placeholders} stand for at a node. A Compose project adds its credentials
+     * as {@code login.user}, {@code login.password} and {@code login.database}, or with another port's name for
+     * {@code login}. No template can name those, so no request that is shown or recorded contains them.
+     */
     Map<String, String> values(String node);
 
     /** What clients put before every key; empty unless the cluster is external. */

@@ -16,6 +16,8 @@ public final class ComposeReader {
     /** The keys of a launch that also apply to containers. */
     public static final List<String> SHARED_KEYS = List.of("ports", "peers", "rejoin");
 
+    private static final String STORES =
+            "galera mariadb mongodb nats patroni postgres postgres-replica redis redis-sentinel";
     private static final int MAX_PORT = 65_535;
 
     private ComposeReader() {}
@@ -25,8 +27,10 @@ public final class ComposeReader {
         List<String> names = ports.stream().map(Port::name).toList();
         Map<String, Integer> numbers = new LinkedHashMap<>(Map.of(names.get(0), clientPort));
         List<String> nodes = List.of();
+        String store = "";
         if (file.has(KEY)) {
-            YamlMap yaml = file.map(KEY).allowing(List.of("nodes", "port", "other-ports"));
+            YamlMap yaml = file.map(KEY).allowing(List.of("store", "nodes", "port", "other-ports"));
+            store = Fields.word(yaml, "store", STORES.split(" ", -1), name -> name, "");
             nodes = yaml.has("nodes") ? yaml.texts("nodes") : nodes;
             if (yaml.has("port")) {
                 numbers.put(names.get(0), port(yaml, "port"));
@@ -37,6 +41,7 @@ public final class ComposeReader {
             }
         }
         return new ComposeSettings(
+                store,
                 nodes,
                 Collections.unmodifiableMap(numbers),
                 file.has("rejoin")

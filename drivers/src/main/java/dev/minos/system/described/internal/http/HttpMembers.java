@@ -153,6 +153,10 @@ final class HttpMembers implements RaftControl, Traced {
             items.in(body).forEach(item -> listed.put(items.keyOf(item, ""), items.requireValue(item)));
             return Reply.data(new TreeMap<>(listed), reply.node());
         });
+        // A server that runs alone needs no peer address, and may list itself under a default such as localhost.
+        if (listed.size() == 1 && nodes.names().size() == 1) {
+            return Map.of(asked, listed.values().iterator().next());
+        }
         Map<String, String> members = new LinkedHashMap<>();
         for (String node : nodes.names()) {
             String member = listed.get(requests.name().fill(nodes.values(node)));

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -96,15 +97,22 @@ final class Database {
     }
 
     Connection connect(Map<String, String> node) throws SQLException {
-        String filled = url.fill(node);
+        String filled = url(node);
         Properties all = new Properties();
         properties.forEach((name, value) -> all.setProperty(name, value.fill(node)));
+        Stream.ofNullable(node.get("login.user")).forEach(user -> all.setProperty("user", user));
+        Stream.ofNullable(node.get("login.password")).forEach(password -> all.setProperty("password", password));
         java.sql.Driver driver = DriverManager.getDriver(filled);
         return timeZone.connect(() -> driver.connect(filled, all));
     }
 
+    private String url(Map<String, String> node) {
+        String database = Matcher.quoteReplacement(node.getOrDefault("login.database", ""));
+        return url.fill(node).replaceFirst("(//[^/]*/)[^?;]*", database.isEmpty() ? "$0" : "$1" + database);
+    }
+
     String shown(Map<String, String> node) {
-        return masked(url.fill(node));
+        return masked(url(node));
     }
 
     /** The text without the file's passwords. */

@@ -109,6 +109,8 @@ final class Programs implements AutoCloseable {
         values.putIfAbsent("endpoints", endpoints);
         values.putIfAbsent("peers", endpoints);
         ProcessBuilder builder = new ProcessBuilder(Template.fill(command, values));
+        builder.environment().put("MINOS_USER", values.getOrDefault("login.user", ""));
+        builder.environment().put("MINOS_PASSWORD", values.getOrDefault("login.password", ""));
         driver.environment().forEach((name, value) -> builder.environment().put(name, value.fill(values)));
         return builder;
     }

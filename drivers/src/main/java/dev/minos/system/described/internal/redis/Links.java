@@ -4,10 +4,12 @@ import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.internal.preflight.Excerpt;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,13 +41,16 @@ final class Links implements AutoCloseable {
     }
 
     RedisConnection server(String node, long deadlineNanos) throws IOException {
-        return connection(nodes.address(node), driver.greeting(), deadlineNanos);
+        return connection(nodes.address(node), "login", driver.greeting(), deadlineNanos);
     }
 
-    private RedisConnection connection(InetSocketAddress address, List<Command> greeting, long deadlineNanos)
+    private RedisConnection connection(InetSocketAddress address, String login, List<Command> own, long deadlineNanos)
             throws IOException {
         RedisConnection connection = connections.get(address);
         if (connection == null || !connection.isOpen()) {
+            List<Command> greeting = new ArrayList<>(own);
+            String password = nodes.values(nodes.names().get(0)).get(login + ".password");
+            Stream.ofNullable(password).forEach(word -> greeting.add(0, Command.of("AUTH", "default", word)));
             connection = RedisConnection.open(address, greeting, deadlineNanos);
             connections.put(address, connection);
         }
@@ -130,7 +135,8 @@ final class Links implements AutoCloseable {
     private @Nullable Object askSentinel(String node, String question, long deadlineNanos) throws IOException {
         RedisDriver.Sentinel sentinel = sentinel();
         try {
-            RedisConnection connection = connection(sentinel.address(nodes, node), sentinel.greeting(), deadlineNanos);
+            RedisConnection connection =
+                    connection(sentinel.address(nodes, node), "sentinel", sentinel.greeting(), deadlineNanos);
             if (monitored == null) {
                 monitored = sentinel.name() != null ? sentinel.name() : onlyName(connection, deadlineNanos);
             }
