@@ -44,6 +44,9 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
     /** How often a restart policy may start a node again during start-up. */
     private static final int MAX_RESTARTS = 10;
 
+    /** Images initialise their data and wait for each other, which a node that Minos starts itself does not. */
+    private static final int SLOWER_START = 3;
+
     private final Lifecycle lifecycle = new Lifecycle(this::status);
     private final Project project;
     private final Layout layout;
@@ -117,7 +120,7 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
     @Override
     public final void start(Duration patience) throws IOException, InterruptedException {
         project.create(layout.instances());
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = System.nanoTime() + SLOWER_START * patience.toNanos();
         List<Container> waiting = new ArrayList<>(containers.values());
         Set<String> healthy = new HashSet<>();
         startup(
@@ -274,7 +277,8 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
                 List.of(address(node).getHostString()));
         String text = project.subnet()
                 .rewrite(nodes().stream()
-                        .map(each -> layout.instance(each).service().settings())
+                        .map(each -> layout.instance(each).service())
+                        .map(service -> service.settings() + " " + HostFiles.mountedText(service))
                         .collect(Collectors.joining(" ")));
         return Stream.of(port + "\\b", "\\d")
                 .flatMap(number -> names.stream()

@@ -31,6 +31,7 @@ final class HostFiles {
     private static final long MAX_COPY_BYTES = 256 << 20;
     private static final long MAX_TEXT_BYTES = 1 << 20;
     private static final int MAX_FILES = 20_000;
+    private static final int MAX_SEARCHED_FILES = 100;
     private static final Pattern DATA =
             Pattern.compile("(?i)/var/lib/.*|.*/[^/]*(data|datalog|storage|wal|logs?)[-_]?\\d*/?|(/bitnami)?/data/.*");
     /** Files of a store, as opposed to programs, keys and configuration. */
@@ -240,6 +241,25 @@ final class HostFiles {
             }
         }
         return false;
+    }
+
+    /** The start scripts and configuration that a service mounts, to search in. */
+    static String mountedText(Service service) {
+        StringBuilder text = new StringBuilder();
+        for (ObjectNode mount : service.mounts()) {
+            if (mount.path("type").asText().equals("bind")
+                    && !isDataPath(mount.path("target").asText())) {
+                List<Path> files = Files.isDirectory(source(mount)) ? files(source(mount)) : List.of(source(mount));
+                for (Path file : files.subList(0, Math.min(files.size(), MAX_SEARCHED_FILES))) {
+                    try {
+                        text.append(text(file)).append('\n');
+                    } catch (IOException e) {
+                        // It has gone meanwhile.
+                    }
+                }
+            }
+        }
+        return text.toString();
     }
 
     /** Empty for anything but a small text file. */
