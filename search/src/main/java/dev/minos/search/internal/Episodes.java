@@ -210,7 +210,7 @@ final class Episodes {
                 .filter(fault -> settings.supports(fault) && !fault.needs().isEmpty())
                 .map(fault -> fault.sample("n1", "n1"))
                 .toList();
-        return new Next(kind, drawn, system.fitted(withLeastTimeout(drawn.scenario())), expected);
+        return new Next(kind, drawn, system.fitted(withLeastTimeout(kind, drawn.scenario())), expected);
     }
 
     private Generator.Speed speed() {
@@ -225,9 +225,14 @@ final class Episodes {
         return settings;
     }
 
-    private Scenario withLeastTimeout(Scenario scenario) {
+    private Scenario withLeastTimeout(Kind kind, Scenario scenario) {
+        // A lease takes seconds to end, so impatient clients would measure no better. They would only reconnect, which
+        // can overload a store that starts a process for each connection.
+        boolean mayHaveLease = pace.longest().equals(Generator.LONGEST_FAILOVER)
+                && (leaderLingers || !system.services().isEmpty());
+        Duration least = Duration.ofSeconds(kind == Kind.MEASURING && mayHaveLease ? 1 : 0);
         return Workloads.withTimeout(
-                scenario, Collections.max(List.of(scenario.workload().timeout(), pace.leastTimeout())));
+                scenario, Collections.max(List.of(scenario.workload().timeout(), pace.leastTimeout(), least)));
     }
 
     /** To measure the failover time, the leader is removed, or each node in turn. Null afterwards. */
