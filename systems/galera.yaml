@@ -4,7 +4,7 @@
 name: galera
 description: MariaDB Galera Cluster, in which every node takes writes; reads wait for the cluster's earlier commits, or do not.
 driver: jdbc
-compose: {port: 3306}
+compose: {store: galera, port: 3306}
 # Members announce their addresses, so links are cut in network namespaces.
 network: namespace
 ports: {client: [sql], peer: [group, ist, sst]}

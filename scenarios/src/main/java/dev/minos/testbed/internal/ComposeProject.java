@@ -104,6 +104,13 @@ public record ComposeProject(
     }
 
     @Override
+    public List<String> coordinators() {
+        return layout.others().stream()
+                .filter(id -> Set.of("coordinator", "arbiter", "sentinel").contains(layout.role(id)))
+                .toList();
+    }
+
+    @Override
     public boolean sharesClusters() {
         return true;
     }

@@ -46,6 +46,11 @@ public interface Place {
         return List.of();
     }
 
+    /** Those of the {@link #services} that take part in choosing a leader. */
+    default List<String> coordinators() {
+        return List.of();
+    }
+
     /** Whether the nodes are processes that Minos starts and wires on this machine, so that namespaces add faults. */
     default boolean isLocal() {
         return false;

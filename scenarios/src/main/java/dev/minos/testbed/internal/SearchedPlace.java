@@ -49,7 +49,7 @@ public record SearchedPlace(Place place, ScenarioRun.Systems systems, List<Integ
 
     @Override
     public List<String> services() {
-        return place.services();
+        return place.coordinators();
     }
 
     @Override

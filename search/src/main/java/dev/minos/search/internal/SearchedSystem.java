@@ -26,7 +26,7 @@ public interface SearchedSystem {
 
     Set<Capability> capabilities();
 
-    /** The services beside the nodes on which these may depend, by their names in faults. */
+    /** The services beside the nodes that take part in choosing a leader, by their names in faults. */
     List<String> services();
 
     /** The names of its node options. */
