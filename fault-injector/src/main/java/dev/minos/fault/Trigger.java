@@ -44,7 +44,9 @@ public record Trigger(
         LOG,
         FILE,
         /** A node leads. Unlike the others it is a state, so its trigger fires at once if there is a leader. */
-        LEADER;
+        LEADER,
+        /** A client's write is acknowledged. Its node is the leader. */
+        WRITE;
 
         public String text() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');

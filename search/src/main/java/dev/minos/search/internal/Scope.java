@@ -194,12 +194,12 @@ public final class Scope {
                 lines.add(missing + ": " + reason);
             }
         });
-        // Log lines and file operations are instants, during which nothing else can happen, and a leader is the usual
-        // state.
+        // Log lines, file operations and writes are instants, during which nothing else can happen, and a leader is
+        // the usual state.
+        Set<Trigger.Event> unlisted =
+                EnumSet.of(Trigger.Event.LOG, Trigger.Event.FILE, Trigger.Event.WRITE, Trigger.Event.LEADER);
         List<String> events = Arrays.stream(Trigger.Event.values())
-                .filter(event -> repertoire.events().contains(event))
-                .filter(event ->
-                        event != Trigger.Event.LOG && event != Trigger.Event.FILE && event != Trigger.Event.LEADER)
+                .filter(event -> repertoire.events().contains(event) && !unlisted.contains(event))
                 .map(Trigger.Event::text)
                 .toList();
         return new Entry.Scope(List.copyOf(repertoire.workloads().keySet()), faults, events, lines, needsFailover());

@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.event;
 import dev.minos.fault.Events;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.Trigger.Event;
+import dev.minos.fault.Waiting;
 import dev.minos.system.NodeStatus;
 import java.time.Duration;
 import java.util.Comparator;
@@ -11,6 +12,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +60,20 @@ final class Elections {
             public void close() {
                 next.close();
             }
+        };
+    }
+
+    /** Fires when this count of acknowledged writes rises while a node leads. */
+    Events.Watch watchWrite(LongSupplier writes) {
+        long before = writes.getAsLong();
+        return new Events.Watch() {
+            @Override
+            public @Nullable String await(Duration patience) {
+                return Waiting.until(() -> writes.getAsLong() > before && leader() != null, patience) ? leader() : null;
+            }
+
+            @Override
+            public void close() {}
         };
     }
 

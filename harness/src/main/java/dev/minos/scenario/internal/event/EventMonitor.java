@@ -230,11 +230,14 @@ public final class EventMonitor implements Events, AutoCloseable {
         if (trigger.event() == Event.FILE && disks.isEmpty()) {
             throw new CannotInjectException("file operations are seen only on FUSE disks of this machine");
         }
-        Watch watch = trigger.event() != Event.LEADER
-                ? log.watch(trigger)
-                : system.capabilities().contains(Capability.LEADER)
+        Watch watch = switch (trigger.event()) {
+            case WRITE -> elections.watchWrite(situations::writes);
+            case LEADER ->
+                system.capabilities().contains(Capability.LEADER)
                         ? elections.watchLeader()
                         : new TrafficWatch(system.cluster().network(), system.nodes(), clock);
+            default -> log.watch(trigger);
+        };
         followers.forEach(LockSupport::unpark);
         sampleNow.run();
         return watch;

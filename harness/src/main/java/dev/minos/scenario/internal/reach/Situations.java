@@ -130,6 +130,11 @@ public final class Situations {
         }
     }
 
+    /** How many writes have been acknowledged. */
+    public synchronized long writes() {
+        return count(Kind.WRITE);
+    }
+
     private void written(String node, long invoked) {
         add(Kind.WRITE, 1);
         writtenNanos = Math.max(writtenNanos, invoked);

@@ -61,6 +61,18 @@ final class EventDetectionTest {
     }
 
     @Test
+    void onlyAWriteAfterItsTriggerWasArmedNamesTheLeader() {
+        Elections elections = new Elections(log);
+        elections.answered(status("n2", "leader", 1));
+        long[] writes = {7};
+        try (Events.Watch watch = elections.watchWrite(() -> writes[0])) {
+            assertNull(watch.await(Duration.ZERO));
+            writes[0]++;
+            assertEquals("n2", watch.await(Duration.ZERO));
+        }
+    }
+
+    @Test
     void aHealedNodeCatchesUpOnlyIfItMissedWrites() {
         for (long writes : List.of(0L, 5L)) {
             Recoveries recoveries = new Recoveries(log, () -> () -> writes);

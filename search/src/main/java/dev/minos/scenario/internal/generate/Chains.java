@@ -151,6 +151,8 @@ final class Chains {
                 Roles.LEADER));
         String node = Alias.IT;
         for (long left = choices.between(3, 7); left > 0; left--) {
+            // What a leader has committed without this node shows only after the next election.
+            left += left == 1 && start.roles() == Roles.ELECTED && !node.equals(Alias.IT) ? 1 : 0;
             FaultTemplate fault = start.roles() == Roles.CANDIDATE && choices.chance(0.5) ? any(DEAFEN) : fault();
             boolean deposes = (start.roles() == Roles.UNKNOWN || node.equals(Alias.IT))
                     && fault.effect().leavesQuorum()
@@ -310,15 +312,29 @@ final class Chains {
         return new Start("instead " + time + "ms", "", time + LEAST_MILLIS, roles);
     }
 
+    /**
+     * The next step comes right after an acknowledgement. A write that was committed too early is lost only if no
+     * further message makes up for it.
+     *
+     * @param millis until the acknowledgements that are already on their way have arrived
+     */
+    private Start onWrite(long millis, long wait) {
+        long limit = 3 * election + 12 * delay + wait;
+        length += millis + election / 2 + 4 * delay;
+        return new Start("instead " + millis + "ms", " on write within " + limit + "ms", millis + limit, Roles.LEADER);
+    }
+
     private Start next(FaultTemplate fault, boolean deposes, long wait, Roles roles) {
         // If the node that is struck was not the leader, no election need follow.
         boolean mayElect = deposes && roles != Roles.UNKNOWN;
         if (!mayElect || choices.chance(0.08)) {
             // From a few round trips, which interrupts a catch-up, to several elections.
             boolean leavesQuorum = fault.effect().leavesQuorum();
-            if (!deposes && leavesQuorum && roles == Roles.ELECTED && choices.chance(hasteShare)) {
-                // The leader is in the middle of repairing the log of the node that has returned.
-                return after(choices.between(8, 20.0 + 5 * delay) + standstill(fault), Roles.LEADER);
+            if (!deposes && leavesQuorum && roles == Roles.ELECTED && choices.chance(0.4 + hasteShare / 2)) {
+                // The leader now depends on the node that has returned, and is in the middle of repairing its log.
+                return seesElections && choices.chance(0.8)
+                        ? onWrite(delay + 8 + standstill(fault), wait)
+                        : after(choices.between(8, 20.0 + 5 * delay) + standstill(fault), Roles.LEADER);
             }
             Start timed = after(
                     elections(roles == Roles.UNKNOWN ? 1.2 : 0.4, leavesQuorum ? 2.5 : 1.5)
@@ -357,7 +373,7 @@ final class Chains {
     /** The last fault lasts until what the chain has left behind can have been elected and read. */
     private Start end(FaultTemplate fault, boolean deposes, long wait) {
         long time = fault.effect().leavesQuorum()
-                ? elections(deposes ? 1.2 : 0.3, 2.5) + 4 * delay + wait / 2
+                ? elections(deposes ? 1.5 : 0.3, 2.5) + 6 * delay + wait / 2
                 : choices.between(20, (double) election);
         length += time + LEAST_MILLIS;
         return new Start("", "", time, Roles.UNKNOWN);
