@@ -46,7 +46,9 @@ public record Trigger(
         /** A node leads. Unlike the others it is a state, so its trigger fires at once if there is a leader. */
         LEADER,
         /** A client's write is acknowledged. Its node is the leader. */
-        WRITE;
+        WRITE,
+        /** The leader's commit index rises, or a write is acknowledged. */
+        COMMIT;
 
         public String text() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');

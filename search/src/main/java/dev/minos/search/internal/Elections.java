@@ -18,7 +18,7 @@ final class Elections {
     /** A shorter election timeout gains little, since a cut takes as long to verify. */
     private static final long FASTEST_TIMEOUT = 75;
     /** A store that takes longer to start, such as one on a JVM, also pauses for longer. */
-    private static final Duration LIGHT_START = Duration.ofMillis(2500);
+    private static final Duration LIGHT_START = Duration.ofSeconds(2);
 
     /** The store's own election timeout, or 0 if its file does not declare it. */
     private final long declared;
@@ -27,7 +27,8 @@ final class Elections {
 
     private long current;
     private long restart;
-    private long timeout = -1;
+    private long timeout = 4 * FASTEST_TIMEOUT;
+    private boolean hasSlowedDown;
     private boolean isProven;
 
     Elections(Duration declared) {
@@ -126,8 +127,10 @@ final class Elections {
 
     /** The election timeout for the next cluster in milliseconds; 0 unless it is clearly shorter than the store's own. */
     long timeout(Duration startUp) {
-        if (timeout < 0) {
-            timeout = startUp.compareTo(LIGHT_START) < 0 ? FASTEST_TIMEOUT : 4 * FASTEST_TIMEOUT;
+        // The first start includes that of the testbed, so a later one may still show that the store is light.
+        if (!hasSlowedDown && timeout > FASTEST_TIMEOUT && startUp.compareTo(LIGHT_START) < 0) {
+            timeout = FASTEST_TIMEOUT;
+            isProven = false;
         }
         // An election takes between one and two timeouts, but a measurement includes split votes and the machine's
         // load.
@@ -147,6 +150,7 @@ final class Elections {
     /** The store did not bear the current {@link #timeout}. */
     void slowDown() {
         timeout *= 2;
+        hasSlowedDown = true;
         isProven = false;
         current = own;
     }

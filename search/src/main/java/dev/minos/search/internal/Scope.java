@@ -196,8 +196,8 @@ public final class Scope {
         });
         // Log lines, file operations and writes are instants, during which nothing else can happen, and a leader is
         // the usual state.
-        Set<Trigger.Event> unlisted =
-                EnumSet.of(Trigger.Event.LOG, Trigger.Event.FILE, Trigger.Event.WRITE, Trigger.Event.LEADER);
+        Set<Trigger.Event> unlisted = EnumSet.of(
+                Trigger.Event.LOG, Trigger.Event.FILE, Trigger.Event.WRITE, Trigger.Event.COMMIT, Trigger.Event.LEADER);
         List<String> events = Arrays.stream(Trigger.Event.values())
                 .filter(event -> repertoire.events().contains(event) && !unlisted.contains(event))
                 .map(Trigger.Event::text)

@@ -40,6 +40,14 @@ final class ElectionsTest {
     }
 
     @Test
+    void aSlowFirstStartDoesNotDecideTheTimeoutForGood() {
+        Elections elections = new Elections(Duration.ofSeconds(1));
+        assertEquals(300, elections.timeout(Duration.ofSeconds(5)));
+        assertEquals(75, elections.timeout(QUICK_START));
+        assertEquals(75, elections.timeout(Duration.ofSeconds(5)));
+    }
+
+    @Test
     void aStoreIsHurriedOnlyWhileThatIsClearlyFasterThanItsOwnTimeout() {
         assertEquals(0, new Elections(Duration.ofMillis(100)).timeout(QUICK_START));
 

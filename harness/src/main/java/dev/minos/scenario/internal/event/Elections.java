@@ -33,6 +33,7 @@ final class Elections {
 
     private long term;
     private long leaderTerm;
+    private long commits;
     private @Nullable String leader;
     private @Nullable String previous;
     /** The node of the election in progress. */
@@ -63,17 +64,26 @@ final class Elections {
         };
     }
 
-    /** Fires when this count of acknowledged writes rises while a node leads. */
-    Events.Watch watchWrite(LongSupplier writes) {
-        long before = writes.getAsLong();
+    /** How often a leader was seen to raise its commit index. */
+    synchronized long commits() {
+        return commits;
+    }
+
+    /** Fires when this count rises while a node leads. */
+    Events.Watch watchRise(Trigger trigger, LongSupplier count) {
+        long before = count.getAsLong();
+        // It never fires, but tells the sampler that a trigger waits.
+        Events.Watch armed = log.watch(trigger);
         return new Events.Watch() {
             @Override
             public @Nullable String await(Duration patience) {
-                return Waiting.until(() -> writes.getAsLong() > before && leader() != null, patience) ? leader() : null;
+                return Waiting.until(() -> count.getAsLong() > before && leader() != null, patience) ? leader() : null;
             }
 
             @Override
-            public void close() {}
+            public void close() {
+                armed.close();
+            }
         };
     }
 
@@ -96,6 +106,7 @@ final class Elections {
             lose(node);
         } else if (now.term() >= leaderTerm) {
             boolean isNew = before == null || !before.leads() || before.term() < now.term();
+            commits += before != null && !isNew && now.commit() > before.commit() ? 1 : 0;
             if (isNew || (leader == null && node.equals(previous))) {
                 lead(now, isNew && isChange);
             }

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * is told of statuses and faults. Safe for use by many threads.
  */
 public final class EventMonitor implements Events, AutoCloseable {
-    private static final Set<Event> OF_STATUS = Set.of(Event.ELECTION, Event.NEW_LEADER, Event.CATCH_UP);
+    private static final Set<Event> OF_STATUS = Set.of(Event.ELECTION, Event.NEW_LEADER, Event.CATCH_UP, Event.COMMIT);
     private static final Set<Event> OF_PROCESS = Set.of(Event.RESTART, Event.SNAPSHOT, Event.LOG);
     private static final long ARMED_NANOS = Duration.ofMillis(2).toNanos();
     private static final long IDLE_NANOS = Duration.ofMillis(50).toNanos();
@@ -231,7 +231,8 @@ public final class EventMonitor implements Events, AutoCloseable {
             throw new CannotInjectException("file operations are seen only on FUSE disks of this machine");
         }
         Watch watch = switch (trigger.event()) {
-            case WRITE -> elections.watchWrite(situations::writes);
+            case WRITE -> elections.watchRise(trigger, situations::writes);
+            case COMMIT -> elections.watchRise(trigger, () -> situations.writes() + elections.commits());
             case LEADER ->
                 system.capabilities().contains(Capability.LEADER)
                         ? elections.watchLeader()

@@ -65,11 +65,22 @@ final class EventDetectionTest {
         Elections elections = new Elections(log);
         elections.answered(status("n2", "leader", 1));
         long[] writes = {7};
-        try (Events.Watch watch = elections.watchWrite(() -> writes[0])) {
+        try (Events.Watch watch = elections.watchRise(Trigger.parse("write"), () -> writes[0])) {
             assertNull(watch.await(Duration.ZERO));
             writes[0]++;
             assertEquals("n2", watch.await(Duration.ZERO));
         }
+    }
+
+    @Test
+    void aCommitCountsOnlyWithinOneLeadership() {
+        Elections elections = new Elections(log);
+        elections.answered(new NodeStatus("n1", "follower", null, 1, 3, 3, true));
+        elections.answered(new NodeStatus("n1", "follower", null, 1, 4, 4, true));
+        elections.answered(new NodeStatus("n1", "leader", "n1", 2, 5, 5, true));
+        assertEquals(0, elections.commits());
+        elections.answered(new NodeStatus("n1", "leader", "n1", 2, 6, 5, true));
+        assertEquals(1, elections.commits());
     }
 
     @Test

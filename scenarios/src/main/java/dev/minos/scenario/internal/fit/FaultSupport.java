@@ -32,7 +32,7 @@ public final class FaultSupport {
         }
         String waits = "waits for the event '" + trigger.event().text() + "', and this system does not ";
         return switch (trigger.event()) {
-            case ELECTION, NEW_LEADER, WRITE ->
+            case ELECTION, NEW_LEADER, WRITE, COMMIT ->
                 capabilities.contains(Capability.LEADER) ? null : waits + "report its leader";
             case SNAPSHOT ->
                 capabilities.contains(Capability.SNAPSHOT_LOG) || capabilities.contains(Capability.MINOS_NODE)

@@ -189,7 +189,9 @@ final class GeneratorTest {
                         .map(FaultTemplate::verb)
                         .collect(Collectors.toSet()),
                 verbs);
-        assertEquals(EnumSet.complementOf(EnumSet.of(Trigger.Event.LEADER, Trigger.Event.WRITE)), events);
+        assertEquals(
+                EnumSet.complementOf(EnumSet.of(Trigger.Event.LEADER, Trigger.Event.WRITE, Trigger.Event.COMMIT)),
+                events);
         assertEquals(WorkloadSource.builtIn(Catalogue::scenario).keySet(), Set.copyOf(workloads.subList(0, 30)));
     }
 

@@ -357,13 +357,20 @@ final class Chains {
             return new Start(
                     "instead " + time + "ms", " on leader within " + limit + "ms", time + limit, Roles.ELECTED);
         }
+        if (delay > 0 && choices.chance(0.4 * hasteShare)) {
+            // The new leader has made its first decision, and no other node knows of it yet.
+            long drained = delay + 25 + standstill(fault);
+            length += election + 6 * delay + wait / 2 + standstill(fault);
+            return new Start(
+                    "instead " + drained + "ms", " on commit within " + limit + "ms", drained + limit, Roles.ELECTED);
+        }
         boolean strikesCandidate = has(DEAFEN)
                 && choices.chance(delay > 0 ? 0.12 : 0.03)
                 && fault.verb().equals("isolate");
         // Before its first entry has left, while its first entries are replicated, or after it has served.
         long after = !strikesCandidate && !choices.chance(hasteShare)
                 ? choices.between(30.0 + 4 * delay, 30.0 + 4 * delay + 1.5 * election)
-                : strikesCandidate || choices.chance(0.5) ? 0 : choices.between(3.0 + 1.5 * delay, 10.0 + 5 * delay);
+                : strikesCandidate || choices.chance(0.7) ? 0 : choices.between(3.0 + 1.5 * delay, 10.0 + 5 * delay);
         length += election + 4 * delay + after + wait / 2 + standstill(fault);
         String trigger = " on " + (strikesCandidate ? "election" : "new-leader")
                 + (after == 0 ? "" : " after " + after + "ms") + " within " + limit + "ms";

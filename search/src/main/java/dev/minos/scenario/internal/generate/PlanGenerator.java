@@ -260,7 +260,7 @@ final class PlanGenerator {
                 case SNAPSHOT -> cluster.options().containsKey("snapshot-every");
                 case LOG -> !logLines.apply(before.fault()).isEmpty();
                 case FILE -> cluster.needs().contains(Need.DISK);
-                case LEADER, WRITE -> false;
+                case LEADER, WRITE, COMMIT -> false;
             };
             if (isLikely && repertoire.events().contains(event)) {
                 events.add(event.text());
