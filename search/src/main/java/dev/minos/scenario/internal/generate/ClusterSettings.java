@@ -99,13 +99,15 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
                 .filter(needs -> repertoire.faults().stream().anyMatch(fault -> needs.containsAll(fault.needs())))
                 .distinct()
                 .toList();
+        // Restarts cost a light store many elections. Any other has so few clusters that disks must come early.
+        double equipped = speed.isLight() ? 0.5 : 1;
         return possible.isEmpty()
                 ? Set.of()
                 : Set.copyOf(choices.leastTried(
                         "means",
                         possible,
                         String::valueOf,
-                        needs -> needs.isEmpty() ? 1 : needs.contains(Need.PACKETS) ? 0.15 : 0.5));
+                        needs -> needs.isEmpty() ? 1 : needs.contains(Need.PACKETS) ? 0.15 : equipped));
     }
 
     public boolean supports(FaultTemplate fault) {
