@@ -2,6 +2,7 @@ x-etcd: &etcd
   image: ${ETCD_IMAGE:-localhost/etcd}
   restart: always
   healthcheck: {test: [CMD, etcdctl, endpoint, health], interval: 5s}
+  post_start: [{command: [etcd, --version]}]
 x-cluster: &cluster
   ETCD_DATA_DIR: /data
   ETCD_LISTEN_CLIENT_URLS: http://0.0.0.0:2379
