@@ -5,7 +5,7 @@
 name: mongodb
 description: A MongoDB replica set; three read concerns, and writes with w=majority and w=1 side by side.
 driver: process
-compose: {store: mongodb, port: 27017}
+compose: {port: 27017}
 network: namespace
 ports: {client: [mongo]}
 command:

@@ -24,7 +24,7 @@ client:
     - python3
     - -c
     - &client |
-      import base64, json, socket, sys, uuid
+      import base64, json, os, socket, sys, uuid
 
       STREAM, KEYS, API = 'KV_minos', '$KV.minos.', '$JS.API.'
       NO_MESSAGE = 10037
@@ -46,7 +46,9 @@ client:
                   raise Refused(11, str(error))
               link = connection.makefile('rwb')
               server = json.loads(link.readline()[len('INFO'):] or '{}').get('server_name')
-              link.write(b'CONNECT {"verbose":false,"headers":true,"no_responders":true}\r\n')
+              user, password = os.environ.get('MINOS_USER'), os.environ.get('MINOS_PASSWORD')
+              login = dict([('user', user), ('pass', password)] if user else [('auth_token', password)] if password else [])
+              link.write(b'CONNECT %s\r\n' % json.dumps(dict(login, verbose=False, headers=True, no_responders=True)).encode())
               link.write(b'SUB %s.* 1\r\n' % INBOX.encode())
           connection.settimeout(patience)
           reply = (INBOX + '.' + uuid.uuid4().hex).encode()

@@ -96,14 +96,15 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
         private final String prefix = "minos-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + "-";
 
         private final Path directory;
-        private final Map<String, Map<String, String>> logins = new HashMap<>();
+        private final Map<String, String> logins = new HashMap<>();
         private final Map<String, Map<String, String>> values = new ConcurrentHashMap<>();
 
         Containers(Path directory, Layout layout) {
             this.directory = directory;
             String store = description.compose().store();
             for (Port port : store.isEmpty() ? List.<Port>of() : description.ports()) {
-                logins.put(port.name(), layout.login(store, port.name()));
+                String name = port.equals(description.ports().get(0)) ? "login" : port.name();
+                layout.login(store, port.name()).forEach((field, value) -> logins.put(name + "." + field, value));
             }
         }
 
@@ -133,8 +134,7 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
                 all.putIfAbsent("home", directory.resolve(node).toString());
                 all.put("data", directory(node).toString());
                 all.put("here", Placeholders.HERE);
-                logins.forEach((port, login) -> login.forEach((field, value) -> all.put(
-                        (port.equals(description.ports().get(0).name()) ? "login" : port) + "." + field, value)));
+                all.putAll(logins);
                 return Map.copyOf(all);
             });
         }

@@ -1,5 +1,7 @@
 package dev.minos.testbed.internal;
 
+import static dev.minos.system.internal.compose.Roles.where;
+
 import dev.minos.fault.Trees;
 import dev.minos.system.internal.compose.ComposeSystem;
 import dev.minos.system.internal.compose.Engine;
@@ -16,6 +18,7 @@ import java.util.function.Consumer;
 
 /** Finds out whether doubtful services are nodes, by starting the project and asking them in the store's protocol. */
 record Trial(Engine engine, Roles roles, ComposeProject.Contents contents, Consumer<String> told) {
+    private static final String LOGS = "(?s)\\.?( The containers' logs.*)?$";
     private static final Duration PATIENCE = Duration.ofSeconds(45);
 
     /** The nodes, as {@code --compose-nodes} would name them. Only a set that has formed one cluster is returned. */
@@ -30,15 +33,10 @@ record Trial(Engine engine, Roles roles, ComposeProject.Contents contents, Consu
                 system.start(PATIENCE);
                 return nodes;
             } catch (IOException e) {
-                List<String> asked = layout.nodes().stream()
-                        .filter(node -> doubtful.containsAll(layout.entries(List.of(node))))
-                        .toList();
-                List<String> out = layout.entries(asked.stream()
-                        .filter(node -> isOut(system, node, asked))
-                        .toList());
+                List<String> sure = where(layout.nodes(), node -> !doubtful.containsAll(layout.entries(List.of(node))));
+                List<String> out = layout.entries(where(layout.nodes(), node -> isOut(system, node, sure)));
                 if (!left.removeAll(out) || left.isEmpty()) {
-                    throw roles.unclear(doubt + ". "
-                            + ("" + e.getMessage()).replaceFirst("(?s)\\.?( The containers' logs.*)?$", ""));
+                    throw roles.unclear(doubt + ". " + ("" + e.getMessage()).replaceFirst(LOGS, ""));
                 }
                 told.accept("not members of the cluster: " + String.join(", ", out));
             }
@@ -52,13 +50,11 @@ record Trial(Engine engine, Roles roles, ComposeProject.Contents contents, Consu
     }
 
     /** A job has ended well, an arbiter does not serve, and a separate server leads beside the cluster's leader. */
-    private static boolean isOut(ComposeSystem system, String node, List<String> asked) {
-        if (!system.crashes().isEmpty()) {
-            return system.process(node).exitCode().orElse(-1) == 0;
+    private static boolean isOut(ComposeSystem system, String node, List<String> sure) {
+        if (sure.contains(node) || !system.crashes().isEmpty()) {
+            return !sure.contains(node) && system.process(node).exitCode().orElse(-1) == 0;
         }
         Lifecycle lifecycle = new Lifecycle(system::status);
-        List<String> sure =
-                system.nodes().stream().filter(other -> !asked.contains(other)).toList();
         return system.isUp(node)
                 ? lifecycle.leader(List.of(node)) != null && lifecycle.leader(sure) != null
                 : system.nodes().stream().anyMatch(system::isUp);

@@ -1,5 +1,7 @@
 package dev.minos.system.internal.compose;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Limit;
@@ -10,7 +12,9 @@ import dev.minos.fault.Waiting;
 import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.fault.ssh.SshConnection;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +25,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -172,14 +177,15 @@ final class Container implements NodeProcess {
 
     private void launch() throws IOException {
         Run started;
+        Thread logger;
         // The project is not removed between the check and the start.
         synchronized (project) {
             project.requireOpen();
             // The engine's own log lines would be taken for the node's.
             started = new Run(Commands.builder(engine.command("--log-level=fatal", "start", "--attach", container))
                     .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
                     .start());
+            logger = Threads.start("compose-log", () -> keepLog(started.attached));
             started.foreseen = damaged;
             run = started;
             long deadline = System.nanoTime() + Commands.PATIENCE.toNanos();
@@ -195,8 +201,20 @@ final class Container implements NodeProcess {
         }
         CompletableFuture<Void> unused = started.attached.onExit().thenAcceptAsync(ended -> {
             Threads.start("compose-sidecar-end", started::endShell);
+            boolean ignored = Waiting.until(() -> !logger.isAlive(), Duration.ofSeconds(5));
             onExit.accept(new Exit(name(), started.pid, ended.exitValue(), started.terminated || started.foreseen));
         });
+    }
+
+    /** Entrypoints often print their settings, and a run's files are meant to be shared. */
+    private void keepLog(Process attached) {
+        Pattern secrets = project.layout().part(name()).startup().secrets();
+        try (PrintStream log = new PrintStream(new FileOutputStream(log().toFile(), true), true, UTF_8)) {
+            Stream<String> lines = attached.inputReader(UTF_8).lines();
+            lines.forEach(line -> log.println(secrets.matcher(line).replaceAll("***")));
+        } catch (IOException | UncheckedIOException e) {
+            // The run's directory is gone, or the attachment was ended.
+        }
     }
 
     private JsonNode state() throws IOException {

@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,7 +21,6 @@ public final class Layout {
     private final Roles roles;
     private final Store store;
     private final List<Part> nodes;
-    private final List<Part> doubtful;
     private final List<Instance> instances = new ArrayList<>();
     /** Of ports, since clients ask for them with every request. */
     private final Map<String, Integer> numbers = new ConcurrentHashMap<>();
@@ -67,7 +65,6 @@ public final class Layout {
         this.roles = roles;
         this.store = store;
         this.nodes = store.nodes().isEmpty() ? roles.group(store) : named();
-        this.doubtful = store.nodes().isEmpty() ? roles.doubtful(nodes) : List.of();
         List<Service> first = nodes.stream().map(Part::service).toList();
         Stream.concat(first.stream(), file.services().stream()).distinct().forEach(service -> {
             for (int number = 1; number <= service.replicas(); number++) {
@@ -76,23 +73,17 @@ public final class Layout {
                 instances.add(new Instance(id, name, service, number));
             }
         });
-        for (Instance instance : instances) {
-            if (instance.isNode() && !owner(instance).service().hasAddress()) {
-                throw file.mistake(instance.service().name(), "is a node, but has no network.");
+        for (String node : nodes()) {
+            String name = service(node);
+            Instance owner = owner(instance(node));
+            if (!owner.service().hasAddress()) {
+                throw file.mistake(name, "is a node, but has no network.");
             }
-            if (instance.isNode()
-                    && nodes().stream()
-                            .anyMatch(other -> !other.equals(instance.id())
-                                    && owner(instance(other)).equals(owner(instance)))) {
-                throw file.mistake(
-                        instance.service().name(),
-                        "shares its network with another node, so they cannot be partitioned.");
+            if (Roles.any(nodes(), other -> !other.equals(node) && owner.equals(owner(instance(other))))) {
+                throw file.mistake(name, "shares its network with another node, so they cannot be partitioned.");
             }
-            if (instance.isNode() && clientPort(instance.id()) == 0) {
-                throw file.mistake(
-                        instance.service().name(),
-                        "has no known client port: use --compose-nodes "
-                                + instance.service().name() + ":PORT,...");
+            if (clientPort(node) == 0) {
+                throw file.mistake(name, "has no known client port: use --compose-nodes " + name + ":PORT,...");
             }
         }
     }
@@ -115,11 +106,12 @@ public final class Layout {
     }
 
     /** The nodes that the file does not show to be members of the cluster, as {@link #entries} names them. */
-    public List<String> doubtful() {
+    public List<String> doubtful() throws SystemFileException {
+        List<Part> doubtful = store.nodes().isEmpty() ? roles.doubtful(nodes) : List.of();
         return entries(Roles.where(nodes(), node -> doubtful.contains(part(node))));
     }
 
-    private Part part(String id) {
+    Part part(String id) {
         return roles.part(instance(id).service());
     }
 
@@ -128,14 +120,12 @@ public final class Layout {
         return numbers.computeIfAbsent(service(node), name -> {
             int usual = store.port();
             Part owner = part(owner(instance(node)).id());
-            Map<Integer, Integer> ports = owner.service().ports();
-            Predicate<Integer> isMeant = port -> usual == 0
-                    || ports.getOrDefault(port, 0) == usual
-                    || (!owner.isShipped()
-                            && !owner.service().mentions("" + usual)
-                            && owner.service().mentions("" + port));
-            Stream<Integer> offered =
-                    owner.startup().values("^@port").map(Integer::valueOf).filter(isMeant);
+            Service service = owner.service();
+            Map<Integer, Integer> ports = service.ports();
+            boolean isMoved = !owner.isShipped() && !service.mentions("" + usual);
+            Stream<Integer> offered = owner.startup().values("^@port").map(Integer::valueOf);
+            offered = offered.filter(port ->
+                    usual == 0 || ports.getOrDefault(port, 0) == usual || (isMoved && service.mentions("" + port)));
             return Stream.concat(setPorts(node, "client"), ports.containsKey(usual) ? Stream.empty() : offered)
                     .filter(port -> port == usual || !store.ports().containsValue(port))
                     .findFirst()
@@ -145,9 +135,8 @@ public final class Layout {
 
     /** The numbers that a container's settings give a port; those that it also offers come first. */
     private Stream<Integer> setPorts(String id, String name) {
-        return part(id).product()
-                .values("ports/" + name, List.of(part(id).startup()))
-                .filter(value -> value.matches(PORT))
+        Stream<String> values = part(id).product().values("ports/" + name, List.of(part(id).startup()));
+        return values.filter(value -> value.matches(PORT))
                 .map(value -> Integer.valueOf(value.replaceFirst(PORT, "$1")))
                 .sorted(Comparator.comparing(port -> !part(id).service().ports().containsKey(port)));
     }
@@ -176,9 +165,8 @@ public final class Layout {
 
     /** The services that provide a port apart from the nodes. The k-th belongs to the k-th node in a partition. */
     List<Instance> companions() {
-        boolean hasPort = store.ports().containsKey(Roles.SENTINEL);
-        return Roles.where(
-                instances, one -> hasPort && !one.isNode() && role(one.id()).equals(Roles.SENTINEL));
+        List<Instance> sentinels = Roles.where(instances, one -> role(one.id()).equals(Roles.SENTINEL));
+        return store.ports().containsKey(Roles.SENTINEL) ? Roles.where(sentinels, one -> !one.isNode()) : List.of();
     }
 
     /** The container that provides a node's port. */
@@ -249,10 +237,7 @@ public final class Layout {
 
     /** The containers that are no nodes. */
     public List<String> others() {
-        return instances.stream()
-                .filter(instance -> !instance.isNode())
-                .map(Instance::id)
-                .toList();
+        return Roles.where(instances.stream().map(Instance::id).toList(), id -> id.startsWith(OTHER));
     }
 
     /** The name of a node's service. */
@@ -262,10 +247,8 @@ public final class Layout {
 
     /** These nodes as {@code --compose-nodes} would name them. */
     public List<String> entries(List<String> ids) {
-        return ids.stream()
-                .map(node -> service(node) + ":" + clientPort(node))
-                .distinct()
-                .toList();
+        Stream<String> entries = ids.stream().map(node -> service(node) + ":" + clientPort(node));
+        return entries.distinct().toList();
     }
 
     @Override

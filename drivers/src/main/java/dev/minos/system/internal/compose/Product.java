@@ -5,6 +5,7 @@ import dev.minos.fault.internal.support.Bundled;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -13,24 +14,22 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 record Product(JsonNode row) {
     private static final JsonNode TABLE = Engine.JSON.valueToTree(
             new Load(LoadSettings.builder().build()).loadFromString(Bundled.text(Product.class, "products.yaml")));
-    static final List<Product> ALL =
-            TABLE.path("products").valueStream().map(Product::new).toList();
     static final Product UNKNOWN = new Product(TABLE.path("unknown"));
     static final String LEAD = TABLE.path("lead").asText();
     static final String CONFIGURATION = TABLE.path("configuration").asText();
 
     static Product named(String name) {
-        return ALL.stream()
-                .filter(product -> product.texts("names").contains(name))
-                .findFirst()
-                .orElse(UNKNOWN);
+        return all().filter(one -> one.texts("names").contains(name)).findAny().orElse(UNKNOWN);
     }
 
     static Product of(Startup startup) {
-        return Stream.of("by-command", "by-script", "by-image")
-                .flatMap(rule -> ALL.stream().filter(product -> product.fits(rule, startup)))
-                .findFirst()
-                .orElse(UNKNOWN);
+        Stream<Product> fitting = Stream.of("by-command", "by-script", "by-image")
+                .flatMap(rule -> all().filter(product -> startup.shows(product.rule(rule))));
+        return fitting.findFirst().orElse(UNKNOWN);
+    }
+
+    private static Stream<Product> all() {
+        return TABLE.path("products").valueStream().map(Product::new);
     }
 
     /** A pattern under {@code rules}, filled from this row. A key that the row lacks matches nothing. */
@@ -42,18 +41,15 @@ record Product(JsonNode row) {
         return pattern;
     }
 
-    boolean fits(String rule, Startup startup) {
-        return startup.shows(rule(rule));
-    }
-
     List<String> texts(String path) {
         return Service.texts(row.at("/" + path));
     }
 
-    /** The names in a mapping of the row whose patterns the service shows. */
-    Stream<String> shown(String key, Startup startup) {
-        return Service.names(row.path(key)).stream()
-                .filter(name -> startup.shows(row.get(key).get(name).asText()));
+    /** The first name in a mapping of the row whose pattern the service shows. */
+    Optional<String> shown(String key, Startup startup) {
+        Stream<String> names = Service.names(row.path(key)).stream();
+        return names.filter(name -> startup.shows(row.get(key).get(name).asText()))
+                .findFirst();
     }
 
     /** The values of a list of settings, each from the first of the services that has it. */

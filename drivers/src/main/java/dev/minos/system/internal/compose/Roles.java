@@ -1,6 +1,7 @@
 package dev.minos.system.internal.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.minos.fault.internal.support.Commands;
 import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,9 +9,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /**
  * What each service of a project is for, and which store the project runs. A role follows from what a service starts and
@@ -29,8 +30,16 @@ public final class Roles {
      * @param hosts a pattern of its names and addresses
      */
     record Part(Service service, Startup startup, Product product, String kind, String hosts) {
+        String name() {
+            return service.name();
+        }
+
+        Set<String> cluster() {
+            return Set.copyOf(product.values("cluster", List.of(startup)).toList());
+        }
+
         boolean fits(String rule) {
-            return product.fits(rule, startup);
+            return startup.shows(product.rule(rule));
         }
 
         boolean isShipped() {
@@ -52,61 +61,54 @@ public final class Roles {
         }
     }
 
-    /** @param images by name, as the engine describes those that it has */
-    Roles(ComposeFile file, JsonNode images) {
+    /** @param ports those of each image that the engine has */
+    Roles(ComposeFile file, Map<String, String> ports) {
         this.file = file;
         for (Service service : file.services()) {
-            Startup startup =
-                    new Startup(file, service, images.path(service.image()).at("/0/Config"));
+            Startup startup = new Startup(file, service, ports.getOrDefault(service.image(), ""));
             Product product = Product.of(startup);
             JsonNode build = service.json().path("build");
-            String image =
-                    build.isMissingNode() ? service.image() : build.path("context") + "" + build.path("dockerfile");
-            String kind = product.row().at("/names/0").asText(image.replaceFirst("(:[^:/]*)?(@.*)?$", ""));
+            String recipe = build.path("context") + "" + build.path("dockerfile");
+            String image = recipe.isEmpty() ? service.image().replaceFirst("(:[^:/]*)?(@.*)?$", "") : recipe;
             List<String> hosts = Layout.names(file, service);
             hosts.addAll(service.json().findValuesAsText("ipv4_address"));
-            hosts.replaceAll(Pattern::quote);
-            parts.add(new Part(service, startup, product, kind, String.join("|", hosts)));
+            String kind = product.row().at("/names/0").asText(image);
+            parts.add(new Part(service, startup, product, kind, "\\Q" + String.join("\\E|\\Q", hosts) + "\\E"));
         }
         parts.forEach(part -> roles.put(part, find(part)));
     }
 
     public static Roles of(Engine engine, List<Path> files) throws IOException {
         ComposeFile file = ComposeFile.resolve(engine, files);
-        Map<String, JsonNode> images = new HashMap<>();
-        for (String image :
-                file.services().stream().map(Service::image).distinct().toList()) {
-            images.put(
-                    image,
-                    Engine.JSON.readTree(
-                            engine.attempt("image", "inspect", "--", image).out()));
+        Map<String, String> ports = new HashMap<>();
+        file.services().forEach(service -> ports.put(service.image(), ""));
+        for (String image : List.copyOf(ports.keySet())) {
+            Commands.Result exposed = engine.attempt("image", "inspect", "-f={{json .Config.ExposedPorts}}", image);
+            ports.put(image, exposed.out());
         }
-        return new Roles(file, Engine.JSON.valueToTree(images));
+        return new Roles(file, ports);
     }
 
     private String find(Part part) {
-        String name = part.service.name();
         boolean isClient = part.fits("idles") || (part.fits("runs-tools") && !isAddressed(part));
-        if (any(
-                        parts,
-                        other -> Service.COMPLETED.equals(
-                                other.service.dependencies().get(name)))
-                || (part.isShipped() && isClient && !part.fits("starts-server"))) {
+        Predicate<Service> awaits =
+                one -> Service.COMPLETED.equals(one.dependencies().get(part.name()));
+        if (any(file.services(), awaits) || (part.isShipped() && isClient && !part.fits("starts-server"))) {
             return "job";
         }
-        if (part.isShipped() && any(parts, other -> other.says("makes-arbiter", part))) {
-            return "arbiter";
-        }
         String usual = part.product.row().path("role").asText().replace("store", "");
-        return part.product.shown("others", part.startup).findFirst().orElse(usual);
+        String role = part.product.shown("others", part.startup).orElse(usual);
+        return part.isShipped() && any(parts, other -> other.says("makes-arbiter", part)) ? "arbiter" : role;
+    }
+
+    private List<Part> alike(Part part) {
+        return where(parts, other -> other.kind.equals(part.kind));
     }
 
     /** Whether it offers a port, or another server of its kind names it. */
     private boolean isAddressed(Part part) {
-        return !part.service.ports().isEmpty()
-                || any(
-                        parts,
-                        other -> other.kind.equals(part.kind) && other.fits("starts-server") && other.mentions(part));
+        Predicate<Part> names = other -> other.fits("starts-server") && other.mentions(part);
+        return !part.service.ports().isEmpty() || any(alike(part), names);
     }
 
     Part part(Service service) {
@@ -116,11 +118,8 @@ public final class Roles {
     /** Such as {@code proxy} or {@code job}, beside these nodes; empty if unknown. */
     String role(Part part, List<Part> nodes) {
         String role = roles.getOrDefault(part, "");
-        boolean isUsed = any(
-                nodes,
-                node -> !node.kind.equals(part.kind)
-                        && (node.kind.equals("patroni")
-                                || any(parts, peer -> peer.kind.equals(part.kind) && node.uses(peer))));
+        Predicate<Part> uses = node -> node.kind.equals("patroni") || any(alike(part), node::uses);
+        boolean isUsed = any(nodes, node -> !node.kind.equals(part.kind) && uses.test(node));
         return role.isEmpty() && part.product.row().has("coordinates") && isUsed ? "coordinator" : role;
     }
 
@@ -129,21 +128,17 @@ public final class Roles {
         List<Part> named = where(parts, part -> any(nodes, node -> (node + ":").startsWith(part.service.name() + ":")));
         List<Part> group = named.isEmpty() ? group(Layout.Store.UNKNOWN) : named;
         Product product = group.get(0).product;
-        List<Part> related =
-                where(parts, part -> group.contains(part) || (named.isEmpty() && part.product.equals(product)));
         boolean isVariant = (product.row().has("several") && size(group) > 1)
                 || any(group, part -> part.fits("is-variant"))
                 || (group.get(0).kind.equals("redis") && roles.containsValue(SENTINEL));
-        for (Part part : related) {
-            List<String> features = product.shown("unsupported", part.startup).toList();
-            if (!features.isEmpty()) {
-                throw file.mistake(
-                        part.service.name(),
-                        "uses " + features.get(0) + ", which no shipped system describes: give --system.");
+        for (Part part : named.isEmpty() ? alike(group.get(0)) : named) {
+            String feature = product.shown("unsupported", part.startup).orElse(null);
+            if (feature != null) {
+                throw file.mistake(part.name(), "uses " + feature + ", which needs your own file for --system.");
             }
         }
         if (product.row().has("alone") && !isVariant && size(group) > 1) {
-            throw unclear("No shipped system fits " + names(group) + " together: give --system");
+            throw unclear("The servers " + names(group) + " show no cluster that a shipped system describes");
         }
         return group.get(0).isShipped() ? product.texts("names").get(isVariant ? 1 : 0) : "";
     }
@@ -156,64 +151,50 @@ public final class Roles {
         left = prefer(left, part -> part.startup.shows("^@port " + store.port() + "$"));
         // Without --system, a project with Minos' own nodes means those, whatever else it has.
         left = prefer(left, part -> part.kind.equals("minos"));
-        left = prefer(
-                left,
-                part -> !part.product.equals(Product.UNKNOWN)
-                        || any(
-                                parts,
-                                other -> other.kind.equals(part.kind)
-                                        && !other.equals(part)
-                                        && (other.mentions(part) || other.fits("keeps-data"))));
+        left = prefer(left, this::keepsData);
         left = any(left, part -> part.kind.equals("patroni")) ? where(left, p -> !p.kind.equals("postgres")) : left;
         List<Part> shipped = where(left, Part::isShipped);
         List<Part> stores = where(left, part -> role(part, shipped).isEmpty());
         List<List<Part>> groups = partition(stores, (one, other) -> one.kind.equals(other.kind));
-        // A coordinator is the larger cluster in many projects that are about another store.
-        List<List<Part>> clusters = where(
-                groups, group -> size(group) > 1 && role(group.get(0), stores).isEmpty());
-        if (groups.size() == 1
-                || (clusters.size() == 1
-                        && where(groups, group -> size(group) > 1).size() == 1)) {
-            return (groups.size() == 1 ? groups : clusters).get(0);
+        List<List<Part>> several = groups.size() == 1 ? groups : where(groups, group -> size(group) > 1);
+        // A coordinator is the only cluster in many projects that are about another store.
+        if (several.size() == 1 && role(several.get(0).get(0), stores).isEmpty()) {
+            return several.get(0);
         }
-        List<String> choices = groups.stream().map(Roles::names).toList();
-        throw unclear(
-                groups.isEmpty() ? "No service starts a store" : "The store could be " + String.join(" or ", choices));
+        String choices = String.join(" or ", groups.stream().map(Roles::names).toList());
+        throw unclear(groups.isEmpty() ? "No service starts a store" : "The store could be " + choices);
+    }
+
+    private boolean keepsData(Part part) {
+        Predicate<Part> isPeer = other -> !other.equals(part) && (other.mentions(part) || other.fits("keeps-data"));
+        return !part.product.equals(Product.UNKNOWN) || any(alike(part), isPeer);
     }
 
     /** Those of a store's servers that the file does not show to be members of its cluster. */
     List<Part> doubtful(List<Part> group) throws SystemFileException {
-        List<List<Part>> clusters = partition(group, this::areLinked);
-        List<List<Part>> several = where(clusters, cluster -> size(cluster) > 1);
+        List<List<Part>> several = where(partition(group, this::areLinked), cluster -> size(cluster) > 1);
         if (several.size() > 1) {
             throw unclear(names(several.get(0)) + " and " + names(several.get(1)) + " are separate clusters");
         }
-        return where(
-                group,
-                part -> part.service.name().matches(part.product.rule("suspect-name"))
-                        || (clusters.size() > 1
-                                && (several.isEmpty() || !several.get(0).contains(part)))
-                        || (!part.fits("starts-server")
-                                && !isAddressed(part)
-                                && (part.isShipped() || any(group, this::isAddressed))));
+        Predicate<Part> isApart = part -> group.size() > 1 && !any(several, cluster -> cluster.contains(part));
+        Predicate<Part> isSuspect = part -> part.name().matches(part.product.rule("suspect-name"));
+        // The only one that nothing reaches may be a template for the others.
+        List<Part> hidden = where(group, part -> !isAddressed(part));
+        boolean isOdd = group.size() > 2 && hidden.size() == 1;
+        boolean canTell = group.get(0).isShipped() || hidden.size() < group.size();
+        List<Part> unclear = where(hidden, part -> canTell && (isOdd || !part.fits("starts-server")));
+        return where(group, isApart.or(isSuspect).or(unclear::contains));
     }
 
     /** Servers belong together by their cluster's name, if one uses the other, or through a third service. */
     private boolean areLinked(Part one, Part other) {
-        List<String> name =
-                one.product.values("cluster", List.of(one.startup)).distinct().toList();
-        List<String> others =
-                one.product.values("cluster", List.of(other.startup)).distinct().toList();
-        if (!name.isEmpty() && !others.isEmpty()) {
-            return name.equals(others);
+        if (!one.cluster().isEmpty() && !other.cluster().isEmpty()) {
+            return one.cluster().equals(other.cluster());
         }
-        return !one.isShipped()
-                || one.uses(other)
-                || other.uses(one)
-                || any(parts, third -> one.mentions(third) && other.mentions(third))
-                || any(
-                        parts,
-                        third -> !role(third, List.of()).isEmpty() && third.mentions(one) && third.mentions(other));
+        List<Part> helpers = where(parts, third -> !role(third, List.of()).isEmpty());
+        boolean shareOne = any(parts, third -> one.mentions(third) && other.mentions(third));
+        boolean areShared = any(helpers, third -> third.mentions(one) && third.mentions(other));
+        return !one.isShipped() || one.uses(other) || other.uses(one) || shareOne || areShared;
     }
 
     private static List<List<Part>> partition(List<Part> all, BiPredicate<Part, Part> linked) {
@@ -228,11 +209,10 @@ public final class Roles {
 
     /** The kinds of which one service shows the sign; all if none does. */
     private static List<Part> prefer(List<Part> all, Predicate<Part> sign) {
-        List<Part> fitting = where(all, sign);
-        return fitting.isEmpty() ? all : where(all, part -> any(fitting, other -> other.kind.equals(part.kind)));
+        return any(all, sign) ? where(all, part -> any(all, sign.and(other -> other.kind.equals(part.kind)))) : all;
     }
 
-    static <T> List<T> where(List<T> all, Predicate<T> test) {
+    public static <T> List<T> where(List<T> all, Predicate<T> test) {
         return all.stream().filter(test).toList();
     }
 
@@ -245,7 +225,7 @@ public final class Roles {
     }
 
     private static String names(List<Part> group) {
-        return String.join(",", group.stream().map(part -> part.service.name()).toList());
+        return String.join(",", group.stream().map(Part::name).toList());
     }
 
     public SystemFileException unclear(String finding) {

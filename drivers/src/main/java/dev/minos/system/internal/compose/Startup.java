@@ -29,8 +29,8 @@ final class Startup {
     private final Map<String, Boolean> shown = new ConcurrentHashMap<>();
     private final StringBuilder text = new StringBuilder();
 
-    /** @param image the configuration of its image; missing if the engine does not have that yet */
-    Startup(ComposeFile project, Service service, JsonNode image) {
+    /** @param exposed the ports of its image; empty if the engine does not have that yet */
+    Startup(ComposeFile project, Service service, String exposed) {
         JsonNode json = service.json();
         Path context = Path.of(json.at("/build/context").asText());
         Path recipe = context.resolve(json.at("/build/dockerfile").asText("Dockerfile"));
@@ -38,7 +38,8 @@ final class Startup {
         String dockerfile = built.replaceAll("\", *\"|[\\[\\]\"]", " ");
         String entrypoint = json.hasNonNull("entrypoint") ? "" : last("^ENTRYPOINT (.*)", dockerfile);
         String command = service.commandLine().isBlank() ? last("^CMD (.*)", dockerfile) : service.commandLine();
-        String own = entrypoint + " " + command + "\n" + service.settings() + "\n";
+        String line = entrypoint + " " + command;
+        String own = line + "\n" + service.settings() + "\n";
         text.append(own);
         for (String copy : find("^(?:COPY|ADD) +(.*\\S)", dockerfile).toList()) {
             String target = last("(\\S+)$", copy);
@@ -58,9 +59,8 @@ final class Startup {
                 Service.texts(source.path("file")).forEach(file -> add(project.path(file), target, own, false));
             }
         }
-        commands("command", entrypoint + " " + command);
-        for (String script :
-                find("([\\w.-]+)(?![\\w./-])", entrypoint + " " + command).toList()) {
+        commands("command", line);
+        for (String script : find("([\\w.-]+)(?![\\w./-])", line).toList()) {
             if (files.containsKey(script) && !script.matches(Product.CONFIGURATION)) {
                 commands("script", read(files.get(script)));
                 text.append(read(files.get(script))).append('\n');
@@ -68,9 +68,9 @@ final class Startup {
         }
         Stream.concat(Service.texts(json.path("image")).stream(), find("^FROM +(?:--\\S+ )?(\\S+)", built))
                 .forEach(name -> text.append("@image " + name.replaceAll("@.*|.*/|:.*", "") + "\n"));
-        String exposed =
-                service.ports().keySet() + " " + find("^EXPOSE (.*)", built).toList() + image.path("ExposedPorts");
-        find("\\b(\\d{2,5})\\b(?!/udp)", exposed).forEach(port -> text.append("@port " + port + "\n"));
+        String ports =
+                service.ports().keySet() + " " + find("^EXPOSE (.*)", built).toList() + exposed;
+        find("\\b(\\d{2,5})\\b(?!/udp)", ports).forEach(port -> text.append("@port " + port + "\n"));
         text.append(built + "\n" + String.join(" ", Service.texts(json.at("/healthcheck/test"))));
     }
 
@@ -78,12 +78,11 @@ final class Startup {
     private void add(Path source, String target, String settings, boolean isShared) {
         List<String> names = new ArrayList<>();
         try (Stream<Path> found = Files.walk(source, 2)) {
-            for (Path file :
-                    found.limit(MOST_FILES).filter(Files::isRegularFile).toList()) {
+            found.limit(MOST_FILES).filter(Files::isRegularFile).forEach(file -> {
                 boolean isRenamed = file.equals(source) && !target.matches(".*[/.]|.*/(bin|etc|opt|tmp|.*\\.d)");
                 names.add((isRenamed ? target : file.toString()).replaceFirst(".*/", ""));
                 files.put(names.get(names.size() - 1), file);
-            }
+            });
         } catch (IOException | UncheckedIOException e) {
             // A data directory that does not exist yet, or that only its container can read.
         }
@@ -112,10 +111,8 @@ final class Startup {
 
     /** The last group of each match. */
     private static Stream<String> find(String pattern, CharSequence text) {
-        return Pattern.compile(pattern, Pattern.MULTILINE)
-                .matcher(text)
-                .results()
-                .map(m -> m.group(m.groupCount()));
+        Pattern compiled = Pattern.compile(pattern, Pattern.MULTILINE);
+        return compiled.matcher(text).results().map(match -> match.group(match.groupCount()));
     }
 
     private static String last(String pattern, String text) {
@@ -129,10 +126,17 @@ final class Startup {
     /** The values of the settings whose names match, as a shell in the container would see them; variables first. */
     Stream<String> values(String name) {
         Stream<String> secrets = find("^(?:" + name + ")_FILE=(.+)", text).map(file -> "$(cat " + file + ")");
-        Stream<String> others = find("(?<![\\w.-])(?:" + name + ")[\"']?[ \\t]*[=: ][ \\t]*" + VALUE, text);
-        return Stream.concat(Stream.concat(find("^(?:" + name + ")=(.+)", text), secrets), others)
+        Stream<String> others = find("(?<![\\w.@-])(?:" + name + ")[\"']?[ \\t]*[=: ][ \\t]*" + VALUE, text);
+        return Stream.concat(Stream.concat(find("^(?!-)(?:" + name + ")=(.+)", text), secrets), others)
                 .map(value -> expanded(value.replaceFirst("^([\"'])(.*)\\1$", "$2")))
                 .filter(value -> !value.isEmpty());
+    }
+
+    /** Matches its passwords as whole words. */
+    Pattern secrets() {
+        Stream<String> words = values(Product.UNKNOWN.rule("secret")).filter(word -> word.length() > 3);
+        return Pattern.compile(
+                "(?<!\\w)(" + words.map(Pattern::quote).reduce("(?!)", (a, b) -> b + "|" + a) + ")(?!\\w)");
     }
 
     private String expanded(String value) {
@@ -141,9 +145,7 @@ final class Startup {
         if (value.startsWith("$(cat ")) {
             return secret == null ? "" : read(secret).strip();
         }
-        String fallback = last(":?-(.*)}", value);
-        return variable.isEmpty()
-                ? value
-                : find("^" + variable + "=([^$\\n].*)", text).findFirst().orElse(fallback);
+        Stream<String> defined = find("^" + variable + "=([^$\\n].*)", text);
+        return variable.isEmpty() ? value : defined.findFirst().orElse(last(":?-(.*)}", value));
     }
 }

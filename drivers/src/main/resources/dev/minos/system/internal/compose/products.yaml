@@ -11,7 +11,7 @@ lead: "^(?:(?:\\w+=\\S*|(?:\\S*/)?(?:(?:ba|a|da)?sh(?: -\\w+)*|exec|env|then|els
   |(?:tini|dumb-init)(?: --)?|[\\w.-]*entrypoint\\S*|(?:gosu|su-exec|sudo(?: -E)? -u|runuser -u) \\S+(?: --)?\
   |su (?:- )?\\S+ -c|sudo)) )*+(?:(?!-)\\S*/)?"
 # The names of the files that are searched for settings.
-configuration: '(?!.*compose).*\.(conf|cnf|cfg|ya?ml|json|hcl|properties|js|sql|te?mpl(ate)?)'
+configuration: '(?!.*compose).*\.(conf|cnf|cfg|ya?ml|json|hcl|properties|js|sql|t(e?m)?pl(ate)?)'
 
 # <KEY> stands for that key of the service's product, and <host> for the names of another service.
 rules:
@@ -30,6 +30,8 @@ rules:
   common-word: 'postgres(ql)?|redis|valkey|mongo(db)?|mariadb|mysql|etcd|consul|nats|db|data(base)?|app'
   addresses: '(?i)(host\w*\W{1,3}|-h |//|@|of |join\W+)<host>(?![\w-])|(?<![\w./-])<host>[: ]\d{4}'
   makes-arbiter: 'addArb\(\W+<host>[:"''\\]|["'']<host>[:"''\\][^{}]*arbiterOnly\W+true|arbiterOnly\W+true[^{}]*["'']<host>[:"''\\]'
+  # The settings whose values are masked in a container's log.
+  secret: '(?!\w*(EMPTY|RANDOM))\w*(PASSWORD|_PASS|_SECRET|PGPASSWORD_\w+)|NATS_TOKEN|(--)?(requirepass|masterauth|password)|--(pass|auth)'
   # An arbiter may be appointed by hand, and look like any other member until it is asked.
   suspect-name: '(?i).*(arbit|witness).*|(.*\W)?arb\d*'
 
@@ -116,16 +118,13 @@ products:
   unsupported: {sharding: '--(shardsvr|configsvr)\b|clusterRole:|^MONGODB_SHARDING_MODE='}
   cluster: ['--replSet|replSet(Name)?|MONGODB_REPLICA_SET_NAME']
   ports: {client: ['mongod (?:.* )?--port', '(--)?port', MONGODB_PORT_NUMBER]}
-  login:
-    - {user: [MONGO_INITDB_ROOT_USERNAME], password: [MONGO_INITDB_ROOT_PASSWORD]}
-    - {user: [MONGODB_ROOT_USER, =root], password: [MONGODB_ROOT_PASSWORD]}
 
 - names: [redis, redis-sentinel]
   runs: '(redis|valkey)(-stack)?-server(?!.*--sentinel)( .*)?'
   image: '(redis|valkey)(-stack)?'
   starts: '\S+\.conf'
   tools: '(redis|valkey)-(cli|benchmark)'
-  variant: '^@(command|script) (\w+-sentinel\b|.*--sentinel\b)|^command ?=.*sentinel'
+  variant: '^@(command|script) (\w+-sentinel\b|.*--sentinel\b)'
   # A server may have the configuration of a Sentinel that runs in the same container, or from the same image.
   others: {sentinel: '(?s)\A(?!.*^@(command|script) \w+-server(?![^\n]*--sentinel)).*^\s*sentinel monitor\b'}
   unsupported: {Redis Cluster: 'cluster-enabled\W+yes|^(REDIS|VALKEY)_NODES='}
@@ -178,8 +177,10 @@ products:
   cluster: ['-?-cluster_name|cluster\s*[:=]?\s*\{[^}]*?\bname']
   ports: {client: ['-p|-?-port', '^(port|listen)', NATS_CLIENT_PORT_NUMBER]}
   login:
-    - {user: ['-?-user', NATS_USERNAME, user], password: ['-?-pass', NATS_PASSWORD, 'pass(word)?']}
-    - {password: ['-?-auth', NATS_TOKEN, token]}
+    # Indented blocks hold the credentials of routes, not of clients.
+    - user: ['-?-user', NATS_USERNAME, '^authorization[^}]*?\buser']
+      password: ['-?-pass', NATS_PASSWORD, '^authorization[^}]*?\bpass(word)?']
+    - {password: ['-?-auth', NATS_TOKEN, '^authorization[^}]*?\btoken']}
 
 - names: [rqlite]
   runs: 'rqlited( .*)?'

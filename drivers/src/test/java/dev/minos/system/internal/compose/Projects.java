@@ -22,6 +22,6 @@ final class Projects {
         Path file = Files.writeString(directory.resolve("compose.yaml"), yaml);
         ObjectNode root =
                 Engine.JSON.valueToTree(new Load(LoadSettings.builder().build()).loadFromString(yaml));
-        return new Roles(new ComposeFile(file, root), Engine.JSON.createObjectNode());
+        return new Roles(new ComposeFile(file, root), Map.of());
     }
 }

@@ -26,38 +26,33 @@ public final class ComposeDraft {
 
     /** @param nodes as {@code --compose-nodes} gives them */
     public static void write(Path wanted, List<Path> files, List<String> nodes, PrintWriter out) throws IOException {
-        String text = text(files, nodes, out);
         String options = files.stream()
                 .map(file -> " --compose " + Template.shellWord(file))
                 .collect(Collectors.joining());
-        Template.SYSTEM.write(wanted, text, options, out);
+        Template.SYSTEM.write(wanted, text(files, nodes, out), options, out);
     }
 
     private static String text(List<Path> files, List<String> nodes, PrintWriter out) throws IOException {
         Roles roles = Roles.of(Engine.find(), files);
         SystemDescription known = ShippedSystems.named(roles.system(nodes)).orElse(null);
         if (known != null) {
-            Layout layout =
-                    ComposeProject.of(Places.of(known.name()), files, nodes).layout();
-            out.println("found " + known.name() + ": " + layout);
-            return fromShipped(known, names(layout));
+            ComposeProject project = ComposeProject.of(Places.of(known.name()), files, nodes);
+            out.println("found " + known.name() + ": " + project.layout());
+            return fromShipped(known, names(project.layout()));
         }
         Layout layout = new Layout(roles, Layout.Store.UNKNOWN.withNodes(nodes));
         if (!layout.doubtful().isEmpty()) {
             throw roles.unclear("These may or may not be nodes: " + String.join(", ", layout.doubtful()));
         }
         out.println("found a store for which Minos ships no system file: " + layout);
-        out.println(
-                "left to write: how to ask a node for its status, to read and to write, and what the responses mean");
+        out.println("left to write: the requests for status, read and write, and what their responses mean");
         return fromTemplate(layout);
     }
 
     static String fromShipped(SystemDescription shipped, String nodes) {
         return SCHEMA + "# Drafted from the shipped system " + shipped.name()
                 + "; docs/reference/system.md explains every key.\n"
-                + (shipped.text().contains("compose: {store:")
-                        ? "# With 'store' under 'compose', the credentials come from the project. Remove it to give your own.\n"
-                        : "# TODO: add credentials if your project requires them.\n")
+                + "# TODO: add credentials if your project has any, unless 'compose' has 'store', which reads them there.\n"
                 + shipped.text()
                         .replaceFirst("\\A(#.*\n)*", "")
                         .replaceAll(LAUNCH, "")

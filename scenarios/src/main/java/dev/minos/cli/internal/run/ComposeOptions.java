@@ -50,23 +50,19 @@ public final class ComposeOptions {
         return List.copyOf(nodes);
     }
 
-    /**
-     * The value of {@code --system}, or without that option the system that the project runs.
-     * For an unknown store, drafts a system file and throws.
-     */
+    /** The value of {@code --system}, or without it the project's system. An unknown store gets a draft and an error. */
     public String system(String given) throws IOException {
         if (!isGiven() || command.commandLine().getParseResult().hasMatchedOption("--system")) {
             return given;
         }
         String found = Roles.of(Engine.find(), files).system(nodes);
-        if (found.isEmpty() && !Files.exists(DRAFT)) {
+        if (!found.isEmpty()) {
+            return found;
+        }
+        if (!Files.exists(DRAFT)) {
             ComposeDraft.write(DRAFT, files, nodes, command.commandLine().getOut());
         }
-        if (found.isEmpty()) {
-            throw new UsageException("Minos does not know the store of " + files.get(0) + ". Complete " + DRAFT
-                    + ", and add --system " + DRAFT + ".");
-        }
-        return found;
+        throw new UsageException("This store needs a system file: complete " + DRAFT + ", and name it with --system.");
     }
 
     /** The same store in containers if the options ask for that. */

@@ -55,7 +55,7 @@ public final class ProbeCommand implements Callable<Integer> {
             paramLabel = "NAME|FILE.yaml",
             description =
                     "Shipped system or system file to check (docs/reference/system.md). Required without --compose.")
-    private String file = "";
+    private String file = Places.MINOS;
 
     @Option(
             names = "--nodes",
@@ -83,13 +83,10 @@ public final class ProbeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         file = compose.system(file);
-        if (file.isEmpty()) {
-            throw new UsageException("Name the system to probe with --system, or a project with --compose.");
-        }
         Place described = Places.of(file);
         SystemDescription description = described.store().description();
         if (description == null) {
-            throw new UsageException("Only a system file can be probed, such as etcd or mine.yaml.");
+            throw new UsageException("Only a system file can be probed, such as etcd or mine.yaml: give --system.");
         }
         if (triesFaults && !description.hasFaultCommands()) {
             throw new UsageException("--faults runs the commands under 'faults', and " + file + " has none.");

@@ -31,8 +31,7 @@ public interface Nodes {
 
     /**
      * What the {@linkplain NodeShape#placeholders placeholders} stand for at a node. A Compose project adds its credentials
-     * as {@code login.user}, {@code login.password} and {@code login.database}, or with another port's name for
-     * {@code login}. No template can name those, so no request that is shown or recorded contains them.
+     * as {@code login.user}, {@code sentinel.password} and so on, which no template can name and so no run records.
      */
     Map<String, String> values(String node);
 

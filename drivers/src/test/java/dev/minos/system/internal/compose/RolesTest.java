@@ -1,0 +1,173 @@
+package dev.minos.system.internal.compose;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.system.described.ComposedSystem;
+import dev.minos.system.described.ShippedSystems;
+import dev.minos.system.internal.spi.SystemFileException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RolesTest {
+    @TempDir
+    Path directory;
+
+    private String system = "";
+
+    private Layout recognize(String services) throws IOException {
+        Roles roles = Projects.roles(directory, "services:\n" + services.indent(2));
+        system = roles.system(List.of());
+        return new Layout(
+                roles,
+                ShippedSystems.named(system)
+                        .map(shipped -> ComposedSystem.store(shipped, List.of()))
+                        .orElse(Layout.Store.UNKNOWN));
+    }
+
+    @Test
+    void oneImageMayHoldTheStoreItsCoordinatorAndItsProxy() throws IOException {
+        Files.writeString(directory.resolve("p.yml"), """
+                postgresql:
+                  authentication:
+                    replication: {username: copier, password: other}
+                    superuser:
+                      password: 'se cret'
+                      username: boss
+                  listen: 0.0.0.0:5433
+                """);
+        Layout layout = recognize("""
+                dcs: {image: my/patroni, command: etcd --name dcs, deploy: {replicas: 3}}
+                lb: {image: my/patroni, command: haproxy}
+                pg1: &pg {image: my/patroni, environment: {PATRONI_SCOPE: shop}, volumes: ['./p.yml:/etc/p.yml']}
+                pg2: *pg
+                """);
+
+        assertEquals("patroni", system);
+        assertEquals(List.of("pg1:5433", "pg2:5433"), layout.entries(layout.nodes()));
+        assertEquals("coordinator", layout.role("service.dcs-1"));
+        assertEquals("proxy", layout.role("service.lb"));
+        assertEquals(Map.of("user", "boss", "password", "se cret"), layout.login(system, "sql"));
+    }
+
+    @Test
+    void aVoterIsANodeWhateverItsName() throws IOException {
+        Layout layout = recognize("""
+                bootstrap: {image: consul, command: agent -server -bootstrap}
+                seed: {image: consul, command: agent -server -retry-join bootstrap}
+                server: {image: consul, command: agent -retry-join bootstrap}
+                """);
+
+        assertEquals("n1 is bootstrap:8500, n2 is seed:8500; beside them service.server (client)", layout.toString());
+        assertEquals(List.of(), layout.doubtful());
+    }
+
+    @Test
+    void aScriptShowsTheJobAndTheArbiter() throws IOException {
+        Files.writeString(directory.resolve("form.sh"), "mongosh --host a --eval 'rs.addArb(\"c:27017\")'\n");
+        Layout layout = recognize("""
+                a: &member {image: 'mongo:7', command: --replSet rs}
+                b: *member
+                c: *member
+                d: {image: 'mongo:7', entrypoint: [bash, /go.sh], volumes: ['./form.sh:/go.sh']}
+                """);
+
+        assertEquals(
+                "n1 is a:27017, n2 is b:27017; beside them service.c (arbiter), service.d (job)", layout.toString());
+    }
+
+    @Test
+    void sentinelsHaveTheirOwnPortAndPassword() throws IOException {
+        Files.writeString(directory.resolve("s.conf"), "port 5000\nrequirepass watch\nsentinel monitor m one 6379 1\n");
+        Layout layout = recognize("""
+                one: {image: valkey/valkey, command: valkey-server --requirepass $WORD, environment: {WORD: 'a;b c'}}
+                two: {image: valkey/valkey, command: valkey-server --port 7000 --replicaof one 6379, expose: [6379]}
+                three: {image: valkey/valkey, command: valkey-server /s.conf --sentinel, volumes: ['./s.conf:/s.conf']}
+                """);
+
+        assertEquals("redis-sentinel", system);
+        assertEquals(List.of("one:6379", "two:7000"), layout.entries(layout.nodes()));
+        assertEquals(5000, layout.port("n2", "sentinel"));
+        assertEquals("a;b c", layout.login(system, "redis").get("password"));
+        assertEquals("watch", layout.login(system, "sentinel").get("password"));
+    }
+
+    @Test
+    void thePrimarysSecretIsTheLoginAndIsMasked() throws IOException {
+        Files.writeString(directory.resolve("word"), "hunter2\n");
+        Layout layout = recognize("""
+                copy: {image: postgres, environment: {POSTGRES_USER: copier, SOURCE: main}}
+                main:
+                  image: postgres
+                  environment: {POSTGRES_USER: shop, POSTGRES_PASSWORD_FILE: /run/secrets/pw}
+                  volumes: ['./word:/run/secrets/pw']
+                """);
+
+        assertEquals("postgres-replica", system);
+        assertEquals(
+                Map.of("user", "shop", "password", "hunter2", "database", "postgres"), layout.login(system, "sql"));
+        assertEquals(
+                "pw=*** hunter22",
+                layout.part("n2")
+                        .startup()
+                        .secrets()
+                        .matcher("pw=hunter2 hunter22")
+                        .replaceAll("***"));
+    }
+
+    @Test
+    void whatTheFileLeavesOpenIsDoubted() throws IOException {
+        Layout layout = recognize("""
+                a: {image: redis}
+                b: {image: redis, command: redis-server --replicaof a 6379}
+                cache: {image: redis}
+                odd: {image: redis, command: /opt/mystery a}
+                """);
+
+        assertEquals(List.of("cache:6379", "odd:6379"), layout.doubtful());
+    }
+
+    @Test
+    void anOptionEndsBeforeTheNextOne() throws IOException {
+        Layout layout = recognize("""
+                a: {image: mariadb, command: --wsrep_cluster_name=g --wsrep_node_address=a}
+                b: {image: mariadb, command: --wsrep_cluster_name=g --wsrep_node_address=b}
+                """);
+
+        assertEquals("galera", system);
+        assertEquals(List.of(), layout.doubtful());
+    }
+
+    @Test
+    void aValueOfZeroDoesNotHideThePortOfAnUnknownStore() throws IOException {
+        Layout layout = recognize("kv: {image: kv, ports: ['7001:7000'], environment: {RANK: 0}}");
+
+        assertEquals("", system);
+        assertEquals("n1 is kv:7000", layout.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            could be a or b | a: {image: postgres} ~b: {image: redis}
+            could be a or b | a: {image: zookeeper, scale: 3} ~b: {image: apache/kafka, depends_on: [a]}
+            separate clusters | a: {image: mongo, command: --replSet x, scale: 2} ~b: {image: mongo, command: --replSet y, scale: 2}
+            uses Redis Cluster | a: {image: redis, command: redis-server --cluster-enabled yes}
+            show no cluster | a: {image: mariadb} ~b: {image: mariadb, depends_on: [a]}
+            No service starts | a: {image: etcd, command: sleep infinity}
+            """)
+    void refusesWhereNoChoiceIsPlain(String reason, String services) {
+        Exception refusal = assertThrows(
+                SystemFileException.class,
+                () -> recognize(services.replace('~', '\n')).doubtful());
+
+        assertTrue(String.valueOf(refusal.getMessage()).contains(reason), refusal.getMessage());
+    }
+}
