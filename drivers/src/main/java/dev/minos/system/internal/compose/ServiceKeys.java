@@ -37,7 +37,7 @@ final class ServiceKeys {
     private ServiceKeys() {}
 
     private static List<String> words(String text) {
-        return List.of(text.split("\\s+"));
+        return List.of(text.split("\\s+", -1));
     }
 
     /** Lines for the user that name what is dropped, and what reaches outside the copy. */

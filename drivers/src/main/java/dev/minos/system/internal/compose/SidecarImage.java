@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class SidecarImage {
     /** Those that the scripts of a {@link dev.minos.fault.ssh.RemoteNetwork} call, and those for files. */
     private static final List<String> PROGRAMS =
-            List.of("bash nft tc ip ss sed grep cut head tail readlink sleep timeout find chmod chown".split(" "));
+            List.of("bash nft tc ip ss sed grep cut head tail readlink sleep timeout find chmod chown".split(" ", -1));
 
     private static final Pattern LIBRARY = Pattern.compile("(/\\S+) \\(0x");
 

@@ -55,7 +55,7 @@ final class SidecarShell implements AutoCloseable {
         } catch (CompletionException e) {
             close();
             throw e.getCause() instanceof UncheckedIOException failure
-                    ? failure.getCause()
+                    ? new IOException(failure.getMessage(), failure)
                     : new IOException("the sidecar does not respond", e);
         }
     }
@@ -73,7 +73,7 @@ final class SidecarShell implements AutoCloseable {
             }
             throw new IOException(("the sidecar has ended: " + text).strip().replace('\n', ' '));
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new UncheckedIOException(e.getMessage(), e);
         }
     }
 
