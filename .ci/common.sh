@@ -43,6 +43,8 @@ install() {
     echo "could not install consul; what needs it will say so"
   # Debian's ESLint is too old for the configuration.
   micromamba create -y -q -p "$work/eslint" -c conda-forge eslint=10.1.0 || echo "could not install eslint"
+  export MINOS_DOCKER=$work/docker
+  "$source/.ci/fetch-docker" "$MINOS_DOCKER" || echo "could not fetch Docker; what needs it will say so"
   mkdir "$work/bin"
   printf '#!/bin/sh\nexec micromamba run -p "%s" eslint "$@"\n' "$work/eslint" >"$work/bin/eslint" && chmod +x "$work/bin/eslint"
   PATH=$work/consul/bin:$work/bin:$PATH
