@@ -122,7 +122,7 @@ final class Candidates {
         return problem.blindMutator(op) ? !window.spent(record, op) : !window.met(record, op);
     }
 
-    /** Of several that do the same, the one due first is best, unless it is met and another is not (R9). */
+    /** Of several that do the same, the one due first is best, unless it is met and another is not (R8). */
     private void findDue(long[] record) {
         for (int op : window.open) {
             if (op >= 0 && h.effect[op] != KEEP && available(op, record)) {
@@ -151,7 +151,7 @@ final class Candidates {
                 : h.completed[op] == due[kind];
     }
 
-    /** A blind write needs somebody who waits for it (R4): by itself it can hide behind another mutator (R8). */
+    /** A blind write needs somebody who waits for it (R4): by itself it can hide behind another mutator (R7). */
     private boolean worth(int op, int state, int completing) {
         return op == completing
                 || h.guard[op] != ANY

@@ -4,7 +4,7 @@ import dev.minos.checker.internal.budget.SearchBudget;
 import java.util.Arrays;
 
 /**
- * Drops configurations that another one covers (R6): whatever can follow the dropped one can follow the other. That one
+ * Drops configurations that another one covers (R5): whatever can follow the dropped one can follow the other. That one
  * has the same guarded mutators in effect, has met at least its observations and blind writes, has spent no blind write
  * and used no optional operation that it has not, and is in the same state; without refusals any state covers a dead one.
  */

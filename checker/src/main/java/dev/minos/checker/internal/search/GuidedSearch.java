@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * rules that prune, with their names in docs/design/checker.md: observations at once (R1), stay with a value that cannot
  * recur while it is demanded (R2), do not enter one while an operation must come before its last demand (R3), let a
  * blind or optional operation take effect only if an open one is waiting for what it leads to (R4), forget uses that no
- * longer matter (R7), blind writes hide behind other mutators (R8), of operations that do the same the best (R9).
+ * longer matter (R6), blind writes hide behind other mutators (R7), of operations that do the same the best (R8).
  */
 public final class GuidedSearch {
     private final SearchProblem problem;
@@ -223,7 +223,7 @@ public final class GuidedSearch {
         return new HiddenWrites(problem, lastUse).order(Arrays.copyOf(order, length), when);
     }
 
-    /** A class whose uses R7 forgot is never used again, so counting along the path gives the members that were used. */
+    /** A class whose uses R6 forgot is never used again, so counting along the path gives the members that were used. */
     private int member(int id, int[] usedOf) {
         return optionals.members[id][usedOf[id]++];
     }

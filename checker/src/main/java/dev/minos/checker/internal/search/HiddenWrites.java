@@ -5,7 +5,7 @@ import dev.minos.checker.internal.order.IntList;
 
 /**
  * Puts the writes that nobody needed to see into the order that a search found: each at the first place where it changes
- * nothing, or just before a mutator that does not mind (R8). Goes through the events once.
+ * nothing, or just before a mutator that does not mind (R7). Goes through the events once.
  */
 final class HiddenWrites {
     private final SearchProblem problem;

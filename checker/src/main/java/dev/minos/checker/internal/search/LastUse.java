@@ -9,7 +9,7 @@ import dev.minos.checker.internal.order.IntList;
 import java.util.Arrays;
 
 /**
- * Until when values and classes of optional operations can make a difference (R7): afterwards nobody asks for the value,
+ * Until when values and classes of optional operations can make a difference (R6): afterwards nobody asks for the value,
  * directly or over optional operations that lead on, and configurations that differ only in it are the same.
  */
 public final class LastUse {

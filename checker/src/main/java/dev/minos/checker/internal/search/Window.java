@@ -13,7 +13,7 @@ import java.util.Arrays;
  *
  * <p>Also knows how a configuration says what became of them, two bits a slot behind the first {@link #BASE} words of
  * its record. <i>Met:</i> nothing is owed any more. <i>Spent:</i> a blind write took effect to be seen. One that is met
- * and not spent had a moment at which it could take effect unseen (R8), and may still be used until it completes.
+ * and not spent had a moment at which it could take effect unseen (R7), and may still be used until it completes.
  */
 final class Window {
     static final int FREE = -1;
@@ -104,7 +104,7 @@ final class Window {
         record[BASE + words + (s >> 6)] &= ~(1L << s);
     }
 
-    /** Lets {@code mutator}, optional or not yet in effect, take effect: it hides open blind writes before it (R8). */
+    /** Lets {@code mutator}, optional or not yet in effect, take effect: it hides open blind writes before it (R7). */
     void apply(int mutator, long[] record) {
         for (int op : open) {
             if (op != FREE && op != mutator && hidesBehind(op, mutator)) {
@@ -125,7 +125,7 @@ final class Window {
         return problem.blindMutator(op) && h.holds(mutator, h.effect[op]);
     }
 
-    /** In {@code state}, open observations that hold may as well be seen now (R1), and writes of it change nothing (R8). */
+    /** In {@code state}, open observations that hold may as well be seen now (R1), and writes of it change nothing (R7). */
     void observe(int state, long[] record) {
         for (int op : open) {
             if (op != FREE && fits(op, state)) {
