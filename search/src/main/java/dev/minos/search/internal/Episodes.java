@@ -22,8 +22,10 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +70,8 @@ final class Episodes {
 
     /** The families that a slow store has yet to see. */
     private final Deque<FaultFamily> tour = new ArrayDeque<>(List.of(FaultFamily.values()));
+
+    private final Set<Integer> sizesWithOutage = new HashSet<>();
 
     private @Nullable ClusterSettings cluster;
     /** Whether the cluster has a shorter election timeout than the store's own. */
@@ -190,6 +194,12 @@ final class Episodes {
             List<FaultFamily> leg = tour.stream().limit(FAMILIES_OF_A_LEG).toList();
             tour.removeAll(leg);
             return next(Kind.SPARSE, generator.tour(number, settings, leg, speed()), settings);
+        }
+        // Left to chance, the power might fail only under workloads that hardly show lost writes.
+        boolean canLosePower = scope.repertoire().faults().stream()
+                .anyMatch(fault -> FaultFamily.of(fault) == FaultFamily.POWER && settings.supports(fault));
+        if (canLosePower && sizesWithOutage.add(settings.nodes())) {
+            return next(Kind.SPARSE, generator.outage(number, settings, speed()), settings);
         }
         double share = DENSE_SHARE
                 - SHARE_OF_A_WORKLOAD * (scope.repertoire().workloads().size() - 1);

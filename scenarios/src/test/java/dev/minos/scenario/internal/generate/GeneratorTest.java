@@ -141,6 +141,24 @@ final class GeneratorTest {
     }
 
     @Test
+    void theFirstClusterOfAHeavyStoreCanLosePowerAtEveryNodeAfterSlowFsyncs() {
+        Duration second = Duration.ofSeconds(1);
+        Generator.Speed heavy = new Generator.Speed(second, second, Duration.ofSeconds(4), MARGIN);
+        for (int seed = 1; seed <= 20; seed++) {
+            Generator generator = new Generator(Repertoire.complete(Catalogue::scenario), seed);
+            ClusterSettings cluster = generator.cluster(1, 0, heavy);
+
+            Generator.Episode outage = generator.outage(1, cluster, heavy);
+
+            assertEquals(generator.mainWorkload(), outage.workload());
+            assertEquals(List.of("slow-fsync", "unsync-drop"), verbs(outage));
+            assertEquals(
+                    cluster.nodes() == 1 ? "unsync-drop n1" : "unsync-drop all",
+                    outage.scenario().plan().steps().get(1).fault().line());
+        }
+    }
+
+    @Test
     void filesAreDamagedOnlyOnRequestAndAtOneNodeOfACluster() {
         Repertoire usual = Repertoire.complete(Catalogue::scenario);
         assertTrue(Collections.disjoint(usual.faults(), FaultFamily.DAMAGE.templates()));

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -180,13 +181,22 @@ public final class Generator {
 
     /** An episode with one fault of each of these families, as far as the cluster supports them. */
     public Episode tour(long number, ClusterSettings cluster, List<FaultFamily> families, Speed speed) {
+        return planned(number, cluster, speed, plan -> plan.oneOfEach(families));
+    }
+
+    /** An episode in which all nodes lose power at once, so that only what they have synced survives. */
+    public Episode outage(long number, ClusterSettings cluster, Speed speed) {
+        return planned(number, cluster, speed, PlanGenerator::outage);
+    }
+
+    private Episode planned(
+            long number, ClusterSettings cluster, Speed speed, Function<PlanGenerator, List<String>> lines) {
         reseed(number);
         long failover = speed.failover().toMillis();
         Scenario clients = source(mainWorkload()).draw(cluster.nodes(), failover, choices);
         PlanGenerator plan =
                 new PlanGenerator(repertoire, cluster, failover, choices, targets(clients), fault -> Set.of());
-        return episode(
-                number, cluster, mainWorkload(), clients, new Faults(plan.oneOfEach(families), plan.drawn()), speed);
+        return episode(number, cluster, mainWorkload(), clients, new Faults(lines.apply(plan), plan.drawn()), speed);
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.minos.scenario.internal.generate.FaultTemplate.Effect;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -126,6 +127,24 @@ final class PlanGenerator {
             }
         }
         return lines;
+    }
+
+    /** Every node loses power amid writes, after slow fsyncs have left more unsynced. No lines if none can. */
+    List<String> outage() {
+        Optional<FaultTemplate> power = first(FaultFamily.POWER);
+        if (power.isEmpty()) {
+            return List.of();
+        }
+        String node = nodes.get(0);
+        first(FaultFamily.DISK)
+                .ifPresent(
+                        slow -> lines.add("0s +" + (scale + 400) + "ms " + slow.line(node, node, failover, choices)));
+        add((lines.isEmpty() ? "" : "with ") + scale + "ms", "", power.get(), node, null);
+        return lines;
+    }
+
+    private Optional<FaultTemplate> first(FaultFamily family) {
+        return family.templates().stream().filter(possible::contains).findFirst();
     }
 
     private Relation relation() {
