@@ -24,16 +24,19 @@ public final class Ports {
     private static final int TRIES = 2_000;
     /** Nothing listens here: a datagram socket tells other testbeds that the port of its number is given, until it ends. */
     private static final String MARKS = "127.77.77.77";
-    /**
-     * More than what is in use at once; a node that is down holds no port itself. A search may run a cluster for every two
-     * cores. The marks are limited because each takes a file descriptor and a port from other testbeds.
-     */
-    private static final int MOST_GIVEN =
-            Math.min((TO - FROM) / 3, Math.max(200, 100 * Runtime.getRuntime().availableProcessors()));
 
+    private static final int MOST_GIVEN = mostGiven(Runtime.getRuntime().availableProcessors());
     private static final Deque<DatagramSocket> GIVEN = new ArrayDeque<>();
 
     private Ports() {}
+
+    /**
+     * How many marks are kept: more than what is in use at once, since a node that is down holds no port itself. A search
+     * may run a cluster for every two cores. But each mark takes a file descriptor, and a port from other testbeds.
+     */
+    static int mostGiven(int cores) {
+        return Math.min((TO - FROM) / 12, Math.max(200, 25 * cores));
+    }
 
     public static synchronized List<InetSocketAddress> free(int number) throws IOException {
         Set<Integer> found = new TreeSet<>();

@@ -27,6 +27,11 @@ final class PortsTest {
     }
 
     @Test
+    void aLargerMachineKeepsMorePortsButLeavesMostToOtherTestbeds() {
+        assertEquals(List.of(200, 400, 1_000), List.of(Ports.mostGiven(2), Ports.mostGiven(16), Ports.mostGiven(256)));
+    }
+
+    @Test
     void leavesAloneWhereSomebodyListens() throws IOException {
         try (ServerSocket somebody = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertFalse(Ports.take(somebody.getLocalPort()));
