@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.shrink.Sought;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +62,17 @@ final class SoughtFailureTest {
         assertEquals(
                 Expectation.VIOLATION,
                 new SoughtFailure(Set.of("default")).sought().only(SCENARIO).expected("default"));
+    }
+
+    @Test
+    void anEpisodeThatIsReplayedForItsLostWritesDoesNotStopAtAStaleRead() {
+        Scenario episode = ScenarioBuilder.of(SCENARIO.withStopAtViolation(), draft -> draft.generated = true);
+        assertTrue(episode.stopAt().contains("consistent"));
+        assertEquals(
+                Set.of(), new Sought(Set.of(), true, run -> true).only(episode).stopAt());
+        assertEquals(
+                episode.stopAt(),
+                new Sought(Set.of(), false, run -> true).only(episode).stopAt());
     }
 
     @Test

@@ -49,6 +49,9 @@ public record Sought(Set<String> modes, boolean isWrongData, Criterion criterion
             draft.evidence = List.of();
             if (!modes.isEmpty() && scenario.workload().kind().isOfRegisters()) {
                 draft.stopAt = reads;
+            } else if (modes.isEmpty() && isWrongData && scenario.generated()) {
+                // An episode that stops at a violation is not read back, so it would not show its lost writes.
+                draft.stopAt = Set.of();
             }
         });
     }
