@@ -102,7 +102,7 @@ final class Findings {
             Reproducer unreplayed = reproducer(run, kind, List.of());
             reproduction = write(unreplayed.original(), run, unreplayed.nearest());
             ReportPage.write(run);
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | StackOverflowError | OutOfMemoryError e) {
             // The verdict holds without its explanation.
             told.accept("report   incomplete for episode " + number + ": " + Reason.of(e));
         }
@@ -139,17 +139,18 @@ final class Findings {
             boolean shrinks)
             throws IOException, InterruptedException {
         Path run = directory.path().resolve(finding.run());
-        Reproducer current = reproducer(run, kind, earlier);
-        reproducer = current;
-        if (interrupted) {
-            return;
-        }
         Reproducer.Budget budget = new Reproducer.Budget(time, replays, MAX_CANDIDATES);
-        Reproduction result;
+        Entry.Reproduction reproduction;
         try {
-            result = shrinks || finding.reproduction().plan().size() > MAX_FAULTS
+            Reproducer current = reproducer(run, kind, earlier);
+            reproducer = current;
+            if (interrupted) {
+                return;
+            }
+            Reproduction result = shrinks || finding.reproduction().plan().size() > MAX_FAULTS
                     ? current.shrink(budget)
                     : current.confirm(budget);
+            reproduction = write(result, run, current.nearest());
         } catch (IOException | RuntimeException e) {
             if (!interrupted) {
                 told.accept("replay   impossible: " + Reason.of(e));
@@ -158,7 +159,7 @@ final class Findings {
         } finally {
             Trees.remove(directory.work().resolve(REPLAYS));
         }
-        directory.add(Entry.of(finding.with(write(result, run, current.nearest()))));
+        directory.add(Entry.of(finding.with(reproduction)));
     }
 
     private Reproducer reproducer(Path run, FailureKind kind, List<Scenario> earlier) throws IOException {

@@ -1,0 +1,89 @@
+package dev.minos.search.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.scenario.Cause;
+import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.Observations;
+import dev.minos.scenario.OnlineResult;
+import dev.minos.scenario.Progress;
+import dev.minos.scenario.RunConditions;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioFile;
+import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.shrink.FailureKind;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class FindingsTest {
+    private static final FailureKind KIND = new FailureKind("consistent/order", "a violation", "consistent");
+
+    @Test
+    void aFindingWhoseFilesCannotBeReadIsKeptAndTheSearchGoesOn(@TempDir Path out) throws Exception {
+        List<String> told = new ArrayList<>();
+        try (SearchDirectory directory = new SearchDirectory(out, new Entry.Start("store", "minos search", 1, "1/1"))) {
+            Findings findings = new Findings(directory, withoutClusters(), told::add);
+            RunResult episode = violated(Files.createDirectory(directory.work().resolve("episode")));
+
+            Entry.Finding finding = findings.keep(episode, 7, KIND, List.of(KIND), Duration.ZERO);
+            findings.reproduce(finding, KIND, List.of(), Duration.ofSeconds(1), 1, false);
+
+            SearchRecord journal = SearchRecord.read(List.of(directory.path()));
+            assertEquals(Conclusion.VIOLATED, journal.conclusion());
+            assertEquals(finding, journal.findings().iterator().next().finding());
+            assertEquals(List.of("0s +1s kill n1"), finding.reproduction().plan());
+            assertTrue(Files.isDirectory(directory.kept(7)));
+            assertNull(findings.unexplained(List.of(KIND)));
+        }
+        assertEquals(
+                List.of("report   incomplete for episode 7", "replay   impossible"),
+                told.stream().map(line -> line.substring(0, line.indexOf(':'))).toList());
+    }
+
+    private static ScenarioRun.Setup withoutClusters() {
+        ScenarioRun.Systems systems = (scenario, run) -> {
+            throw new IOException("no cluster");
+        };
+        Progress.Display nowhere = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+        return new ScenarioRun.Setup(1, "search", "minos search", systems, nowhere);
+    }
+
+    private static RunResult violated(Path run) {
+        Scenario scenario = ScenarioFile.parse("episode.yaml", """
+                name: episode
+                description: A test.
+                nodes: 1
+                workload: {keys: 1, clients: [{count: 1, mix: {write: 1, consistent-read: 1}}]}
+                time: 2s
+                plan: [0s +1s kill n1]
+                expect: {consistent: linearizable}
+                """);
+        return new RunResult(
+                scenario,
+                run,
+                Conclusion.VIOLATED,
+                "A read was stale.",
+                1,
+                List.of(),
+                List.of(),
+                OnlineResult.NONE,
+                Duration.ZERO,
+                LostWrites.NONE,
+                List.of(),
+                RunConditions.NONE,
+                Cause.ANOMALY,
+                Observations.NONE);
+    }
+}
