@@ -46,6 +46,9 @@ public final class SearchRecord {
     private final Map<String, Long> choices = new HashMap<>();
     private final Map<String, Long> reasons = new HashMap<>();
     private final Map<String, String> examples = new HashMap<>();
+    /** Of a merge. The episodes of the other shards must not hide one whose testbed failed. */
+    private final List<String> failedShards = new ArrayList<>();
+
     private boolean hasScope;
     private boolean hasFailedOver;
     private long episodes;
@@ -65,10 +68,14 @@ public final class SearchRecord {
         SearchRecord all = new SearchRecord();
         Set<Path> seen = new HashSet<>();
         for (Path directory : directories) {
+            SearchRecord shard = new SearchRecord();
             for (Journal journal : Journal.in(directory)) {
                 if (seen.add(journal.file().getFileName())) {
-                    journal.read(entry -> all.add(entry, directory));
+                    journal.read(entry -> List.of(all, shard).forEach(sum -> sum.add(entry, directory)));
                 }
+            }
+            if (directories.size() > 1 && shard.conclusion() == Conclusion.FAILED) {
+                all.failedShards.add(directory.toString());
             }
         }
         return all;
@@ -149,7 +156,8 @@ public final class SearchRecord {
         if (!occurrences.isEmpty() || !findings.isEmpty()) {
             return Conclusion.VIOLATED;
         }
-        if (unstartedInARow >= MAX_FAILURES_IN_A_ROW
+        if (!failedShards.isEmpty()
+                || unstartedInARow >= MAX_FAILURES_IN_A_ROW
                 || (passed() == 0 && conclusions.getOrDefault(Conclusion.FAILED.text(), 0L) > episodes / 2)) {
             return Conclusion.FAILED;
         }
@@ -158,10 +166,12 @@ public final class SearchRecord {
 
     public String sentence() {
         String in = " in " + count(episodes, "episode");
+        String failure =
+                "The testbed failed" + (failedShards.isEmpty() ? in : " in " + String.join(", ", failedShards)) + ".";
         return switch (conclusion()) {
-            case VIOLATED -> count(findings.size(), "finding") + in + ".";
+            case VIOLATED -> count(findings.size(), "finding") + in + (failedShards.isEmpty() ? "." : ". " + failure);
             case EXPECTED -> "Nothing was found" + in + "; " + passed() + " passed.";
-            case FAILED -> "The testbed failed" + in + ".";
+            case FAILED -> failure;
             case UNKNOWN -> "Too little was tested: " + shortfall() + ".";
         };
     }

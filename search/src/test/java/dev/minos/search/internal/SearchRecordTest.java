@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.Conclusion;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class SearchRecordTest {
     private static SearchRecord withoutVerdicts(String... reasons) {
@@ -85,6 +88,33 @@ final class SearchRecordTest {
         assertEquals(Conclusion.EXPECTED, search.conclusion());
         add(search, 1, Conclusion.FAILED);
         assertEquals(Conclusion.FAILED, search.conclusion());
+    }
+
+    @Test
+    void aShardThatNeverStartedFailsAMergeInAnyOrder(@TempDir Path out) throws IOException {
+        Path good = shard(out, "good", Conclusion.EXPECTED.text(), 9);
+        Path broken = shard(out, "broken", Conclusion.FAILED.text(), 1);
+
+        assertEquals(Conclusion.EXPECTED, SearchRecord.read(List.of(good, good)).conclusion());
+        for (List<Path> shards : List.of(List.of(good, broken), List.of(broken, good))) {
+            SearchRecord merged = SearchRecord.read(shards);
+            assertEquals(Conclusion.FAILED, merged.conclusion());
+            assertEquals("The testbed failed in " + broken + ".", merged.sentence());
+        }
+    }
+
+    /** Its lines have only the fields that release 0.3.0 wrote. */
+    private static Path shard(Path out, String name, String conclusion, int episodes) throws IOException {
+        String scope = """
+                {"scope":{"workloads":["registers"],"faults":["kill"],"events":[],"omitted":[]}}
+                """;
+        String episode = """
+                {"episode":{"number":1,"workload":"registers","nodes":3,"plan":["0s +1s kill n1"],"choices":[],\
+                "conclusion":"%s","reason":"","operations":0,"millis":0,"failover":0,"situations":["kill"],\
+                "events":[],"finding":""}}
+                """.formatted(conclusion);
+        Files.writeString(Journal.create(out.resolve(name), name).file(), scope + episode.repeat(episodes));
+        return out.resolve(name);
     }
 
     @Test

@@ -5,7 +5,6 @@ import dev.minos.cli.UnreadableInputException;
 import dev.minos.cli.UsageException;
 import dev.minos.report.ComparisonPage;
 import dev.minos.report.ReportPage;
-import dev.minos.scenario.Conclusion;
 import dev.minos.search.internal.Entry;
 import dev.minos.search.internal.Journal;
 import dev.minos.search.internal.SearchDirectory;
@@ -97,20 +96,7 @@ final class ReportCommand implements Callable<Integer> {
         Path page = searches.size() == 1 ? searches.get(0).resolve("report.html") : run.resolve("merged.html");
         spec.commandLine().getErr().println(all.sentence());
         spec.commandLine().getOut().println(SearchPage.write(all, page));
-        return exitsWithVerdict ? worst(all, searches).exitCode() : ExitCode.AS_EXPECTED;
-    }
-
-    /** The episodes of the other shards must not hide one whose testbed failed. */
-    private Conclusion worst(SearchRecord all, List<Path> searches) throws IOException {
-        Conclusion worst = all.conclusion();
-        for (Path search : searches.size() > 1 ? searches : List.<Path>of()) {
-            SearchRecord shard = SearchRecord.read(List.of(search));
-            if (shard.conclusion() == Conclusion.FAILED) {
-                spec.commandLine().getErr().println("The testbed failed in " + search + ".");
-                worst = worst == Conclusion.VIOLATED ? worst : Conclusion.FAILED;
-            }
-        }
-        return worst;
+        return exitsWithVerdict ? all.conclusion().exitCode() : ExitCode.AS_EXPECTED;
     }
 
     private static void check(Path run) {

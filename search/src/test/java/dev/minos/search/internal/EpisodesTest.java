@@ -1,0 +1,140 @@
+package dev.minos.search.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.fault.Fault;
+import dev.minos.fault.Need;
+import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.generate.FaultFamily;
+import dev.minos.scenario.internal.generate.WorkloadSource;
+import dev.minos.system.Capability;
+import dev.minos.system.SystemUnderTest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+final class EpisodesTest {
+    private static final Store THREE = new Store(List.of(3), Set.of(Capability.LEADER), List.of());
+
+    /** Supports every fault, and is never started. */
+    private record Store(List<Integer> sizes, Set<Capability> capabilities, List<String> services)
+            implements SearchedSystem, ScenarioRun.Systems {
+        @Override
+        public ScenarioRun.Systems systems() {
+            return this;
+        }
+
+        @Override
+        public SystemUnderTest make(Scenario scenario, RunDirectory directory) throws IOException {
+            throw new IOException("no cluster");
+        }
+
+        @Override
+        public boolean carriesMessages() {
+            return false;
+        }
+
+        @Override
+        public Set<String> options() {
+            return Set.of();
+        }
+
+        @Override
+        public Optional<Duration> electionTimeout() {
+            return Optional.empty();
+        }
+
+        @Override
+        public Scenario read(Path file) throws IOException {
+            throw new IOException("no files");
+        }
+
+        @Override
+        public Scenario fitted(Scenario scenario) {
+            return scenario;
+        }
+
+        @Override
+        public @Nullable String obstacle(Set<Need> needs) {
+            return null;
+        }
+
+        @Override
+        public @Nullable String obstacle(Fault fault) {
+            return null;
+        }
+
+        @Override
+        public @Nullable String obstacle(Trigger trigger) {
+            return null;
+        }
+    }
+
+    private static Scope scope(Store store, FaultFamily... without) {
+        WorkloadSource registers = Objects.requireNonNull(
+                WorkloadSource.builtIn(name -> Optional.empty()).get(WorkloadSource.REGISTERS));
+        return new Scope(
+                store,
+                new Scope.Wish(
+                        Map.of(WorkloadSource.REGISTERS, registers),
+                        Arrays.stream(without).collect(Collectors.toMap(family -> family, family -> "excluded"))));
+    }
+
+    @Test
+    void aSlowStoreSeesEveryFamilyInItsFirstEpisodesAndNoMoreThanThreeInOne() {
+        SearchRecord earlier = new SearchRecord();
+        List<String> none = List.of();
+        earlier.add(
+                Entry.of(new Entry.Episode(1, "", 3, none, none, "", "", 0, 0, 30_000, none, none, "", 0, true, true)),
+                Path.of(""));
+        Scope scope = scope(THREE, FaultFamily.DELAY, FaultFamily.FAILPOINT, FaultFamily.DAMAGE);
+        Episodes episodes = new Episodes(THREE, scope, 1, earlier, true);
+
+        assertEquals(Episodes.Kind.MEASURING, episodes.next(2).kind());
+        assertEquals(Episodes.Kind.BURST, episodes.next(3).kind());
+        assertEquals(List.of("partition", "kill", "pause"), families(episodes.next(4)));
+        assertEquals(List.of("loss", "reorder", "duplicate"), families(episodes.next(5)));
+        assertEquals(List.of("power", "disk", "clock"), families(episodes.next(6)));
+        assertEquals(List.of("raft", "membership"), families(episodes.next(7)));
+    }
+
+    private static List<String> families(Episodes.Next episode) {
+        return episode.fitted().plan().steps().stream()
+                .map(step -> FaultKind.of(step.fault()))
+                .map(kind -> FaultFamily.allTemplates().stream()
+                        .filter(template -> FaultKind.of(template.sample("n1", "n2")) == kind)
+                        .findFirst()
+                        .orElseThrow())
+                .map(template -> FaultFamily.of(template).text())
+                .toList();
+    }
+
+    @Test
+    void aFailoverIsDemandedOnlyWhereOneCanBeCausedAndSeen() {
+        Set<Capability> leader = THREE.capabilities();
+        assertTrue(scope(THREE).needsFailover());
+        assertTrue(scope(new Store(List.of(2), leader, List.of("service.etcd"))).needsFailover());
+
+        assertFalse(scope(new Store(List.of(2), leader, List.of())).needsFailover());
+        assertFalse(scope(new Store(List.of(3), Set.of(), List.of())).needsFailover());
+        assertFalse(scope(new Store(List.of(3), Set.of(Capability.LEADER, Capability.NO_FAILOVER), List.of()))
+                .needsFailover());
+        assertFalse(scope(THREE, FaultFamily.PARTITION, FaultFamily.KILL, FaultFamily.PAUSE)
+                .needsFailover());
+    }
+}
