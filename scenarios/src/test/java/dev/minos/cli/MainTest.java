@@ -11,6 +11,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,6 +133,20 @@ final class MainTest {
             assertEquals(0, run(command + " --help"));
             assertTrue(out.toString().contains("Usage: minos " + command), out.toString());
         }
+    }
+
+    @Test
+    void theHelpListsEachCommandOnceInItsGroup() {
+        assertEquals(0, run("--help"));
+        String outline = out.toString()
+                .lines()
+                .filter(line -> line.matches("  [a-z]+  .*|[A-Z].*:"))
+                .map(line -> line.strip().replaceFirst("(  |, as in 'minos ).*", ""))
+                .collect(Collectors.joining(" "));
+        assertEquals(
+                "Test a store run search probe maelstrom list init report serve replay shrink Check a history check"
+                        + " Run the store node kv cluster fault Other commands: bench help",
+                outline);
     }
 
     private int run(String line) {

@@ -69,6 +69,7 @@ public final class Subcommands {
             command.setCommandName(name);
             root.addSubcommand(name, command);
         }
+        CommandGroups.install(root);
         return withHelp(root);
     }
 
