@@ -79,7 +79,14 @@ public final class Distribution {
                 source.resolve("docs"),
                 "(?!.*/target/)(.*\\.(md|png|svg|yaml|java|py)|.*/(pom\\.xml|Containerfile|META-INF/services/.*))"));
         for (Path document : documents) {
-            archive.add(source.relativize(document).toString(), Files.readAllBytes(document));
+            String name = source.relativize(document).toString();
+            byte[] content = Files.readAllBytes(document);
+            // The guides start example programs directly. A checkout's file modes would not be reproducible.
+            if (content.length > 1 && content[0] == '#' && content[1] == '!') {
+                archive.addExecutable(name, content);
+            } else {
+                archive.add(name, content);
+            }
         }
         copy("systems/system.schema.json", "share/schemas/system.schema.json");
         copy(
