@@ -61,7 +61,7 @@ client:
           while True:
               words = link.readline().split()
               if not words or words[0] == b'-ERR':
-                  raise ConnectionError('the server closed the connection')
+                  raise ConnectionError(b' '.join(words[1:]).decode() or 'the server closed the connection')
               if words[0] == b'PING':
                   link.write(b'PONG\r\n')
                   link.flush()

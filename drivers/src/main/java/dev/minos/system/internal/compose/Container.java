@@ -25,7 +25,6 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -208,10 +207,8 @@ final class Container implements NodeProcess {
 
     /** Entrypoints often print their settings, and a run's files are meant to be shared. */
     private void keepLog(Process attached) {
-        Pattern secrets = project.layout().part(name()).startup().secrets();
         try (PrintStream log = new PrintStream(new FileOutputStream(log().toFile(), true), true, UTF_8)) {
-            Stream<String> lines = attached.inputReader(UTF_8).lines();
-            lines.forEach(line -> log.println(secrets.matcher(line).replaceAll("***")));
+            attached.inputReader(UTF_8).lines().map(project.layout().roles::masked).forEach(log::println);
         } catch (IOException | UncheckedIOException e) {
             // The run's directory is gone, or the attachment was ended.
         }

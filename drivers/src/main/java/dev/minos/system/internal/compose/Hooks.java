@@ -36,10 +36,10 @@ record Hooks(Project project, Layout.Instance instance) {
                 if (result == null) {
                     return failure + " did not finish in time.";
                 }
+                String output = project.layout().roles.masked(result.out() + "\n" + result.err());
                 Files.writeString(
                         log,
-                        (key + ": exit code " + result.code() + "\n" + result.out() + "\n" + result.err()).strip()
-                                + "\n",
+                        (key + ": exit code " + result.code() + "\n" + output).strip() + "\n",
                         StandardOpenOption.CREATE,
                         StandardOpenOption.APPEND);
                 if (result.code() != 0) {

@@ -18,7 +18,7 @@ public final class Layout {
     private static final String OTHER = Services.PREFIX;
 
     private final ComposeFile file;
-    private final Roles roles;
+    final Roles roles;
     private final Store store;
     private final List<Part> nodes;
     private final List<Instance> instances = new ArrayList<>();
@@ -111,7 +111,7 @@ public final class Layout {
         return entries(Roles.where(nodes(), node -> doubtful.contains(part(node))));
     }
 
-    Part part(String id) {
+    private Part part(String id) {
         return roles.part(instance(id).service());
     }
 

@@ -6,12 +6,16 @@ import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What each service of a project is for, and which store the project runs. A role follows from what a service starts and
@@ -24,6 +28,8 @@ public final class Roles {
     private final List<Part> parts = new ArrayList<>();
     /** Empty for a service that may be a node. */
     private final Map<Part, String> roles = new HashMap<>();
+
+    private final Pattern secrets;
 
     /**
      * @param kind its product, or else its image in any version
@@ -76,6 +82,10 @@ public final class Roles {
             parts.add(new Part(service, startup, product, kind, "\\Q" + String.join("\\E|\\Q", hosts) + "\\E"));
         }
         parts.forEach(part -> roles.put(part, find(part)));
+        // In reverse order, a password comes before any shorter one with which it begins.
+        Stream<String> words = parts.stream().flatMap(part -> part.startup.secrets()).distinct().sorted(Comparator.reverseOrder());
+        String anyWord = words.map(word -> Pattern.quote(word) + "|").collect(Collectors.joining());
+        secrets = Pattern.compile("(?:(?<!\\w)|(?<=-p))(" + anyWord + "(?!))(?!\\w)");
     }
 
     public static Roles of(Engine engine, List<Path> files) throws IOException {
@@ -87,6 +97,11 @@ public final class Roles {
             ports.put(image, exposed.out());
         }
         return new Roles(file, ports);
+    }
+
+    /** A container's output without any service's passwords, where they are whole words or follow {@code -p}. */
+    String masked(String output) {
+        return secrets.matcher(output).replaceAll("***");
     }
 
     private String find(Part part) {

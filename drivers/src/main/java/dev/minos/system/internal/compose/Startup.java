@@ -132,11 +132,10 @@ final class Startup {
                 .filter(value -> !value.isEmpty());
     }
 
-    /** Matches its passwords as whole words. */
-    Pattern secrets() {
-        Stream<String> words = values(Product.UNKNOWN.rule("secret")).filter(word -> word.length() > 3);
-        return Pattern.compile(
-                "(?<!\\w)(" + words.map(Pattern::quote).reduce("(?!)", (a, b) -> b + "|" + a) + ")(?!\\w)");
+    /** Its passwords, except those that are too short or too common to be told from other text. */
+    Stream<String> secrets() {
+        return Stream.concat(values(Product.UNKNOWN.rule("secret")), find("://[^\\s:/@]*:([^\\s/@$]+)@", text))
+                .filter(word -> !word.matches("(?i).{0,3}|true|false|null|none"));
     }
 
     private String expanded(String value) {

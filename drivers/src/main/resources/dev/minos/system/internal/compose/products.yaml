@@ -30,8 +30,9 @@ rules:
   common-word: 'postgres(ql)?|redis|valkey|mongo(db)?|mariadb|mysql|etcd|consul|nats|db|data(base)?|app'
   addresses: '(?i)(host\w*\W{1,3}|-h |//|@|of |join\W+)<host>(?![\w-])|(?<![\w./-])<host>[: ]\d{4}'
   makes-arbiter: 'addArb\(\W+<host>[:"''\\]|["'']<host>[:"''\\][^{}]*arbiterOnly\W+true|arbiterOnly\W+true[^{}]*["'']<host>[:"''\\]'
-  # The settings whose values are masked in a container's log.
-  secret: '(?!\w*(EMPTY|RANDOM))\w*(PASSWORD|_PASS|_SECRET|PGPASSWORD_\w+)|NATS_TOKEN|(--)?(requirepass|masterauth|password)|--(pass|auth)'
+  # The settings whose values are masked in the logs of all containers and their hooks.
+  secret: "(?!\\w*(EMPTY|RANDOM))\\w*(PASSWORD|_PASS|_SECRET|PGPASSWORD_\\w+)|NATS_TOKEN|MYSQL_PWD|REDISCLI_AUTH\
+    |(--)?(requirepass|masterauth|primaryauth|password)|--?(pass|auth)|(pass|token)(?=[\"']?\\s*[:=])"
   # An arbiter may be appointed by hand, and look like any other member until it is asked.
   suspect-name: '(?i).*(arbit|witness).*|(.*\W)?arb\d*'
 

@@ -114,13 +114,23 @@ class RolesTest {
         assertEquals("postgres-replica", system);
         assertEquals(
                 Map.of("user", "shop", "password", "hunter2", "database", "postgres"), layout.login(system, "sql"));
+        assertEquals("pw=*** hunter22", layout.roles.masked("pw=hunter2 hunter22"));
+    }
+
+    @Test
+    void thePasswordsOfAllServicesAreMasked() throws IOException {
+        Files.writeString(directory.resolve("n.conf"), "authorization {\n  token: \"t0ken\"\n}\n");
+        Roles roles = Projects.roles(directory, """
+                services:
+                  a: {image: mariadb, environment: {MARIADB_PASSWORD: word-two, MARIADB_ROOT_PASSWORD: word}}
+                  b: {image: nats, volumes: ['./n.conf:/n.conf']}
+                  c: {image: shop, environment: {QUEUE: 'amqp://shop:in-url@queue', ASK_PASSWORD: 'true'}}
+                """);
+
         assertEquals(
-                "pw=*** hunter22",
-                layout.part("n2")
-                        .startup()
-                        .secrets()
-                        .matcher("pw=hunter2 hunter22")
-                        .replaceAll("***"));
+                "mariadb -p*** *** *** shop:***@ true password",
+                roles.masked("mariadb -pword word-two t0ken shop:in-url@ true password"));
+        assertEquals("a b", Projects.roles(directory, "services: {a: {image: x}}").masked("a b"));
     }
 
     @Test

@@ -109,8 +109,10 @@ final class Programs implements AutoCloseable {
         values.putIfAbsent("endpoints", endpoints);
         values.putIfAbsent("peers", endpoints);
         ProcessBuilder builder = new ProcessBuilder(Template.fill(command, values));
-        builder.environment().put("MINOS_USER", values.getOrDefault("login.user", ""));
-        builder.environment().put("MINOS_PASSWORD", values.getOrDefault("login.password", ""));
+        if (values.containsKey("login.password")) {
+            builder.environment().put("MINOS_USER", values.getOrDefault("login.user", ""));
+            builder.environment().put("MINOS_PASSWORD", values.getOrDefault("login.password", ""));
+        }
         driver.environment().forEach((name, value) -> builder.environment().put(name, value.fill(values)));
         return builder;
     }
