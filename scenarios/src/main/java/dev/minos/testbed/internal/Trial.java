@@ -3,6 +3,7 @@ package dev.minos.testbed.internal;
 import static dev.minos.system.internal.compose.Roles.where;
 
 import dev.minos.fault.Trees;
+import dev.minos.system.Capability;
 import dev.minos.system.internal.compose.ComposeSystem;
 import dev.minos.system.internal.compose.Engine;
 import dev.minos.system.internal.compose.Layout;
@@ -21,7 +22,7 @@ record Trial(Engine engine, Roles roles, ComposeProject.Contents contents, Consu
     private static final String LOGS = "(?s)\\.?( The containers' logs.*)?$";
     private static final Duration PATIENCE = Duration.ofSeconds(45);
 
-    /** The nodes, as {@code --compose-nodes} would name them. Only a set that has formed one cluster is returned. */
+    /** The nodes, as {@code --compose-nodes} would name them. Only a set that has become ready is returned. */
     List<String> nodes(List<String> nodes, List<String> doubtful) throws IOException {
         String doubt = "The file does not show whether these are nodes: " + String.join(", ", doubtful);
         Layout layout = new Layout(roles, contents.known().withNodes(nodes));
@@ -31,6 +32,9 @@ record Trial(Engine engine, Roles roles, ComposeProject.Contents contents, Consu
         try (ComposeSystem system = contents.maker().make(new ComposeSystem.Site(engine, layout, logs, told))) {
             try {
                 system.start(PATIENCE);
+                if (!contents.capabilities().contains(Capability.LEADER)) {
+                    told.accept("warning: They serve, but name no leader. Check that they are one cluster.");
+                }
                 return nodes;
             } catch (IOException e) {
                 List<String> sure = where(layout.nodes(), node -> !doubtful.containsAll(layout.entries(List.of(node))));

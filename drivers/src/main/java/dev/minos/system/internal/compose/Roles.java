@@ -112,7 +112,8 @@ public final class Roles {
             return "job";
         }
         String usual = part.product.row().path("role").asText().replace("store", "");
-        String role = part.product.shown("others", part.startup).orElse(usual);
+        boolean onlyRoutes = !part.fits("stores") && any(alike(part), other -> other.fits("stores"));
+        String role = part.product.shown("others", part.startup).orElse(onlyRoutes ? "router" : usual);
         return part.isShipped() && any(parts, other -> other.says("makes-arbiter", part)) ? "arbiter" : role;
     }
 
@@ -198,7 +199,10 @@ public final class Roles {
         boolean isOdd = group.size() > 2 && hidden.size() == 1;
         boolean canTell = group.get(0).isShipped() || hidden.size() < group.size();
         List<Part> unclear = where(hidden, part -> canTell && (isOdd || !part.fits("starts-server")));
-        return where(group, isApart.or(isSuspect).or(unclear::contains));
+        // An application that mounts the whole project shows the settings of its store, but has another image.
+        List<String> images = where(group, part -> part.fits("starts-server")).stream().map(part -> part.service.image()).toList();
+        Predicate<Part> isForeign = part -> part.isShipped() && !images.isEmpty() && !images.contains(part.service.image());
+        return where(group, isApart.or(isSuspect).or(unclear::contains).or(isForeign));
     }
 
     /** Servers belong together by their cluster's name, if one uses the other, or through a third service. */

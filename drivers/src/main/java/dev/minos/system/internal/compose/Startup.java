@@ -62,8 +62,11 @@ final class Startup {
         commands("command", line);
         for (String script : find("([\\w.-]+)(?![\\w./-])", line).toList()) {
             if (files.containsKey(script) && !script.matches(Product.CONFIGURATION)) {
-                commands("script", read(files.get(script)));
-                text.append(read(files.get(script))).append('\n');
+                String body = read(files.get(script));
+                // A script that shifts has taken some for itself, such as the name of a host to wait for.
+                String arguments = body.contains("shift") ? "$@" : line.substring(line.indexOf(script) + script.length());
+                commands("script", body.replace("${@}", "$@").replace("$@", arguments));
+                text.append(body).append('\n');
             }
         }
         Stream.concat(Service.texts(json.path("image")).stream(), find("^FROM +(?:--\\S+ )?(\\S+)", built))

@@ -24,6 +24,7 @@ rules:
   idles: '\A(?![\s\S]*^@(command|script) (?!((ba)?sh|sleep|tail|true|echo|chown|chmod|mkdir|cp|openssl)( |$)))'
   runs-tools: '^@(command|script) <tools>( |$)'
   is-variant: <variant>
+  stores: <stores>
   keeps-data: '(?i)^\w*(DATA_?DIR|PEERS|SEEDS)\w*=|--(data-?dir|peers|seeds|join)\b'
   mentions: '(?<![\w-])(?<!@image )<host>(?![\w-])'
   # A service with such a name is mentioned only where a host is plainly meant.
@@ -46,6 +47,7 @@ rules:
 # coordinates other stores keep their configuration in it
 # variant     settings that select the second system; 'several' selects that for more than one node
 # alone       the first system promises what only a single server keeps
+# stores      settings that make a server hold data; one that lacks them beside one that has them only routes
 # others      by role, the settings of a server that holds no data
 # unsupported by what they show, the settings that no shipped system fits
 # cluster     settings that together name its cluster
@@ -58,7 +60,7 @@ products:
 - names: [minos]
   runs: 'minos node.*|java .*dev\.minos\.kv.*'
   image: 'minos(-kv)?'
-  signs: '--peers[= ]\S+=\S+:\d+/\S+:\d+'
+  signs: '--peers[= ]\S+=\S+:\d+/\S+:\d+|--raft[= ].*--insecure|--insecure.*--raft[= ]'
   starts: node
   tools: minos
   ports: {client: ['--http']}
@@ -83,6 +85,8 @@ products:
 - names: [postgres, postgres-replica]
   runs: '(postgres|postmaster)( (?!--version|--single).*)?|pg_ctl(cluster)? .*start.*'
   image: 'postgres(ql)?(-repmgr)?|postgis|timescaledb(-ha)?|pgvector'
+  # A base backup that writes a recovery configuration makes a replica, however its script goes on.
+  starts: '-c \w+=\S*|pg_basebackup.* (-[A-Za-z]*R[A-Za-z]*|--write-recovery-conf)'
   tools: 'psql|pg_(isready|dump|dumpall|restore|basebackup|receivewal)|pgbench|createdb'
   several: true
   others: {arbiter: '^REPMGR_NODE_TYPE=witness'}
@@ -158,7 +162,7 @@ products:
   tools: consul
   coordinates: true
   # An agent is a server only if it says so; the image's own command is 'agent -dev'.
-  others: {client: '(?s)\A(?=.*(\bagent\b|-join\b))(?!.*(\s--?(server(?!=false)|dev)(?![\w-])|\bserver"?\s*[:=]\s*true))'}
+  others: {client: '(?s)^CONSUL_AGENT_MODE=client|\A(?=.*(\bagent\b|-join\b))(?!.*(\s--?(server(?!=false)|dev)(?![\w-])|\bserver"?\s*[:=]\s*true))'}
   cluster: ['-datacenter|-dc|datacenter']
   ports: {client: ['-http-port', 'ports"?\s*[:=]?\s*\{[^}]*?\bhttp']}
 
@@ -174,6 +178,7 @@ products:
   runs: '(nats-server|gnatsd)( .*)?'
   image: 'nats'
   tools: 'nats|nsc'
+  stores: '(?i)(?<![\w/-])(--?js\b|-*jetstream\b)|^NATS_ENABLE_JETSTREAM=(yes|true)'
   others: {leaf: '\bremotes"?\s*[:=]?\s*\['}
   cluster: ['-?-cluster_name|cluster\s*[:=]?\s*\{[^}]*?\bname']
   ports: {client: ['-p|-?-port', '^(port|listen)', NATS_CLIENT_PORT_NUMBER]}

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RolesTest {
     @TempDir
@@ -143,6 +144,48 @@ class RolesTest {
                 """);
 
         assertEquals(List.of("cache:6379", "odd:6379"), layout.doubtful());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "exec docker-entrypoint.sh \"$@\"",
+                "docker-entrypoint.sh -c hot_standby=on",
+                "pg_basebackup -h main -D /data -PR; $SERVER"
+            })
+    void aReplicaThatWaitsWithAClientIsNoJob(String start) throws IOException {
+        Files.writeString(directory.resolve("copy.sh"), "until pg_isready -h main; do sleep 1; done\n" + start);
+        Layout layout = recognize("""
+                copy: {image: postgres, entrypoint: /copy.sh, command: %s, volumes: ['./copy.sh:/copy.sh']}
+                main: {image: postgres}
+                """.formatted(start.contains("$@") ? "postgres" : "[]"));
+
+        assertEquals("postgres-replica", system);
+        assertEquals("n1 is copy:5432, n2 is main:5432", layout.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            router | a: {image: nats, command: -js --cluster_name c} ~b: {image: nats, command: --cluster_name c}
+            client | a: {image: bitnami/consul} ~b: {image: bitnami/consul, environment: [CONSUL_AGENT_MODE=client]}
+            """)
+    void aServerWithoutDataIsNoNode(String role, String services) throws IOException {
+        Layout layout = recognize(services.replace('~', '\n'));
+
+        assertEquals(List.of("n1"), layout.nodes());
+        assertEquals(role, layout.role("service.b"));
+    }
+
+    @Test
+    void anApplicationThatMountsTheStoresSettingsIsDoubted() throws IOException {
+        Files.writeString(directory.resolve("g.cnf"), "wsrep_cluster_name=g\nwsrep_cluster_address=gcomm://a,b\n");
+        Layout layout = recognize("""
+                a: &member {image: mariadb, volumes: ['./g.cnf:/etc/mysql/conf.d/g.cnf']}
+                b: *member
+                web: {image: node, command: npm start, ports: ['80:80'], volumes: ['.:/app']}
+                """);
+
+        assertEquals(List.of("web:3306"), layout.doubtful());
     }
 
     @Test

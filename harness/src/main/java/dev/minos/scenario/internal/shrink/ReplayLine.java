@@ -35,6 +35,9 @@ public final class ReplayLine {
             words.addAll(List.of("--system", path(run.system())));
         } else if (Files.exists(run.systemClass())) {
             words.addAll(List.of("--system", Files.readString(run.systemClass()).strip()));
+        } else if (Files.exists(run.compose())) {
+            // The project may not show that it runs Minos' own nodes.
+            words.addAll(List.of("--system", "minos"));
         }
         if (Files.exists(run.compose())) {
             words.addAll(Files.readAllLines(run.compose()));

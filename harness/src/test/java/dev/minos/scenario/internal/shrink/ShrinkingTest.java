@@ -182,6 +182,14 @@ final class ShrinkingTest {
                 ReplayLine.of(Path.of("my runs/a.yaml"), run, "lib/*"));
     }
 
+    @Test
+    void theCommandForAComposeProjectNamesMinosOwnNodes(@TempDir Path directory) throws Exception {
+        RunDirectory run = new RunDirectory(directory);
+        Files.writeString(run.compose(), "--compose=/c.yaml\n");
+        assertEquals(
+                "minos run a.yaml --system minos '--compose=/c.yaml'", ReplayLine.of(Path.of("a.yaml"), run, null));
+    }
+
     private static List<FailureKind> kinds(String... sentences) {
         return StoreFailures.kinds(
                 Stream.of(sentences).map(EarlierReleases::failure).toList(), Path.of("nodes"));

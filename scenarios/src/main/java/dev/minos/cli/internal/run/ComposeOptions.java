@@ -60,9 +60,10 @@ public final class ComposeOptions {
             return found;
         }
         if (!Files.exists(DRAFT)) {
-            ComposeDraft.write(DRAFT, files, nodes, command.commandLine().getOut());
+            ComposeDraft.write(DRAFT, files, nodes, command.commandLine().getErr());
         }
-        throw new UsageException("This store needs a system file: complete " + DRAFT + ", and name it with --system.");
+        throw new UsageException("This store needs a system file: complete " + DRAFT
+                + ", and name it with --system. If the project runs Minos' own nodes, use --system minos.");
     }
 
     /** The same store in containers if the options ask for that. */
