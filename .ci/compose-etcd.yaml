@@ -2,14 +2,14 @@ x-etcd: &etcd
   image: ${ETCD_IMAGE:-localhost/etcd}
   restart: always
   healthcheck: {test: [CMD, etcdctl, endpoint, health], interval: 5s}
-  post_start: [{command: [etcd, --version]}, {command: [etcdctl, help, kept-secret]}]
+  post_start: [{command: [etcd, --version]}]
 x-cluster: &cluster
   ETCD_DATA_DIR: /data
   ETCD_LISTEN_CLIENT_URLS: http://0.0.0.0:2379
   ETCD_LISTEN_PEER_URLS: http://0.0.0.0:2380
   ETCD_INITIAL_CLUSTER: a=http://etcd-a:2380,b=http://etcd-b:2380,c=http://etcd-c:2380
   ETCD_INITIAL_CLUSTER_STATE: new
-  # etcd does not know this variable and logs it; the second hook prints its value too.
+  # etcd does not know this variable, and logs it with its value.
   ETCD_ROOT_PASSWORD: kept-secret
 services:
   a:

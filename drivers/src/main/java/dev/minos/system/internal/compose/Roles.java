@@ -83,7 +83,10 @@ public final class Roles {
         }
         parts.forEach(part -> roles.put(part, find(part)));
         // In reverse order, a password comes before any shorter one with which it begins.
-        Stream<String> words = parts.stream().flatMap(part -> part.startup.secrets()).distinct().sorted(Comparator.reverseOrder());
+        Stream<String> words = parts.stream()
+                .flatMap(part -> part.startup.secrets())
+                .distinct()
+                .sorted(Comparator.reverseOrder());
         String anyWord = words.map(word -> Pattern.quote(word) + "|").collect(Collectors.joining());
         secrets = Pattern.compile("(?:(?<!\\w)|(?<=-p))(" + anyWord + "(?!))(?!\\w)");
     }
@@ -200,8 +203,11 @@ public final class Roles {
         boolean canTell = group.get(0).isShipped() || hidden.size() < group.size();
         List<Part> unclear = where(hidden, part -> canTell && (isOdd || !part.fits("starts-server")));
         // An application that mounts the whole project shows the settings of its store, but has another image.
-        List<String> images = where(group, part -> part.fits("starts-server")).stream().map(part -> part.service.image()).toList();
-        Predicate<Part> isForeign = part -> part.isShipped() && !images.isEmpty() && !images.contains(part.service.image());
+        List<String> images = where(group, part -> part.fits("starts-server")).stream()
+                .map(part -> part.service.image())
+                .toList();
+        Predicate<Part> isForeign =
+                part -> part.isShipped() && !images.isEmpty() && !images.contains(part.service.image());
         return where(group, isApart.or(isSuspect).or(unclear::contains).or(isForeign));
     }
 

@@ -64,7 +64,8 @@ final class Startup {
             if (files.containsKey(script) && !script.matches(Product.CONFIGURATION)) {
                 String body = read(files.get(script));
                 // A script that shifts has taken some for itself, such as the name of a host to wait for.
-                String arguments = body.contains("shift") ? "$@" : line.substring(line.indexOf(script) + script.length());
+                String arguments =
+                        body.contains("shift") ? "$@" : line.substring(line.indexOf(script) + script.length());
                 commands("script", body.replace("${@}", "$@").replace("$@", arguments));
                 text.append(body).append('\n');
             }
@@ -82,7 +83,11 @@ final class Startup {
         List<String> names = new ArrayList<>();
         try (Stream<Path> found = Files.walk(source, 2)) {
             found.limit(MOST_FILES).filter(Files::isRegularFile).forEach(file -> {
-                boolean isRenamed = file.equals(source) && !target.matches(".*[/.]|.*/(bin|etc|opt|tmp|.*\\.d)");
+                boolean isDirectory = target.matches(".*[/.]|.*/(bin|etc|opt|tmp|.*\\.d)")
+                        || (isShared
+                                && target.matches(".*/[^.]*")
+                                && file.toString().matches(".*\\.(ya?ml|conf|cnf)"));
+                boolean isRenamed = file.equals(source) && !isDirectory;
                 names.add((isRenamed ? target : file.toString()).replaceFirst(".*/", ""));
                 files.put(names.get(names.size() - 1), file);
             });

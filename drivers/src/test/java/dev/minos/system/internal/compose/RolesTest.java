@@ -131,7 +131,8 @@ class RolesTest {
         assertEquals(
                 "mariadb -p*** *** *** shop:***@ true password",
                 roles.masked("mariadb -pword word-two t0ken shop:in-url@ true password"));
-        assertEquals("a b", Projects.roles(directory, "services: {a: {image: x}}").masked("a b"));
+        assertEquals(
+                "a b", Projects.roles(directory, "services: {a: {image: x}}").masked("a b"));
     }
 
     @Test
@@ -186,6 +187,16 @@ class RolesTest {
                 """);
 
         assertEquals(List.of("web:3306"), layout.doubtful());
+    }
+
+    @Test
+    void aDockerfileMayCopyTheConfigurationIntoAnyDirectory() throws IOException {
+        Files.writeString(directory.resolve("Dockerfile"), "FROM patroni\nCOPY p.yml /home/db\n");
+        Files.writeString(directory.resolve("p.yml"), "superuser: {username: boss, password: word }\n");
+
+        assertEquals(
+                Map.of("user", "boss", "password", "word"),
+                recognize("a: {build: .}").login(system, "sql"));
     }
 
     @Test
