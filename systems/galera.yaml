@@ -66,8 +66,11 @@ again: []
 
 url: jdbc:mariadb://{sql}/minos
 properties: {user: minos, createDatabaseIfNotExist: 'true'}
-# The server would otherwise repeat a statement whose first attempt the other nodes may have committed.
-session: SET wsrep_retry_autocommit = 0
+session:
+  # The server would otherwise repeat a statement whose first attempt the other nodes may have committed.
+  - SET wsrep_retry_autocommit = 0
+  # An UPDATE or DELETE that finds no row is not certified, so on a lagging node it would be a stale read.
+  - SET wsrep_sync_wait = 2
 status:
   ready: SELECT VARIABLE_VALUE = 'Synced' FROM information_schema.GLOBAL_STATUS WHERE VARIABLE_NAME = 'wsrep_local_state_comment'
 setup: CREATE TABLE IF NOT EXISTS minos (k varchar(200) PRIMARY KEY, v mediumtext NOT NULL) ENGINE InnoDB CHARSET ascii COLLATE ascii_bin
