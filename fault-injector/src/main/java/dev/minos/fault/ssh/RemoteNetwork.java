@@ -80,8 +80,8 @@ public final class RemoteNetwork implements Network {
         if (!firewalls.containsKey(node)) {
             Firewall firewall = Firewall.of(shell, name, all);
             shell.atEnd(firewall.remove());
-            firewalls.put(node, firewall);
             shapers.put(node, Shaper.of(shell, all));
+            firewalls.put(node, firewall);
         }
         String ignored = shell.run(firewall(node).install(all));
     }

@@ -109,8 +109,12 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
             LockSupport.parkNanos(RESTART_PAUSE_NANOS);
             try {
                 container.start();
-            } catch (IOException | IllegalStateException e) {
-                // The project is being removed, or a fault has started it.
+            } catch (IllegalStateException e) {
+                // A fault has started it.
+            } catch (IOException e) {
+                if (!project.isClosing()) {
+                    project.warn("The restart of " + exit.node() + " failed: " + e.getMessage());
+                }
             }
         } else if (isNode) {
             crashes.add(exit);

@@ -142,8 +142,8 @@ final class ContainerNetwork implements Network {
                     whileUp(peer, () -> peer.run("nft 'add table " + GATE + "; delete table " + GATE + "'"));
                 }
             }
-            for (Probe probe : network.probe(present(links(network, id, Trouble.Cut.class::isInstance)), SILENCE)
-                    .values()) {
+            List<Link> cut = links(network, id, Trouble.Cut.class::isInstance);
+            for (Probe probe : probe(Set.copyOf(cut), SILENCE).values()) {
                 if (probe.reach() != Reach.SILENT) {
                     throw new IOException("the link " + probe.link() + " is no longer cut after the start of " + id);
                 }
@@ -226,7 +226,17 @@ final class ContainerNetwork implements Network {
                 throw new IOException(
                         Objects.requireNonNullElse(ContainerFaults.networkObstacle(), "the cluster has not started"));
             }
-            return use.of(network);
+            List<ContainerShell> up =
+                    shells.values().stream().filter(Shell::isUp).toList();
+            try {
+                return use.of(network);
+            } catch (IOException e) {
+                if (up.stream().allMatch(Shell::isUp)) {
+                    throw e;
+                }
+                // A job or a failing service has exited meanwhile. Under this lock none starts, so the attempts end.
+                return use(use);
+            }
         } finally {
             namespaces.readLock().unlock();
         }
@@ -269,6 +279,7 @@ final class ContainerNetwork implements Network {
                 rule.trouble());
         use(network -> {
             rules.put(rule, wide);
+            network.lift(wide); // of an earlier attempt
             network.impose(wide);
             return wide;
         });
