@@ -148,7 +148,7 @@ final class Project implements AutoCloseable {
                     engine,
                     listed(engine, "localhost/" + name + "-", List.of("images", "--format", "{{.Repository}}")),
                     "rmi");
-            engine.attempt("network", "rm", name);
+            engine.run("network", "rm", name);
         }
     }
 
@@ -194,6 +194,10 @@ final class Project implements AutoCloseable {
     /** Lets Compose create containers, and gives them their addresses and the names that the user's file implies. */
     synchronized void create(List<Layout.Instance> instances) throws IOException {
         requireOpen();
+        if (ContainerFaults.networkObstacle() == null) {
+            // Under the lock, or a removal after Ctrl-C could miss an image that is being imported.
+            String ignored = sidecars.image();
+        }
         List<String> command = new ArrayList<>(engine.compose());
         command.addAll(List.of("-p", name, "-f", copy.write().toString(), "up", "--no-start", "--no-recreate"));
         instances.forEach(instance -> command.add(instance.name()));
@@ -248,6 +252,7 @@ final class Project implements AutoCloseable {
                 throw new IOException(node.id() + " cannot be wiped: it shares " + source + " with another node");
             }
             if (!sharers.isEmpty() && !isData) {
+                told.accept("a wipe keeps " + source + ", which several containers mount");
                 continue;
             }
             if (mount.path("type").asText().equals("bind")) {

@@ -66,7 +66,7 @@ final class SidecarImage {
                 List.of("-c", script)));
     }
 
-    private synchronized String image() throws IOException {
+    synchronized String image() throws IOException {
         String image = "localhost/" + project + "-minos-sidecar";
         if (!exists && engine.attempt("image", "inspect", image).code() != 0) {
             make(image);
