@@ -165,10 +165,9 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
         if (started.instance().service().hasAddress()
                 && !project.subnet().isReachable()
                 && !Waiting.until(() -> !started.isAlive(), Duration.ofSeconds(2))) {
-            throw new IOException(
-                    "The containers' network " + project.subnet()
-                            + " is not reachable from here. Run Minos on the Linux"
-                            + " host of an engine that runs as root; Docker Desktop, remote and rootless engines keep their networks elsewhere.");
+            throw new IOException("The containers' network " + project.subnet() + " is not reachable from here."
+                    + " Remote and rootless engines are not supported. On Docker Desktop, run Minos in a container"
+                    + " (docs/guides/compose.md).");
         }
     }
 

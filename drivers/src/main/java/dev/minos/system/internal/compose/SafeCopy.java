@@ -104,16 +104,20 @@ final class SafeCopy {
         return project + "-" + instance.name();
     }
 
-    private void replace(ObjectNode mount) {
+    private void replace(ObjectNode mount) throws IOException {
         String source = mount.path("source").asText("");
         String type = mount.path("type").asText();
         if (type.equals("bind")) {
-            Path standIn = hostFiles.standIn(Path.of(source));
+            Path original = Path.of(source);
+            Path standIn = hostFiles.standIn(original);
             mount.put("source", standIn.toString());
+            // PostgreSQL must own its directory, and only root can give a copy away.
+            if (Files.isDirectory(original) && !Files.getOwner(original).equals(Files.getOwner(standIn))) {
+                Map<String, Object> ids = Files.readAttributes(original, "unix:uid,gid");
+                owners.put(standIn, ids.get("uid") + ":" + ids.get("gid"));
+            }
             // A private SELinux label would lock the user's own containers out.
-            if (mount.get("bind") instanceof ObjectNode bind
-                    && bind.has("selinux")
-                    && standIn.equals(Path.of(source))) {
+            if (mount.get("bind") instanceof ObjectNode bind && bind.has("selinux") && standIn.equals(original)) {
                 bind.put("selinux", "z");
             }
         } else if (type.equals("volume") && !source.isEmpty()) {
