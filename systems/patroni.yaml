@@ -91,7 +91,7 @@ processes:
 url: jdbc:postgresql://{sql}/postgres
 properties: {user: minos, sslmode: disable}
 status: {leads: SELECT NOT pg_is_in_recovery()}
-setup: CREATE TABLE IF NOT EXISTS minos (k text PRIMARY KEY, v text NOT NULL)
+setup: CREATE TABLE IF NOT EXISTS minos (k text PRIMARY KEY, v text)
 
 modes:
   # A primary serves until Patroni demotes it, which after a pause is later than its successor's promotion. So even in
@@ -102,10 +102,11 @@ modes:
 # The built-in error rules apply. Above all, a write that a demotion interrupts (57P01) is indeterminate: while it waits
 # for a synchronous standby, it has already committed locally (PostgreSQL, SyncRepWaitForLSN).
 requests:
-  read: SELECT v FROM minos WHERE k = {key}
+  read: SELECT v FROM minos WHERE k = {key} AND v IS NOT NULL
   write: INSERT INTO minos VALUES ({key}, {value}) ON CONFLICT (k) DO UPDATE SET v = excluded.v
   cas: UPDATE minos SET v = {value} WHERE k = {key} AND v = {expected}
-  delete: DELETE FROM minos WHERE k = {key}
+  # A DELETE that finds no row waits for no standby, so a deposed primary could acknowledge it even in synchronous mode.
+  delete: INSERT INTO minos VALUES ({key}, NULL) ON CONFLICT (k) DO UPDATE SET v = NULL
 
 log:
   crash: ['\bPANIC: ', 'was terminated by signal (6|7|11)\b']
