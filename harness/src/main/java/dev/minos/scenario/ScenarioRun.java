@@ -4,6 +4,7 @@ import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
+import dev.minos.history.History;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.file.AtomicFiles;
 import dev.minos.scenario.internal.output.RunFacts;
@@ -150,13 +151,13 @@ public final class ScenarioRun {
             // The figures of a reused cluster include earlier scenarios.
             Optional<FigureSource> source =
                     ForwardingSystem.find(system, FigureSource.class).filter(one -> earlier.isEmpty());
-            int operations = observed.history().size();
+            History history = observed.history();
             latencyWarning = source.map(FigureSource::latencyWarning).orElse(null);
             conditions = new RunConditions(
                     execution.saturation(),
                     earlier,
-                    source.map(one -> one.figures(operations)).orElse(Map.of()),
-                    execution.reached(observed.history()));
+                    source.map(one -> one.figures(history)).orElse(Map.of()),
+                    execution.reached(history));
             written(() -> RunJson.describe(
                     facts,
                     system,

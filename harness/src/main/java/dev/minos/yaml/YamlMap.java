@@ -4,6 +4,7 @@ import dev.minos.fault.Durations;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringWriter;
 import java.nio.charset.CharacterCodingException;
@@ -15,15 +16,23 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.common.Anchor;
 import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.CollectionNode;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -34,6 +43,9 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 /** A map of a YAML file that keeps source positions, so that each error is reported with its line. */
 public final class YamlMap {
     private static final char REPLACEMENT = '\uFFFD';
+
+    private static final int MOST_BYTES = 1 << 20;
+    private static final int MOST_LEVELS = 100;
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{[a-z-]+(\\|[a-z0-9]+)?}");
     private static final String QUOTE = "Text with braces or brackets must be quoted, as in '{value}'.";
@@ -53,9 +65,17 @@ public final class YamlMap {
         }
     }
 
-    /** The text of a file in UTF-8, or in UTF-16 with a byte order mark. */
+    /** The text of a file in UTF-8, or in UTF-16 with a byte order mark. It may have 1 MiB. */
     public static String textOf(Path file) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
+        byte[] bytes;
+        try (InputStream in = Files.newInputStream(file)) {
+            bytes = in.readNBytes(MOST_BYTES + 1);
+        }
+        if (bytes.length > MOST_BYTES) {
+            int line =
+                    (int) new String(bytes, StandardCharsets.ISO_8859_1).lines().count();
+            throw new FileMistakeException(file.toString(), line, "The file is larger than the limit of 1 MiB.");
+        }
         try (Reader reader = new YamlUnicodeReader(new ByteArrayInputStream(bytes))) {
             StringWriter text = new StringWriter();
             reader.transferTo(text);
@@ -79,8 +99,13 @@ public final class YamlMap {
     public static YamlMap parse(String file, String text) {
         Node root;
         try {
-            LoadSettings settings =
-                    LoadSettings.builder().setLabel(file).setUseMarks(true).build();
+            // With a smaller buffer, the library reads a long line in quadratic time.
+            LoadSettings settings = LoadSettings.builder()
+                    .setLabel(file)
+                    .setUseMarks(true)
+                    .setBufferSize(text.length() + 2)
+                    .build();
+            requireShallow(file, new Parse(settings).parseString(text));
             root = new Compose(settings)
                     .composeString(text)
                     .orElseThrow(() -> new FileMistakeException(file, 1, "The file is empty."));
@@ -95,11 +120,30 @@ public final class YamlMap {
                             .count();
             String character = "U+%04X".formatted(e.getCodePoint());
             throw new FileMistakeException(file, line, "The character " + character + " is not allowed in YAML.");
+        } catch (YamlEngineException e) {
+            throw new FileMistakeException(file, 1, "Invalid YAML: " + e.getMessage() + ".");
         }
         if (!(root instanceof MappingNode map)) {
             throw new FileMistakeException(file, 1, "Expected a map of keys and values, such as 'name: …'.");
         }
         return new YamlMap(file, map);
+    }
+
+    /** The library builds its tree by recursion, and an alias inside its own anchor makes that tree endless. */
+    private static void requireShallow(String file, Iterable<Event> events) {
+        List<Optional<Anchor>> open = new ArrayList<>();
+        for (Event event : events) {
+            if (event instanceof CollectionStartEvent start) {
+                open.add(start.getAnchor());
+            } else if (event instanceof CollectionEndEvent) {
+                open.remove(open.size() - 1);
+            }
+            if (open.size() > MOST_LEVELS || (event instanceof AliasEvent alias && open.contains(alias.getAnchor()))) {
+                int line = event.getStartMark().map(mark -> mark.getLine() + 1).orElse(1);
+                throw new FileMistakeException(
+                        file, line, "Lists and maps are nested deeper than the limit of " + MOST_LEVELS + " levels.");
+            }
+        }
     }
 
     /** YAML takes an unquoted {@code {key}} for a map, which breaks the line in many ways. */

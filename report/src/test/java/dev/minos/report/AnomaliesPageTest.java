@@ -60,7 +60,7 @@ class AnomaliesPageTest {
         assertTrue(
                 page.contains("<dd>The strongest mode that the system offers. Claimed guarantee: serializable.</dd>"),
                 page);
-        assertTrue(page.contains("<code>any-replica</code></dt><dd>Claims no guarantee.</dd>"), page);
+        assertTrue(page.contains("any-replica</code></dt><dd>Guarantee checked: the total is constant.</dd>"), page);
     }
 
     @Test
@@ -74,6 +74,21 @@ class AnomaliesPageTest {
         assertTrue(page.contains("snapshot-isolation (1 operation)."), page);
         assertTrue(page.contains("Weakest levels refuted: repeatable-read."), page);
         assertTrue(page(Fixtures.ok(directory.resolve("ok"))).contains("<h2>Read modes compared</h2>"));
+    }
+
+    @Test
+    void figuresHaveASectionAndStayOutOfTheVerdict() throws IOException {
+        RunFixture fixture = new RunFixture(directory, "broadcast").verdict("expected", "");
+        fixture.op(new Op(1, "txn", null, List.of(), "client", "n1", 0, 1, "ok"));
+        fixture.mode("client", "kept", "kept", true)
+                .putObject("figures")
+                .put("stable-latency-p50-ms", 310)
+                .put("stable-latency-max-ms", 520);
+        fixture.figures().put("all-msgs-per-op", 24.5).put("servers-msgs-per-op", 22.25);
+        String page = page(fixture.write());
+        assertTrue(page.contains("<dt>messages per operation</dt><dd>all 24.5, servers 22.25</dd>"), page);
+        assertTrue(page.contains("<dt>stable-latency</dt><dd>p50 310 ms, max 520 ms</dd>"), page);
+        assertFalse(page.contains("stable-latency-p50-ms 310"), page);
     }
 
     @Test

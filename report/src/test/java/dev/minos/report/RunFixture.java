@@ -62,6 +62,11 @@ final class RunFixture {
         return this;
     }
 
+    /** The figures that the system measured. */
+    ObjectNode figures() {
+        return verdict.withObject("/figures");
+    }
+
     ObjectNode mode(String mode, String verdictWord, String expectation, boolean met) {
         return verdict.withObject("/modes")
                 .putObject(mode)

@@ -63,8 +63,8 @@ public final class CheckCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "PATH",
             arity = "1..*",
-            description = "A history, or a directory with histories (a run, a suite, Jepsen's store). Formats:"
-                    + " docs/reference/history-format.md.")
+            description = "A history, a directory with histories (a run, a suite, the store of Jepsen or Maelstrom),"
+                    + " or - for standard input. Formats: docs/reference/history-format.md.")
     private List<Path> paths = List.of();
 
     @Option(
@@ -330,7 +330,14 @@ public final class CheckCommand implements Callable<Integer> {
     private List<Path> files() throws IOException {
         List<Path> files = new ArrayList<>();
         for (Path path : paths) {
-            if (!Files.exists(path)) {
+            if (path.toString().isEmpty()) {
+                throw usage("The path is empty; name a history or a directory.");
+            }
+            if (path.equals(HistoryFiles.STANDARD_INPUT)) {
+                if (bench > 0 || files.contains(path)) {
+                    throw usage("Standard input can be read only once; save the history in a file.");
+                }
+            } else if (!Files.exists(path)) {
                 throw usage("There is no file " + path + ".");
             }
             List<Path> found = found(path);

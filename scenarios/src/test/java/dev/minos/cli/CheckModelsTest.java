@@ -183,10 +183,14 @@ class CheckModelsTest {
         history(converging);
         check(0, "--model", "counter-final");
         assertSays("acceptable: 3 to 5 in steps of 2", "final-reads: 3");
-        check(1);
-        assertSays("suggest --model counter,", "weaker --model counter-final");
+        check(0);
+        assertSays("suggest --model counter-final,");
+        check(1, "--model", "counter");
+        assertSays("weaker --model counter-final");
         converging[3] = "3 read nil ok 3";
         history(converging);
+        check(1);
+        assertSays("suggest --model counter,");
         check(1, "--model", "counter-final");
         assertSays("anomaly: wrong-final-read", "no read is marked :final?");
         history("0 read nil ok 0", "0 add 5 ok 5");

@@ -166,7 +166,9 @@ final class GossipIT {
                 2 * operations + 12, verdict.at("/figures/clients-msg-count").asLong());
         minos(0, "check " + latest(), "which no operation had tried to add");
         minos(0, "report " + latest());
-        assertTrue(Files.readString(latest().resolve("report.html")).contains("stable-latency-p50-ms"));
+        String page = Files.readString(latest().resolve("report.html"));
+        assertTrue(page.contains("<dt>stable-latency</dt>") && page.contains("<dt>messages per operation</dt>"));
+        assertTrue(page.contains("Guarantee checked: end with every element."));
 
         test(1, "once -w broadcast --node-count 2 --nemesis partition", "lost-element");
         minos(1, "check " + latest(), "lost-element");

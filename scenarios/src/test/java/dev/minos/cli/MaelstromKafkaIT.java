@@ -5,7 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.fault.Tools;
+import dev.minos.history.Histories;
+import dev.minos.history.History;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -93,6 +97,17 @@ final class MaelstromKafkaIT {
     void logsOfTheirOwnPassOnOneNodeAndFailOnTwo() throws IOException {
         String said = test(0, "plain", "client: holds");
         assertFalse(said.contains("Warning"), said);
+        Path passed = directory.resolve("runs/latest");
+        History history = Histories.read(passed.resolve("history.jsonl"));
+        long operations = history.select(op -> !history.f(op).equals("commit")).size();
+        JsonNode figures = new ObjectMapper()
+                .readTree(passed.resolve("verdict.json").toFile())
+                .path("figures");
+        assertEquals(
+                figures.path("all-msg-count").asDouble() / operations,
+                figures.path("all-msgs-per-op").asDouble(),
+                0.011,
+                "a commit belongs to its poll");
         test(1, "plain --node-count 2", "inconsistent-offsets", "has two messages at one offset");
         Path run = directory.resolve("runs/latest").toRealPath();
         minos(1, "check " + run, "inconsistent-offsets");

@@ -33,7 +33,9 @@ record LogOperation(
 
     private static final Map<String, String> SHAPES = Map.of(
             SEND, "[[send key message]], and [[send key [offset message]]] if it succeeds",
-            POLL, "[[poll]], and [[poll {key [[offset message] ...]}]] if it succeeds",
+            POLL,
+                    "[[poll]], and [[poll {key [[offset message] ...]}]] if it succeeds;"
+                            + " Maelstrom records the results of final polls only in history.txt, so check that file",
             COMMIT, "{key offset}",
             ASSIGN, "[key ...]");
 

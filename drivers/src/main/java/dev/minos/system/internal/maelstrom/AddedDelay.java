@@ -1,5 +1,6 @@
 package dev.minos.system.internal.maelstrom;
 
+import dev.minos.system.internal.spi.MaelstromTasks;
 import java.util.Locale;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -10,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 record AddedDelay(long messages, double medianMillis, double p99Millis, double maxMillis) {
     private static final double HARMLESS_MILLIS = 5;
-    /** With fewer, the 99th percentile is that of the first messages, which wait for classes to load. */
-    private static final int MESSAGES_FOR_P99 = 1000;
 
     static AddedDelay of(Histogram micros) {
         return new AddedDelay(
@@ -29,7 +28,7 @@ record AddedDelay(long messages, double medianMillis, double p99Millis, double m
     /** A sentence if the delay was long enough to distort latencies; otherwise null. */
     @Nullable
     String warning() {
-        return (messages < MESSAGES_FOR_P99 ? medianMillis : p99Millis) <= HARMLESS_MILLIS
+        return (messages < MaelstromTasks.MESSAGES_FOR_P99 ? medianMillis : p99Millis) <= HARMLESS_MILLIS
                 ? null
                 : "The machine was too busy, with the nodes or other work, to deliver messages on time (added delay: "
                         + text() + "). Latencies are higher than the program alone would cause.";

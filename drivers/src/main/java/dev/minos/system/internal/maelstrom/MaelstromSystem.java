@@ -5,6 +5,7 @@ import dev.minos.fault.Network;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.ProcessGuard;
 import dev.minos.fault.Waiting;
+import dev.minos.history.History;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.internal.status.FailureSource;
@@ -34,6 +35,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -196,7 +198,11 @@ final class MaelstromSystem
     }
 
     @Override
-    public Map<String, Number> figures(long operations) {
+    public Map<String, Number> figures(History history) {
+        // In Maelstrom, the commit of a kafka client is part of its poll.
+        long operations = IntStream.range(0, history.size())
+                .filter(op -> !history.f(op).equals("commit"))
+                .count();
         Map<String, Number> figures = router.counts().figures(operations);
         AddedDelay delay = journal.delay();
         figures.put("added-delay-p50-ms", delay.medianMillis());

@@ -49,6 +49,13 @@ public final class Figures {
 
     /** A line for each group, such as {@code stable-latency: min 0 ms, p50 3 ms}. */
     public static List<String> lines(Map<String, Number> figures) {
+        return groups(figures).entrySet().stream()
+                .map(group -> AnomalyText.plain(group.getKey() + ": " + String.join(", ", group.getValue())))
+                .toList();
+    }
+
+    /** The figures that differ only in their quantile, or in what they count, under their common name. */
+    public static Map<String, List<String>> groups(Map<String, ? extends Number> figures) {
         Map<String, List<String>> groups = new LinkedHashMap<>();
         figures.forEach((name, value) -> {
             Matcher series = IN_A_SERIES.matcher(name);
@@ -60,8 +67,6 @@ public final class Figures {
                             : List.of(name, value.toString());
             groups.computeIfAbsent(parts.get(0), unused -> new ArrayList<>()).add(parts.get(1));
         });
-        return groups.entrySet().stream()
-                .map(group -> AnomalyText.plain(group.getKey() + ": " + String.join(", ", group.getValue())))
-                .toList();
+        return groups;
     }
 }

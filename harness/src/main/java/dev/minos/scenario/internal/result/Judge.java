@@ -178,6 +178,13 @@ public record Judge(
                 subject);
     }
 
+    /** The same mode with its figures, but without a verdict. */
+    public static ModeResult unknown(ModeResult mode, String reason) {
+        CheckResult check = CheckResult.unknown(reason)
+                .withDetail(Figures.DETAIL, mode.details().getOrDefault(Figures.DETAIL, List.of()));
+        return result(mode.mode(), mode.subject(), mode.expectation(), check, mode.size());
+    }
+
     public static ModeResult measured(
             ModeResult mode, ModeResult.@Nullable StaleReads stale, @Nullable ModeConsistency measures) {
         return new ModeResult(

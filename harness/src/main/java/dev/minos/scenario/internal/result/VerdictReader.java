@@ -67,9 +67,17 @@ record VerdictReader(Set<String> nodeLocal) {
                                         load.path("schedulingDelayMillis").asDouble(-1))
                                 : null,
                         RunFiles.texts(json.path("earlierScenarios")),
-                        Map.of(),
+                        figures(json.path(Figures.DETAIL)),
                         RunFiles.record(json.path("reached"), Reached.class)));
         return new RunVerdict(conclusion, cause, json.path("sentence").asText(""), modes, recorded);
+    }
+
+    private static Map<String, Number> figures(JsonNode json) {
+        Map<String, Number> figures = new LinkedHashMap<>();
+        json.propertyStream()
+                .filter(one -> one.getValue().isNumber())
+                .forEach(one -> figures.put(one.getKey(), one.getValue().numberValue()));
+        return figures;
     }
 
     private static Observations observations(JsonNode json) {

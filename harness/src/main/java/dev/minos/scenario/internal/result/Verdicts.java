@@ -17,16 +17,26 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The rules of docs/design/verdicts.md: from the results of the modes and what else a run recorded to its verdict. */
 public final class Verdicts {
+    /** An added delay from which on the nodes, too, are likely to have a backlog. */
+    private static final int LATE_MILLIS = 20;
+
     private final List<ModeResult> modes;
     private final RunRecord recorded;
 
     private Verdicts(List<ModeResult> modes, RunRecord recorded) {
-        this.modes = modes;
+        this.modes = modes.stream()
+                .map(mode -> {
+                    String late = lateDelivery(mode, recorded);
+                    return late == null ? mode : Judge.unknown(mode, late);
+                })
+                .toList();
         this.recorded = recorded;
     }
 
@@ -43,6 +53,23 @@ public final class Verdicts {
         String sentence = (verdict.sentence() + " " + remark).strip()
                 + verdict.warnings().stream().map(warning -> " " + warning).collect(Collectors.joining());
         return verdict.saying(verdict.conclusion(), verdict.cause(), sentence);
+    }
+
+    /** Why the elements that a set lacks may still have been on their way, through no fault of the program; or null. */
+    public static @Nullable String lateDelivery(ModeResult mode, RunRecord recorded) {
+        Map<String, Number> figures = recorded.conditions().figures();
+        // After a fault, a program that does not retry explains a loss better than a few late messages do.
+        boolean byMedian = !recorded.windows().isEmpty()
+                || figures.getOrDefault("all-msg-count", 0).longValue() < MaelstromTasks.MESSAGES_FOR_P99;
+        long millis = figures.getOrDefault(byMedian ? "added-delay-p50-ms" : "added-delay-p99-ms", 0)
+                .longValue();
+        boolean onlyLacks = !mode.anomalies().isEmpty()
+                && mode.anomalies().stream().allMatch(one -> one.name().equals("lost-element"));
+        return onlyLacks && millis >= LATE_MILLIS
+                ? "the last read lacks an element, but the machine was so busy that Minos delivered messages " + millis
+                        + " ms late (" + (byMedian ? "median" : "p99") + "), so it may not have arrived yet;"
+                        + " lower --rate or --node-count"
+                : null;
     }
 
     /** The warnings of the modes' checks, a sentence each. */

@@ -10,5 +10,8 @@ public final class MaelstromTasks {
     /** Why requests are not sent once a failure has ended the run. */
     public static final String NODE_FAILED = "a node has failed";
 
+    /** With fewer messages, the 99th percentile of their delay is that of the first, which wait for classes to load. */
+    public static final int MESSAGES_FOR_P99 = 1000;
+
     private MaelstromTasks() {}
 }

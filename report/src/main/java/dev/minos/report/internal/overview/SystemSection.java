@@ -4,6 +4,7 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.section.RunOverview;
 import dev.minos.report.internal.section.VerdictMarkup;
+import dev.minos.scenario.Expectation;
 import dev.minos.scenario.internal.result.RunInfo;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -68,8 +69,12 @@ record SystemSection(List<RunOverview> runs) {
             boolean isBounded = runs.stream()
                     .flatMap(run -> Stream.ofNullable(run.judgement().mode(mode)))
                     .anyMatch(result -> result.bound() != null);
+            boolean isRequired = runs.stream()
+                    .flatMap(run -> Stream.ofNullable(run.judgement().mode(mode)))
+                    .anyMatch(result -> result.expectation() == Expectation.KEPT
+                            && !result.subject().claim().isEmpty());
             String claim = declared.guarantee().equals("none")
-                    ? (isBounded ? "Claims bounded staleness." : "Claims no guarantee.")
+                    ? (isBounded ? "Claims bounded staleness." : isRequired ? checked(mode) : "Claims no guarantee.")
                     : "Claimed guarantee: " + guarantee + ".";
             return (ROLES.getOrDefault(declared.role(), "") + " " + claim).strip();
         }

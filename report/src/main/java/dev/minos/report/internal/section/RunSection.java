@@ -10,7 +10,9 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.result.Availability;
+import dev.minos.scenario.internal.result.Figures;
 import dev.minos.scenario.internal.result.RunInfo;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -101,6 +103,7 @@ public final class RunSection {
     private Markup body(Markup messages) {
         Map<String, Markup> parts = new LinkedHashMap<>();
         parts.put("Findings", new FindingsSection(run.judgement(), warnings).markup());
+        parts.put("Figures", figures());
         parts.put("Anomalies", new WhySection(run).markup());
         parts.put("Messages", messages);
         parts.put("Charts", charts());
@@ -121,6 +124,24 @@ public final class RunSection {
             targets.add(Markup.of("<div id=\"{}\">{}</div>", id, part));
         });
         return Markup.of("<nav class=\"parts\" aria-label=\"Parts of {}\">{}</nav>{}", overview.name(), links, targets);
+    }
+
+    /** The system's own figures come first, because limits such as that on messages per operation judge them. */
+    private Markup figures() {
+        Map<String, String> rows = new LinkedHashMap<>();
+        addFigures(rows, run.judgement().recorded().conditions().figures(), "");
+        List<ModeResult> modes = run.judgement().modes().stream()
+                .filter(mode -> !Figures.of(mode).isEmpty())
+                .toList();
+        modes.forEach(mode -> addFigures(rows, Figures.of(mode), modes.size() > 1 ? " (" + mode.mode() + ")" : ""));
+        return Markup.when(!rows.isEmpty(), Page.facts("Figures", rows));
+    }
+
+    private static void addFigures(Map<String, String> rows, Map<String, ? extends Number> figures, String suffix) {
+        Figures.groups(figures)
+                .forEach((name, values) -> rows.put(
+                        Formats.visible(name.replace("msgs-per-op", "messages per operation") + suffix, 100),
+                        String.join(", ", values)));
     }
 
     private Markup charts() {

@@ -3,6 +3,8 @@ package dev.minos.cli.internal.check;
 import dev.minos.history.Histories;
 import dev.minos.scenario.internal.result.RecordedRun;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -16,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the histories in a directory: one for each run of Minos, Jepsen or Maelstrom, and elsewhere all there are. */
 public final class HistoryFiles {
+    /** The name of standard input on the command line. */
+    public static final Path STANDARD_INPUT = Path.of("-");
+
     /** The first of these in a directory is the history of a run; the other files there were made from it. */
     private static final List<String> PREFERRED = List.of(
             "history.jsonl", "history.jsonl.gz", "history.edn", "history.edn.gz", "history.txt", "history.txt.gz");
@@ -39,7 +44,7 @@ public final class HistoryFiles {
 
     /** The file itself, or the histories below a directory in alphabetical order. */
     public static List<Path> in(Path path) throws IOException {
-        if (!Files.isDirectory(path)) {
+        if (path.equals(STANDARD_INPUT) || !Files.isDirectory(path)) {
             return List.of(path);
         }
         HistoryFiles files = new HistoryFiles();
@@ -94,7 +99,13 @@ public final class HistoryFiles {
         }
     }
 
-    private static @Nullable Path preferred(Path directory, List<Pattern> names) {
+    private static @Nullable Path preferred(Path directory, List<Pattern> names) throws IOException {
+        // Maelstrom's history.edn lacks the results of kafka's final polls. Jepsen's own keys are not strings.
+        Path text = directory.resolve("history.txt");
+        if (!Files.exists(directory.resolve(PREFERRED.get(0)))
+                && start(text, 4096).contains("\t:send\t[[:send \"")) {
+            return text;
+        }
         return PREFERRED.stream()
                 .map(directory::resolve)
                 .filter(file -> names.isEmpty() ? isHistory(file) : Files.isRegularFile(file))
@@ -142,6 +153,13 @@ public final class HistoryFiles {
     private static boolean isInLink(Path file) {
         Path directory = file.getParent();
         return directory != null && LINKS.contains(name(directory));
+    }
+
+    /** Empty if there is no such file. */
+    static String start(Path file, int bytes) throws IOException {
+        try (InputStream in = Files.isRegularFile(file) ? Files.newInputStream(file) : InputStream.nullInputStream()) {
+            return new String(in.readNBytes(bytes), StandardCharsets.ISO_8859_1);
+        }
     }
 
     private static String name(Path path) {

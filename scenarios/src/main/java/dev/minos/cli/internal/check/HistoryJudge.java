@@ -26,6 +26,7 @@ import dev.minos.history.ReadOptions;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.internal.maelstrom.EchoWorkload;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunRecord;
@@ -97,14 +98,25 @@ public record HistoryJudge(
                 reading, models, transactions, other, mode, maxStaleness, depth, failOnVacuous, CheckProgress.none());
     }
 
+    /** The same for another question. */
+    HistoryJudge asking(ReadOptions read, ModelChoice model, TransactionChoice levels) {
+        return new HistoryJudge(read, model, levels, options, mode, maxStaleness, depth, failOnVacuous, progress);
+    }
+
     /** A pipe can be read once only, and its beginning tells the format. */
     public JudgedHistory judge(Path file) throws IOException {
-        if (!Files.exists(file) || Files.isRegularFile(file) || Files.isDirectory(file)) {
-            return judge(file, file);
+        boolean isInput = file.equals(HistoryFiles.STANDARD_INPUT);
+        if (!isInput && (!Files.exists(file) || Files.isRegularFile(file) || Files.isDirectory(file))) {
+            MaelstromRun run = MaelstromRun.of(file);
+            return run == null ? judge(file, file) : run.judge(this, file);
         }
         Path copy = Files.createTempFile("history-", "");
         try {
-            Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+            if (isInput) {
+                Files.copy(System.in, copy, StandardCopyOption.REPLACE_EXISTING);
+            } else {
+                Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+            }
             return judge(copy, file);
         } catch (HistoryFormatException e) {
             throw e.in(file.toString());
@@ -113,7 +125,7 @@ public record HistoryJudge(
         }
     }
 
-    private JudgedHistory judge(Path content, Path file) throws IOException {
+    JudgedHistory judge(Path content, Path file) throws IOException {
         Path directory = Objects.requireNonNullElse(file.getParent(), Path.of(""));
         if (!Files.exists(content) && RecordedRun.hasVerdict(directory)) {
             History none = History.builder().build();
@@ -122,7 +134,9 @@ public record HistoryJudge(
         }
         Format format = format(content);
         History history = Histories.read(content, reading, progress.reading(Files.size(content)));
-        RecordedRun run = RecordedRun.isRun(directory) ? new RecordedRun(directory) : null;
+        RecordedRun run = !file.equals(HistoryFiles.STANDARD_INPUT) && RecordedRun.isRun(directory)
+                ? new RecordedRun(directory)
+                : null;
         Judge own = run == null ? null : ownJudge(run);
         Results found;
         try {
@@ -171,7 +185,9 @@ public record HistoryJudge(
                     judge.check(history, each, Objects.requireNonNullElse(run.expectation(each), Expectation.ANY));
             // An order for a history that a workload derives from this one is no order of these operations.
             History reads = judge.isOfRegisters() ? history.withReadsOf(each) : null;
-            judged.add(new JudgedMode(one.result(), one.check(), reads, one.vacuous(), List.of()));
+            JudgedMode found = new JudgedMode(one.result(), one.check(), reads, one.vacuous(), List.of());
+            String late = Verdicts.lateDelivery(one.result(), run.stored().recorded());
+            judged.add(late == null ? found : found.unknown(late));
         }
         return new Results(judge.workload().kind().word(), history.byKey().size(), judged, List.of());
     }
@@ -183,6 +199,10 @@ public record HistoryJudge(
         if (model != null) {
             return ofTransactions(model, history, format, mustObserve);
         }
+        if (models.name() == null && mode == null && maxStaleness == null && isEcho(history)) {
+            JudgedMode echo = JudgedMode.of("", "return every payload", EchoWorkload.check(history));
+            return new Results("echo", 0, List.of(echo), List.of());
+        }
         ModelChoice.Chosen chosen =
                 models.forHistory(history, format, reading.forFile(file).keys());
         List<JudgedMode> judged = new ArrayList<>();
@@ -190,6 +210,11 @@ public record HistoryJudge(
             judged.add(judge(each == null ? history : history.withReadsOf(each), each, chosen, run, mustObserve));
         }
         return new Results(chosen.model().name(), history.byKey().size(), judged, notes(history, format, file, chosen));
+    }
+
+    private static boolean isEcho(History history) {
+        return IntStream.range(0, history.size()).allMatch(op -> history.f(op).equals("echo"))
+                && IntStream.range(0, history.size()).anyMatch(op -> history.ended(op) != History.NEVER);
     }
 
     private Results ofTransactions(String model, History history, Format format, boolean mustObserve) {

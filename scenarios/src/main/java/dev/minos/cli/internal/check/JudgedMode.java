@@ -7,8 +7,10 @@ import dev.minos.checker.Limit;
 import dev.minos.checker.Validity;
 import dev.minos.checker.Verdict;
 import dev.minos.history.History;
+import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.result.AnomalyText;
+import dev.minos.scenario.internal.result.Judge;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -30,6 +32,19 @@ public record JudgedMode(
         List<String> hints) {
     private static final int KEYS_WARNED_OF = 5;
     private static final int LINE_LENGTH = 90;
+
+    /** A guarantee that is checked without a model. */
+    static JudgedMode of(String name, String claim, CheckResult check) {
+        ModeResult.Subject subject =
+                new ModeResult.Subject(name.isEmpty() ? "the operations" : name, claim, null, false, false);
+        ModeResult result = Judge.result(name, subject, Expectation.KEPT, check, Judge.size(check, 0, "", 0));
+        return new JudgedMode(result, check, null, null, List.of());
+    }
+
+    /** The same mode without a verdict. */
+    JudgedMode unknown(String reason) {
+        return new JudgedMode(Judge.unknown(result, reason), CheckResult.unknown(reason), null, vacuity, List.of());
+    }
 
     /** The read mode; null when the history's reads name none. */
     @Nullable

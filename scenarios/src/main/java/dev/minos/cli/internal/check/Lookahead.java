@@ -67,6 +67,7 @@ final class Lookahead implements AutoCloseable {
     private @Nullable JudgedHistory attempt(Path file) throws IOException {
         // A run is checked by its workload's checker, which may be a user's and not thread-safe.
         if (stopped
+                || file.equals(HistoryFiles.STANDARD_INPUT)
                 || !Files.isRegularFile(file)
                 || Files.size(file) * (file.toString().endsWith(".gz") ? 20 : 1) > MOST_BYTES
                 || Files.exists(file.resolveSibling("run.json"))) {

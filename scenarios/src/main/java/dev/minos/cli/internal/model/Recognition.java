@@ -14,7 +14,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The model that the operations of a history name. Of several models for one object it is the strictest.
+ * The model that the operations of a history name. Of several models for one object it is the strictest, unless final
+ * reads of a counter are marked.
  *
  * @param others the other models that fit, as a clause; empty if there are none
  */
@@ -24,6 +25,8 @@ public record Recognition(String model, String others) {
     private static final Recognition SET = new Recognition("set", "--model set-full and set-final allow stale reads");
     private static final Recognition COUNTER =
             new Recognition("counter", "--model counter-bounds and counter-final check less");
+    private static final Recognition FINAL_COUNTER =
+            new Recognition("counter-final", "--model counter also checks the reads that are not marked :final?");
 
     private static final Set<String> WITHOUT_ARGUMENT = Set.of("dequeue", "drain", "acquire", "release", "generate");
 
@@ -42,8 +45,10 @@ public record Recognition(String model, String others) {
      */
     static @Nullable Recognition of(History history) {
         Set<String> functions = functions(history);
-        if (functions.isEmpty() || functions.equals(Set.of(Operation.READ))) {
+        if (functions.isEmpty()) {
             return null;
+        } else if (functions.equals(Set.of(Operation.READ))) {
+            return hasFinalReads(history) ? withoutAdds(results(history)) : null;
         } else if (Set.of("enqueue", "dequeue", "drain").containsAll(functions)) {
             return QUEUE;
         } else if (Set.of("acquire", "release").containsAll(functions)) {
@@ -58,7 +63,7 @@ public record Recognition(String model, String others) {
         } else if (Set.of("add", Operation.READ).containsAll(functions)) {
             return setOrCounter(history);
         } else if (Set.of("add", "inc", "dec", Operation.READ).containsAll(functions)) {
-            return COUNTER;
+            return counter(history);
         }
         boolean appends = functions.contains("append")
                 && Set.of("append", Operation.READ, Operation.WRITE).containsAll(functions)
@@ -105,6 +110,26 @@ public record Recognition(String model, String others) {
                 && accounts.values().stream().allMatch(balance -> balance == null || balance instanceof Number);
     }
 
+    private static boolean hasFinalReads(History history) {
+        return IntStream.range(0, history.size()).anyMatch(history::isFinal);
+    }
+
+    /** A test marks final reads because earlier ones may be stale. */
+    private static Recognition counter(History history) {
+        return hasFinalReads(history) ? FINAL_COUNTER : COUNTER;
+    }
+
+    /** A short run of a set or a counter may have nothing but reads. */
+    private static @Nullable Recognition withoutAdds(List<Object> results) {
+        if (results.isEmpty()) {
+            return null;
+        }
+        if (results.stream().allMatch(Collection.class::isInstance)) {
+            return new Recognition("set-full", "");
+        }
+        return results.stream().allMatch(Number.class::isInstance) ? FINAL_COUNTER : null;
+    }
+
     private static Recognition setOrCounter(History history) {
         List<Object> results = results(history);
         boolean addsIntegers = IntStream.range(0, history.size())
@@ -112,7 +137,7 @@ public record Recognition(String model, String others) {
                 .limit(SAMPLE)
                 .allMatch(op -> history.values().get(history.argument(op)) instanceof Long);
         if (!results.isEmpty() && results.stream().allMatch(Number.class::isInstance)) {
-            return COUNTER;
+            return counter(history);
         }
         if (results.isEmpty() ? !addsIntegers : results.stream().allMatch(Collection.class::isInstance)) {
             return SET;

@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** How many requests of a history were served. A cas that finds another value was; an aborted transaction was not. */
-final class Availability {
+public final class Availability {
     /** The name of the guarantee. */
-    static final String NAME = MaelstromTasks.AVAILABILITY;
+    public static final String NAME = MaelstromTasks.AVAILABILITY;
 
     private static final int EXAMPLES = 3;
 
@@ -25,7 +25,7 @@ final class Availability {
     private final int[] unserved;
 
     /** Requests that Minos withheld because the run had already failed do not count. */
-    Availability(History all) {
+    public Availability(History all) {
         this.history = all.select(i -> !("not sent: " + MaelstromTasks.NODE_FAILED).equals(all.error(i)));
         this.unserved = IntStream.range(0, history.size())
                 .filter(i -> history.outcome(i) != Outcome.OK)
@@ -33,7 +33,7 @@ final class Availability {
                 .toArray();
     }
 
-    CheckResult check(double share) {
+    public CheckResult check(double share) {
         int served = history.size() - unserved.length;
         if (history.size() == 0 || (double) served / history.size() >= share) {
             return CheckResult.of(history.size(), List.of());

@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.maelstrom;
 
 import dev.minos.checker.Anomaly;
 import dev.minos.checker.CheckResult;
+import dev.minos.history.EdnText;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
@@ -13,11 +14,14 @@ import dev.minos.system.Reply;
 import dev.minos.system.internal.maelstrom.Rpc;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** {@code echo}: every request gets its payload back. */
-final class EchoWorkload implements Protocol {
+public final class EchoWorkload implements Protocol {
     private static final String ECHO = "echo";
+    private static final EdnText FIELD = new EdnText(":echo");
 
     @Override
     public Map<OperationKind, Integer> mix() {
@@ -40,10 +44,17 @@ final class EchoWorkload implements Protocol {
                 rpc::resultOf);
     }
 
-    private static CheckResult check(History history) {
+    /** Maelstrom records the whole body of a response, and Minos only its payload. */
+    private static @Nullable Object payload(History history, int i) {
+        Object result = history.values().get(history.result(i));
+        return result instanceof Map<?, ?> body && body.containsKey(FIELD) ? body.get(FIELD) : result;
+    }
+
+    public static CheckResult check(History history) {
         List<Anomaly> mismatches = IntStream.range(0, history.size())
                 .filter(i -> Calls.couldBeServed(history, i))
-                .filter(i -> history.outcome(i) != Outcome.OK || history.result(i) != history.argument(i))
+                .filter(i -> history.outcome(i) != Outcome.OK
+                        || !Objects.equals(payload(history, i), history.values().get(history.argument(i))))
                 .mapToObj(i -> mismatch(history, i))
                 .toList();
         return CheckResult.of(history.size(), mismatches).withFigure("mismatch-count", mismatches.size());
@@ -51,12 +62,11 @@ final class EchoWorkload implements Protocol {
 
     private static Anomaly mismatch(History history, int i) {
         boolean isOk = history.outcome(i) == Outcome.OK;
-        String end = isOk
-                ? "returned " + Values.text(history.values().get(history.result(i)))
-                : "ended with '" + history.error(i) + "'";
+        String end = isOk ? "returned " + Values.text(payload(history, i)) : "ended with '" + history.error(i) + "'";
         return Anomaly.of(
                 isOk ? "wrong-echo" : "no-echo",
                 "The echo of " + Values.text(history.values().get(history.argument(i))) + " " + end + ".",
-                Anomaly.Evidence.of("sent to " + history.node(i), history.operation(i)));
+                Anomaly.Evidence.of(
+                        "sent to " + Objects.requireNonNullElse(history.node(i), "a node"), history.operation(i)));
     }
 }
