@@ -125,7 +125,8 @@ public final class UpCommand implements Callable<Integer> {
         };
         try (LocalCluster cluster = compose.isGiven()
                 ? LocalCluster.start(
-                        ComposeProject.of(Places.of(compose.system(system)), compose.files(), compose.nodes())::make,
+                        ComposeProject.of(Places.of(compose.systemOrOwn(system)), compose.files(), compose.nodes())
+                                ::make,
                         null,
                         StateFile.ofUser(),
                         tell)

@@ -50,13 +50,30 @@ public final class ComposeOptions {
         return List.copyOf(nodes);
     }
 
-    /** The value of {@code --system}, or without it the project's system. An unknown store gets a draft and an error. */
-    public String system(String given) throws IOException {
-        if (!isGiven() || command.commandLine().getParseResult().hasMatchedOption("--system")) {
+    /** The value of {@code --system}, or without it the project's system; empty for an unknown store. */
+    private String recognized(String given) throws IOException {
+        return !isGiven() || command.commandLine().getParseResult().hasMatchedOption("--system")
+                ? given
+                : Roles.of(Engine.find(), files).system(nodes);
+    }
+
+    /** An image can hide that it runs Minos' own nodes, so an unknown store is taken for those. */
+    public String systemOrOwn(String given) throws IOException {
+        String found = recognized(given);
+        if (isGiven() && found.isEmpty()) {
+            command.commandLine()
+                    .getErr()
+                    .println("compose  The store is not recognized, so it is taken for Minos' own nodes. For another"
+                            + " store, draft a file for --system with 'minos init system --compose FILE'.");
             return given;
         }
-        String found = Roles.of(Engine.find(), files).system(nodes);
-        if (!found.isEmpty()) {
+        return found;
+    }
+
+    /** An unknown store gets a draft and an error. */
+    public String system(String given) throws IOException {
+        String found = recognized(given);
+        if (!isGiven() || !found.isEmpty()) {
             return found;
         }
         if (!Files.exists(DRAFT)) {

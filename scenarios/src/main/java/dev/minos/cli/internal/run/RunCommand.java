@@ -192,7 +192,7 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     private Place place() throws IOException {
-        system = compose.system(system);
+        system = compose.systemOrOwn(system);
         Place place = compose.around(Places.of(system));
         if ((!network.equals("auto") || pcap) && (compose.isGiven() || hosts != null)) {
             throw new UsageException((compose.isGiven() ? "--compose uses the containers'" : "--hosts uses the hosts'")
