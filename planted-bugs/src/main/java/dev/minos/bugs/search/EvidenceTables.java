@@ -34,6 +34,11 @@ final class EvidenceTables {
                 .toList();
     }
 
+    /** All trials of the part, or none if only those that are set aside have run. */
+    private List<Trial> beyondAside(Part part) {
+        return of(part).equals(aside(part)) ? List.of() : of(part);
+    }
+
     String markdown() {
         List<Trial> correct = of(Part.ALARMS).stream()
                 .filter(trial -> trial.subject().equals(Subject.Raft.CORRECT.name()))
@@ -43,7 +48,7 @@ final class EvidenceTables {
                 .toList();
         return "| | result |\n|---|---|\n"
                 + summary("mistakes of the Raft store that are set aside", aside(Part.BENCHMARK), EvidenceTables::found)
-                + summary("all its mistakes", of(Part.BENCHMARK), EvidenceTables::found)
+                + summary("all its mistakes", beyondAside(Part.BENCHMARK), EvidenceTables::found)
                 + summary(
                         "mean time to detect a set-aside mistake, against Jepsen's nemesis",
                         of(Part.NEMESIS),
@@ -51,7 +56,7 @@ final class EvidenceTables {
                 + summary("shrunk findings of set-aside mistakes", of(Part.SHRUNK), EvidenceTables::shrunk)
                 + summary("leader changes of the correct Raft store", correct, EvidenceTables::leaderChanges)
                 + summary("planted bugs that are set aside", aside(Part.PLANTED), EvidenceTables::found)
-                + summary("all planted bugs with plain clients", of(Part.PLANTED), EvidenceTables::found)
+                + summary("all planted bugs with plain clients", beyondAside(Part.PLANTED), EvidenceTables::found)
                 + summary(
                         "mean time to detect a planted bug, against Jepsen's nemesis",
                         of(Part.BASELINE),
