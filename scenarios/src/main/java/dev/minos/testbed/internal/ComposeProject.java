@@ -107,6 +107,7 @@ public record ComposeProject(
     public List<String> coordinators() {
         return layout.others().stream()
                 .filter(id -> Set.of("coordinator", "arbiter", "sentinel").contains(layout.role(id)))
+                .filter(layout::hasAddress)
                 .toList();
     }
 

@@ -240,6 +240,11 @@ public final class Layout {
         return Roles.where(instances.stream().map(Instance::id).toList(), id -> id.startsWith(OTHER));
     }
 
+    /** Whether the container has links of its own, and does not share the network of another one. */
+    public boolean hasAddress(String id) {
+        return instance(id).service().hasAddress();
+    }
+
     /** The name of a node's service. */
     public String service(String node) {
         return instance(node).service().name();
