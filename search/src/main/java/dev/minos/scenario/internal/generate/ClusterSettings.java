@@ -101,7 +101,7 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
                 .toList();
         // Restarts cost a light store many elections. Any other has so few clusters that disks must come early.
         double equipped = speed.isLight() ? 0.5 : 1;
-        double disks = !speed.isLight() && choices.timesMade("means " + List.of(Need.DISK)) == 0 ? 10 : equipped;
+        double disks = speed.isHeavy() && choices.timesMade("means " + List.of(Need.DISK)) == 0 ? 10 : equipped;
         return possible.isEmpty()
                 ? Set.of()
                 : Set.copyOf(choices.leastTried(

@@ -93,6 +93,11 @@ public final class Generator {
         boolean isLight() {
             return restart.toMillis() < 800 || election.toMillis() < ClusterSettings.QUICK_ELECTION_MILLIS;
         }
+
+        /** Whether it has been measured, and is not light. */
+        boolean isHeavy() {
+            return !isLight() && !equals(UNMEASURED);
+        }
     }
 
     /**
