@@ -41,7 +41,8 @@ final class LateDeliveryTest {
 
     @Test
     void afterAFaultOnlyTheMedianCounts() {
-        Window cut = new Window(1, "isolate n0", 0, 1, Map.of(), Window.Left.A_MAJORITY, new Recovery(0, Map.of()), Set.of());
+        Window cut = new Window(
+                1, "isolate n0", 0, 1, Map.of(), Window.Left.A_MAJORITY, new Recovery(0, Map.of()), Set.of());
         assertEquals(
                 Conclusion.VIOLATED, verdict("lost-element", 5000, 1, 45, cut).conclusion());
         assertEquals(
