@@ -151,7 +151,7 @@ final class Candidates {
                 : h.completed[op] == due[kind];
     }
 
-    /** A blind write needs somebody who waits for it (R4): by itself it can hide behind another mutator (R7). */
+    /** An operation must wait for a blind write (R4), which otherwise can hide behind another mutator (R7). */
     private boolean worth(int op, int state, int completing) {
         return op == completing
                 || h.guard[op] != ANY

@@ -19,8 +19,8 @@ import java.util.Arrays;
  * <p>Or only the most promising ones ({@link #beam}): a way to find a linearization in little time where the whole set is
  * too large. What it finds is as good as any other; that it finds none says nothing.
  *
- * <p>Prunes like {@link GuidedSearch}, and: covered configurations go (R5), values nobody asks for any more are one
- * state (R6).
+ * <p>Prunes like {@link GuidedSearch}, and: covered configurations go (R5), values that no later operation needs
+ * are one state (R6).
  */
 public final class FrontierSearch {
     private final SearchProblem problem;

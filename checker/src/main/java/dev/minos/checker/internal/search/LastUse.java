@@ -9,8 +9,8 @@ import dev.minos.checker.internal.order.IntList;
 import java.util.Arrays;
 
 /**
- * Until when values and classes of optional operations can make a difference (R6): afterwards nobody asks for the value,
- * directly or over optional operations that lead on, and configurations that differ only in it are the same.
+ * Until when values and classes of optional operations can make a difference (R6): afterwards no operation needs the
+ * value, directly or over optional operations that lead on, and configurations that differ only in it are equal.
  */
 public final class LastUse {
     private final IndeterminateOps optionals;
