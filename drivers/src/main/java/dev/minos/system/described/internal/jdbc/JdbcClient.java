@@ -23,17 +23,25 @@ final class JdbcClient implements DriverClient {
     private final String node;
     private final Duration timeout;
     private final UnexplainedTally unexplained;
+    private final UnansweredWrites unanswered;
     private final Map<Mode, Link> links = new HashMap<>();
 
     private record Result(
             Attempt attempt, Reply reply, @Nullable SQLException error) {}
 
-    JdbcClient(JdbcDriver driver, Nodes nodes, String node, Duration timeout, UnexplainedTally unexplained) {
+    JdbcClient(
+            JdbcDriver driver,
+            Nodes nodes,
+            String node,
+            Duration timeout,
+            UnexplainedTally unexplained,
+            UnansweredWrites unanswered) {
         this.driver = driver;
         this.nodes = nodes;
         this.node = node;
         this.timeout = timeout;
         this.unexplained = unexplained;
+        this.unanswered = unanswered;
     }
 
     @Override
@@ -98,8 +106,18 @@ final class JdbcClient implements DriverClient {
         }
         Link link = links.computeIfAbsent(mode, its -> new Link(driver.database(), nodes.values(node), its, timeout));
         try {
-            return new Result(attempt, link.run(attempt, work), null);
+            if (request.changes() && !unanswered.admit(System.nanoTime())) {
+                throw new SQLException("the node has left the last writes unanswered", "08001");
+            }
+            Reply reply = link.run(attempt, work);
+            if (request.changes() && reply.outcome() == Outcome.OK) {
+                unanswered.clear();
+            }
+            return new Result(attempt, reply, null);
         } catch (SQLException e) {
+            if (request.changes() && attempt.stage() != Stage.CONNECTING && ErrorRules.isSilence(e)) {
+                unanswered.add();
+            }
             return new Result(attempt, driver.errors().reply(request, attempt.stage(), e, driver.text(e), node), e);
         }
     }

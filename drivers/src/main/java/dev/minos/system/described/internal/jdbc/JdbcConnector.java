@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The JDBC driver at work on one cluster. */
 final class JdbcConnector implements Connector {
@@ -20,6 +22,7 @@ final class JdbcConnector implements Connector {
     private final JdbcDriver driver;
     private final Nodes nodes;
     private final JdbcStatus statuses;
+    private final Map<String, UnansweredWrites> unanswered = new ConcurrentHashMap<>();
 
     JdbcConnector(JdbcDriver driver, Nodes nodes) {
         this.driver = driver;
@@ -29,7 +32,13 @@ final class JdbcConnector implements Connector {
 
     @Override
     public DriverClient client(String node, Duration timeout, UnexplainedTally unexplained) {
-        return new JdbcClient(driver, nodes, node, timeout, unexplained);
+        return new JdbcClient(
+                driver,
+                nodes,
+                node,
+                timeout,
+                unexplained,
+                unanswered.computeIfAbsent(node, its -> new UnansweredWrites()));
     }
 
     @Override

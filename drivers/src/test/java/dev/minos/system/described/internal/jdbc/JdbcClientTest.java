@@ -240,6 +240,23 @@ final class JdbcClientTest {
     }
 
     @Test
+    void writesAreHeldBackAtANodeThatAnswersNoneButReadsAreNot() {
+        database.errors.put("commit", new SQLException("read timed out", "08006"));
+        DriverClient client = client("", LONG);
+        for (int i = 0; i < UnansweredWrites.LIMIT; i++) {
+            assertEquals(INFO, client.execute(WRITE).outcome());
+        }
+        Await.until("held back", () -> {
+            database.calls.removeIf(UPDATE::equals);
+            return client.execute(WRITE).outcome() == FAIL && !database.calls.contains(UPDATE);
+        });
+        database.errors.clear();
+        assertEquals(OK, client.execute(new Request.Read("k", "weak")).outcome());
+        Await.until("served", () -> client.execute(WRITE).outcome() == OK);
+        assertEquals(OK, client.execute(WRITE).outcome());
+    }
+
+    @Test
     void requestsThatTimedOutWhileConnectingShareTheAttemptAndAreNeverSent() {
         database.blocking.add("connect");
         DriverClient client = client("", SHORT);
