@@ -84,7 +84,7 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
 
     @Override
     public void close() throws IOException {
-        try (connector;
+        try (access;
                 statuses) {
             super.close();
         }

@@ -220,7 +220,7 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
 
     @Override
     public void close() throws IOException {
-        try (connector;
+        try (access;
                 statuses) {
             super.close();
         }

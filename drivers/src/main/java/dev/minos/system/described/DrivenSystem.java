@@ -133,7 +133,7 @@ public final class DrivenSystem extends UnbreakableCluster implements DescribedC
     /** Undoes the faults that are left, and deletes the run's keys if possible; the cluster keeps running. */
     @Override
     public void close() {
-        try (connector;
+        try (access;
                 statuses) {
             faults.close();
             if (description.driver().capabilities().contains(Capability.DELETE)) {

@@ -26,6 +26,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -250,8 +251,11 @@ public final class SystemDescription {
     }
 
     StoreAccess access(Connector connector, Nodes nodes, UnaryOperator<DriverClient> wrapper) {
+        Map<String, Connector> writers = new HashMap<>();
+        writeModes.forEach(
+                mode -> writers.put(mode.declared().name(), mode.driver().connect(nodes)));
         return new StoreAccess(
-                this, driver, writeModes, connector, nodes, wrapper, new UnexplainedTally(), new Primaries());
+                this, driver, writeModes, writers, connector, nodes, wrapper, new UnexplainedTally(), new Primaries());
     }
 
     Driver driver() {

@@ -3,7 +3,6 @@ package dev.minos.system.described.internal.driver;
 import dev.minos.system.Request;
 import dev.minos.system.internal.spi.WriteModes;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -15,17 +14,13 @@ import java.util.function.Function;
 public record WriteMode(WriteModes.Mode declared, Driver driver) {
     /** Sends each {@link WriteModes.Write} with its mode's driver, and all else as usual. Belongs to one thread. */
     static final class Client implements DriverClient {
-        private final List<WriteMode> modes;
-        private final Nodes nodes;
+        private final Map<String, Connector> writers;
         private final Function<Connector, DriverClient> open;
         private final DriverClient usual;
-        private final Map<String, Connection> connections = new HashMap<>();
+        private final Map<String, DriverClient> clients = new HashMap<>();
 
-        private record Connection(Connector connector, DriverClient client) {}
-
-        Client(List<WriteMode> modes, Nodes nodes, Connector connector, Function<Connector, DriverClient> open) {
-            this.modes = modes;
-            this.nodes = nodes;
+        Client(Map<String, Connector> writers, Connector connector, Function<Connector, DriverClient> open) {
+            this.writers = writers;
             this.open = open;
             this.usual = open.apply(connector);
         }
@@ -33,31 +28,23 @@ public record WriteMode(WriteModes.Mode declared, Driver driver) {
         @Override
         public Completion attempt(Request request) {
             return request instanceof WriteModes.Write write
-                    ? connections
-                            .computeIfAbsent(write.writeMode(), this::connect)
-                            .client()
-                            .attempt(write.plain())
+                    ? clients.computeIfAbsent(write.writeMode(), this::connect).attempt(write.plain())
                     : usual.attempt(request);
         }
 
-        private Connection connect(String name) {
-            Connector connector = modes.stream()
-                    .filter(mode -> mode.declared().name().equals(name))
-                    .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException("there is no write mode '" + name + "'"))
-                    .driver()
-                    .connect(nodes);
-            return new Connection(connector, open.apply(connector));
+        private DriverClient connect(String name) {
+            Connector writer = writers.get(name);
+            if (writer == null) {
+                throw new IllegalArgumentException("there is no write mode '" + name + "'");
+            }
+            return open.apply(writer);
         }
 
         @Override
         public void close() {
             usual.close();
-            for (Connection connection : connections.values()) {
-                connection.client().close();
-                connection.connector().close();
-            }
-            connections.clear();
+            clients.values().forEach(DriverClient::close);
+            clients.clear();
         }
     }
 }

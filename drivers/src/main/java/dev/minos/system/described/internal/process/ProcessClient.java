@@ -13,7 +13,7 @@ import dev.minos.system.internal.preflight.Exchange.Response;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Passes each request to a client program, and starts another one after a crash or a timeout. Belongs to one thread. */
+/** Passes each request to a client program, in a new session after a crash or a timeout. Belongs to one thread. */
 final class ProcessClient implements DriverClient {
     private final ProcessDriver driver;
     private final Programs programs;
@@ -21,7 +21,7 @@ final class ProcessClient implements DriverClient {
     private final String node;
     private final Duration timeout;
     private final UnexplainedTally unexplained;
-    private @Nullable Program program;
+    private @Nullable Session session;
 
     ProcessClient(
             ProcessDriver driver,
@@ -69,17 +69,15 @@ final class ProcessClient implements DriverClient {
     }
 
     ObjectNode call(ObjectNode body) throws ProgramException {
-        if (program != null && !program.isUsable()) {
+        if (session != null && !session.isUsable()) {
             close();
-            // The last idle program serves the statuses. Without it, no client could find the primary meanwhile.
-            program = programs.take(node, 1);
+            // The last idle session serves the statuses. Without it, no client could find the primary meanwhile.
+            session = programs.take(node, 1);
         }
-        if (program == null) {
-            program = programs.take(node, 0);
+        if (session == null) {
+            session = programs.take(node, 0);
         }
-        ObjectNode response = program.call(body, timeout);
-        programs.responded();
-        return response;
+        return session.call(body, timeout);
     }
 
     private void count(Request request, String example) {
@@ -104,9 +102,9 @@ final class ProcessClient implements DriverClient {
 
     @Override
     public void close() {
-        if (program != null) {
-            programs.release(node, program);
-            program = null;
+        if (session != null) {
+            programs.release(node, session);
+            session = null;
         }
     }
 }

@@ -35,6 +35,7 @@ final class ProcessConnector implements Connector {
 
     private final ProcessDriver driver;
     private final Nodes nodes;
+    private final Patience patience;
     private final Programs programs;
     private final Setup setup;
     private final Bodies bodies;
@@ -54,7 +55,8 @@ final class ProcessConnector implements Connector {
     ProcessConnector(ProcessDriver driver, Nodes nodes, Duration initPatience) {
         this.driver = driver;
         this.nodes = nodes;
-        this.programs = new Programs(driver, nodes, initPatience);
+        this.patience = new Patience(initPatience);
+        this.programs = new Programs(driver, nodes, patience);
         this.setup = new Setup(driver.setup(), programs, nodes, SETUP_PATIENCE);
         this.bodies = new Bodies(Notation.strings(nodes.keyPrefix()));
     }
@@ -96,6 +98,7 @@ final class ProcessConnector implements Connector {
     }
 
     private JsonNode ask(String node, ObjectNode body) throws IOException {
+        patience.awaited();
         try (ProcessClient client = client(node, STATUS_PATIENCE, new UnexplainedTally())) {
             JsonNode response = client.call(body);
             failures.remove(node);

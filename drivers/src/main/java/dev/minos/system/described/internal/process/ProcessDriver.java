@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A store whose client is a program of the user.
  *
+ * @param isShared whether one process serves many clients
  * @param supports the words under {@code client.supports}
  * @param location file and line of the command
  */
@@ -31,6 +32,7 @@ record ProcessDriver(
         List<Template> command,
         Setup.Command setup,
         Map<String, Template> environment,
+        boolean isShared,
         Set<String> supports,
         List<ReadMode> modes,
         Routing routing,

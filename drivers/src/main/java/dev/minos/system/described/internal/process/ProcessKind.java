@@ -27,7 +27,7 @@ public final class ProcessKind {
     private ProcessKind() {}
 
     private static Driver read(YamlMap file, NodeShape node) {
-        YamlMap client = file.map("client").allowing(List.of("command", "environment", "supports", "modes"));
+        YamlMap client = file.map("client").allowing(List.of("command", "environment", "shared", "supports", "modes"));
         List<String> names = Fields.concat(node.placeholders(), List.of("here", "peers", "endpoints")).stream()
                 .distinct()
                 .toList();
@@ -36,6 +36,7 @@ public final class ProcessKind {
                 new Setup.Command(
                         file.has("setup") ? command(file, "setup", names) : List.of(), file.location("setup")),
                 Fields.named(client, "environment", name -> Fields.template(client.map("environment"), name, names)),
+                client.truth("shared"),
                 supports(client),
                 modes(client),
                 client.has("modes") ? Routing.read(client.map("modes")) : Routing.NONE,

@@ -11,7 +11,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -20,77 +19,89 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The client programs of one cluster. Idle ones are used again, because a start can take seconds. Thread-safe. */
+/** The client programs of one cluster. Idle sessions are used again, because a start can take seconds. Thread-safe. */
 final class Programs implements AutoCloseable {
-    /** Once one has responded, a slow start is no mistake in the program, and another start would be as slow. */
-    private static final int PATIENCE_FACTOR = 6;
-
     private final ProcessDriver driver;
     private final Nodes nodes;
-    private final Duration initPatience;
-    private final Map<String, Deque<Program>> idle = new HashMap<>();
+    private final Patience patience;
+    private final Map<String, Deque<Session>> idle = new HashMap<>();
+    /** By command and environment, which are the same for all nodes unless they have a node's placeholders. */
+    private final Map<List<?>, Program> shared = new HashMap<>();
+
     private @Nullable ProcessGuard guard;
     private boolean isClosed;
-    private volatile boolean hasResponded;
 
-    Programs(ProcessDriver driver, Nodes nodes, Duration initPatience) {
+    Programs(ProcessDriver driver, Nodes nodes, Patience patience) {
         this.driver = driver;
         this.nodes = nodes;
-        this.initPatience = initPatience;
+        this.patience = patience;
     }
 
     /**
-     * A program for this node that is the caller's until it is released.
+     * A session for this node that is the caller's until it is released.
      *
-     * @param leaving how many idle programs the caller must leave to others
+     * @param leaving how many idle sessions the caller must leave to others
      */
-    Program take(String node, int leaving) throws ProgramException {
-        Program program = takeIdle(node, leaving);
+    Session take(String node, int leaving) throws ProgramException {
+        Session session = takeIdle(node, leaving);
         try {
-            return program != null ? program : start(node);
+            return session != null ? session : new Session(program(node), init(node), patience);
         } catch (IOException e) {
             throw new ProgramException(
                     ProgramException.Kind.BROKEN, false, "cannot be started: " + e.getMessage(), List.of());
         }
     }
 
-    private synchronized @Nullable Program takeIdle(String node, int leaving) {
-        Deque<Program> programs = idleAt(node);
-        while (programs.size() > leaving) {
-            Program program = programs.pop();
-            if (program.isUsable()) {
-                return program;
+    private synchronized @Nullable Session takeIdle(String node, int leaving) {
+        Deque<Session> sessions = idleAt(node);
+        while (sessions.size() > leaving) {
+            Session session = sessions.pop();
+            if (session.isUsable()) {
+                return session;
             }
-            program.kill();
+            session.close();
         }
         return null;
     }
 
-    synchronized void release(String node, Program program) {
-        if (isClosed || !program.isUsable() || program.isBusy()) {
-            program.kill();
+    /** A busy session is taken last. It may be warming up, and closes itself if it stays silent. */
+    synchronized void release(String node, Session session) {
+        if (isClosed || !session.isUsable()) {
+            session.close();
+        } else if (session.isBusy()) {
+            idleAt(node).addLast(session);
         } else {
-            idleAt(node).push(program);
+            idleAt(node).push(session);
         }
     }
 
-    private Deque<Program> idleAt(String node) {
+    private Deque<Session> idleAt(String node) {
         return idle.computeIfAbsent(node, unused -> new ArrayDeque<>());
     }
 
-    private Program start(String node) throws IOException {
+    private Program program(String node) throws IOException {
+        ProcessBuilder builder = builder(driver.command(), node);
+        if (!driver.isShared()) {
+            return start(builder, node);
+        }
+        List<?> key = List.of(List.copyOf(builder.command()), Map.copyOf(builder.environment()));
+        synchronized (this) {
+            Program program = shared.get(key);
+            if (program == null || !program.isAlive()) {
+                if (program != null) {
+                    program.kill();
+                }
+                program = start(builder, node);
+                shared.put(key, program);
+            }
+            return program;
+        }
+    }
+
+    private Program start(ProcessBuilder builder, String node) throws IOException {
         String data = nodes.values(node).get("data");
         Path log = data == null ? null : Path.of(data).resolveSibling("client.log");
-        Process process = start(builder(driver.command(), node));
-        return new Program(process, init(node), this::initPatience, line -> append(log, line));
-    }
-
-    void responded() {
-        hasResponded = true;
-    }
-
-    private Duration initPatience() {
-        return hasResponded ? initPatience.multipliedBy(PATIENCE_FACTOR) : initPatience;
+        return new Program(start(builder), driver.isShared(), line -> append(log, line));
     }
 
     /** The process ends with the cluster at the latest. */
@@ -148,7 +159,8 @@ final class Programs implements AutoCloseable {
     @Override
     public synchronized void close() {
         isClosed = true;
-        idle.values().forEach(programs -> programs.forEach(Program::kill));
+        idle.values().forEach(sessions -> sessions.forEach(Session::close));
+        shared.values().forEach(Program::kill);
         idle.clear();
         if (guard != null) {
             guard.close();

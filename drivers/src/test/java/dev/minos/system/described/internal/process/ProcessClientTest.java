@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.Outcome;
@@ -16,6 +17,7 @@ import dev.minos.system.described.internal.driver.NodeShape;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.testing.Await;
+import dev.minos.testing.TakesLong;
 import dev.minos.yaml.FileMistakeException;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
@@ -28,9 +30,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The client programs are shell scripts that connect to nothing. */
 final class ProcessClientTest {
@@ -55,6 +61,25 @@ final class ProcessClientTest {
             done
             """;
 
+    /** A held write gets its response only with that of the next read; the files show what has arrived. */
+    private static final String SHARED = """
+            say() { echo "{\\"in_reply_to\\": $1, \\"type\\": $2}"; }
+            while read -r line; do
+              echo "$line" >>"$0.requests"
+              n=${line##*:}; n=${n%?}
+              case $line in
+                *'"init"'*) say $n '"init_ok"' ;;
+                *'"held"'*) held=$n ;;
+                *'"pid"'*) [ -z "$held" ] || say $held '"error", "code": 11'; held=
+                           say $n "\\"read_ok\\", \\"value\\": $$" ;;
+                *'"crash"'*) exit 3 ;;
+                *'"noise"'*) echo 'connected!' ;;
+                *'"unasked"'*) say 9999 '"write_ok"' ;;
+                *'"deaf"'*) say $n '"write_ok"'; exec sleep 600 ;;
+              esac
+            done
+            """;
+
     private final UnexplainedTally tally = new UnexplainedTally();
 
     @TempDir
@@ -70,6 +95,29 @@ final class ProcessClientTest {
         Path file = Files.writeString(directory.resolve("client.sh"), script);
         Endpoints nodes = new Endpoints(Map.of("n1", new InetSocketAddress("127.0.0.1", 1)), "client", "");
         return new ProcessConnector(driver("command: [sh, '" + file + "']\nsupports: [leader]"), nodes, initPatience);
+    }
+
+    private ProcessConnector shared(String argument) throws IOException {
+        Path file = Files.writeString(directory.resolve("client.sh"), SHARED);
+        Endpoints nodes = new Endpoints(
+                Map.of("n1", new InetSocketAddress("127.0.0.1", 1), "n2", new InetSocketAddress("127.0.0.1", 2)),
+                "client",
+                "");
+        return new ProcessConnector(
+                driver("command: [sh, '" + file + "', '" + argument + "']\nshared: true"), nodes, LONG);
+    }
+
+    private void awaitRequest(String part) {
+        Path requests = directory.resolve("client.sh.requests");
+        Await.until(
+                part, () -> Files.exists(requests) && Files.readString(requests).contains(part));
+    }
+
+    private CompletableFuture<Reply> hold(ProcessClient client) {
+        CompletableFuture<Reply> reply = CompletableFuture.supplyAsync(
+                () -> client.execute(new Request.Write("held", "v")), task -> new Thread(task).start());
+        awaitRequest("held");
+        return reply;
     }
 
     private static long pid(ProcessClient client, Request read) {
@@ -142,6 +190,7 @@ final class ProcessClientTest {
         try (ProcessConnector connector = connector(slowAfterTheFirst, Duration.ofSeconds(1));
                 ProcessClient first = connector.client("n1", LONG, tally);
                 ProcessClient second = connector.client("n1", LONG, tally)) {
+            Await.value(() -> "a status", LONG, () -> statusOrNull(connector));
             pid(first, READ);
             assertEquals(Outcome.OK, second.execute(READ).outcome());
         }
@@ -179,6 +228,90 @@ final class ProcessClientTest {
             long replacement = pid(client, READ);
             assertNotEquals(first, replacement);
             assertNotEquals(idle, replacement);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"{endpoints}, true", "{client-port}, false"})
+    void clientsWithTheSameCommandShareAProcess(String argument, boolean isOneForAll) throws IOException {
+        long pid;
+        try (ProcessConnector connector = shared(argument)) {
+            pid = pid(connector.client("n1", LONG, tally), READ);
+            assertEquals(pid, pid(connector.client("n1", LONG, tally), READ));
+            assertEquals(isOneForAll, pid == pid(connector.client("n2", LONG, tally), READ));
+        }
+        awaitGone(pid);
+    }
+
+    @Test
+    void eachClientOfASharedProcessGetsItsOwnResponse() throws IOException {
+        try (ProcessConnector connector = shared("")) {
+            CompletableFuture<Reply> held = hold(connector.client("n1", LONG, tally));
+            assertEquals(
+                    Outcome.OK,
+                    connector.client("n2", LONG, tally).execute(READ).outcome());
+            assertEquals(Outcome.FAIL, held.join().outcome());
+        }
+    }
+
+    @Test
+    @TakesLong
+    void aTimeoutClosesOnlyItsClientWhoseLateResponseIsIgnored() throws IOException {
+        try (ProcessConnector connector = shared("")) {
+            ProcessClient slow = connector.client("n1", Duration.ofSeconds(2), tally);
+            ProcessClient other = connector.client("n1", LONG, tally);
+            long pid = pid(slow, READ);
+            assertEquals(Reply.info("timeout", null), hold(slow).join());
+            awaitRequest("{\"type\":\"close\",\"client\":1,");
+            assertEquals(String.valueOf(pid), other.execute(READ).value());
+            assertEquals(pid, pid(slow, READ));
+            awaitRequest("\"client\":3,");
+            assertEquals(List.of(), tally.list());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"crash", "noise", "unasked"})
+    void theEndOfASharedProcessMakesAllItsOpenWritesIndeterminate(String cause) throws IOException {
+        try (ProcessConnector connector = shared("")) {
+            ProcessClient idle = connector.client("n1", LONG, tally);
+            long first = pid(idle, READ);
+            CompletableFuture<Reply> held = hold(connector.client("n1", LONG, tally));
+            Reply last = connector.client("n2", LONG, tally).execute(new Request.Write(cause, "v"));
+            assertEquals(
+                    List.of(Outcome.INFO, Outcome.INFO),
+                    List.of(last.outcome(), held.join().outcome()));
+            awaitGone(first);
+            assertNotEquals(first, pid(idle, READ));
+        }
+    }
+
+    @Test
+    void aProcessThatStopsReadingHoldsNoClientBeyondItsTimeout() throws IOException {
+        try (ProcessConnector connector = shared("")) {
+            ProcessClient client = connector.client("n1", Duration.ofMillis(300), tally);
+            pid(client, READ);
+            assertEquals(
+                    Outcome.OK,
+                    connector
+                            .client("n1", LONG, tally)
+                            .execute(new Request.Write("deaf", "v"))
+                            .outcome());
+            Request largerThanThePipe = new Request.Write("k", "v".repeat(1 << 20));
+            assertNotEquals(
+                    Outcome.OK,
+                    assertTimeoutPreemptively(LONG, () -> client.execute(largerThanThePipe))
+                            .outcome());
+        }
+    }
+
+    @Test
+    @TakesLong
+    void aProgramWhoseFirstStatusIsSlowIsKeptUntilItIsWarm() throws IOException {
+        String slow = SCRIPT.replace("*'\"status\"'*)", "*'\"status\"'*) [ $n != 2 ] || sleep 1.5;");
+        try (ProcessConnector connector = connector(slow, LONG)) {
+            assertTrue(Await.value(() -> "a status", LONG, () -> statusOrNull(connector))
+                    .ready());
         }
     }
 

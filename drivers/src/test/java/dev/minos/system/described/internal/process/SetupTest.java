@@ -90,7 +90,7 @@ final class SetupTest {
     private String failure(String command, Duration patience) throws IOException {
         ProcessDriver driver = driver(command);
         try (ServerSocket node = node();
-                Programs programs = new Programs(driver, nodes(node, node), patience)) {
+                Programs programs = new Programs(driver, nodes(node, node), new Patience(patience))) {
             Setup setup = new Setup(driver.setup(), programs, nodes(node, node), patience);
             return String.valueOf(assertThrows(IOException.class, setup::finish).getMessage());
         }
