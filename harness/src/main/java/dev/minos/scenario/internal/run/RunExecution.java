@@ -346,6 +346,9 @@ public final class RunExecution {
             // A node that has failed the final checks would only add its timeouts.
             if (late.isEmpty() && last.wereComplete()) {
                 doubts = check.doubts(scenario).and(check.readTheRest(lagging));
+                if (scenario.generated() && lagging.isEmpty() && ReplicaAgreement.isPromised(shift)) {
+                    lagging.addAll(ReplicaAgreement.check(shift));
+                }
             }
             if (lost.isEmpty() && !LossProof.isIntended(scenario, shift.workload())) {
                 doubts = doubts.and(LossCheck.violation(

@@ -50,6 +50,11 @@ public final class WriteOnceKeys {
         return keys(history, Outcome.FAIL);
     }
 
+    /** Those whose write may or may not have taken effect. */
+    public static List<String> indeterminate(History history) {
+        return keys(history, Outcome.INFO);
+    }
+
     public static boolean includes(String key) {
         return key.startsWith(PREFIX);
     }

@@ -252,6 +252,28 @@ final class LossCheckTest {
         }
     }
 
+    @Test
+    void replicasMustAgreeOnAnIndeterminateWriteInEitherWay() throws Exception {
+        Reply present = Reply.ok("1", -1, "n1");
+        Reply absent = Reply.ok(null, -1, "n1");
+        assertEquals(List.of(), afterAnIndeterminateWrite(present, present));
+        assertEquals(List.of(), afterAnIndeterminateWrite(absent, absent));
+        assertEquals(List.of(), afterAnIndeterminateWrite(present, Reply.fail("timeout", null)));
+        assertEquals(
+                List.of("the replicas still differ 0 s after the last write: the indeterminate write to once-1 has"
+                        + " taken effect only on n3"),
+                afterAnIndeterminateWrite(absent, present));
+    }
+
+    private List<String> afterAnIndeterminateWrite(Reply firstTwo, Reply third) throws Exception {
+        Path file = directory.resolve("history-" + clock.incrementAndGet() + ".jsonl");
+        try (Recorder recorder = Recorder.create(file, clock::incrementAndGet)) {
+            ClientContext shift = shift(new FakeSystem(request -> firstTwo, request -> third), recorder);
+            shift.log(0).record(new Request.Write("once-1", "1"), "n1", () -> Reply.info("timeout", null));
+            return ReplicaAgreement.check(shift);
+        }
+    }
+
     private static ClientContext shift(FakeSystem system, Recorder recorder) {
         OperationKind read = new OperationKind(OperationKind.Verb.READ, "stale");
         Workload workload = new Workload(1, Duration.ofSeconds(1), List.of(new ClientGroup(1, 0, Map.of(read, 1))));
