@@ -12,10 +12,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Processes that Minos starts on this machine, joined by proxies or by network namespaces. */
 record LocalProcesses(Store store) implements Place {
+    /** Signs of an address, a port or a directory that Minos does not choose, and that two clusters would share. */
+    private static final Pattern FIXED_PLACE =
+            Pattern.compile("(?i)[\\w}]:\\d{4}|port[\\s=',\"]+\\d{4}|\\d\\{number}|/(tmp|var|run)/");
+
     @Override
     public SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Links links) throws IOException {
         // A cut that drops packets makes TCP back off for longer than the faults of an episode last.
@@ -30,6 +35,18 @@ record LocalProcesses(Store store) implements Place {
     @Override
     public boolean isLocal() {
         return true;
+    }
+
+    @Override
+    public boolean isolatesClusters() {
+        SystemDescription description = store.description();
+        if (description == null) {
+            return store instanceof Store.Minos;
+        }
+        String text = description.text();
+        return text.contains("{peers}")
+                && (text.contains("{data}") || text.contains("{home}"))
+                && !FIXED_PLACE.matcher(text).find();
     }
 
     @Override

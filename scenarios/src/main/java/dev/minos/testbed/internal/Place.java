@@ -56,6 +56,11 @@ public interface Place {
         return false;
     }
 
+    /** Whether two clusters can be trusted to run at once without meeting, although the user has not said so. */
+    default boolean isolatesClusters() {
+        return false;
+    }
+
     /** Whether the nodes work only inside network namespaces. */
     default boolean needsNamespaces() {
         return false;

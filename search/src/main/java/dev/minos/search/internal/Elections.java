@@ -137,6 +137,11 @@ final class Elections {
         return (declared > 0 ? 3 * timeout <= 2 * declared : 2 * timeout < own) ? timeout : 0;
     }
 
+    /** The latest {@link #timeout}, whether or not it is shorter than the store's own. */
+    long wanted() {
+        return timeout;
+    }
+
     /** Whether the store has kept one leader with the current {@link #timeout} while nothing was wrong. */
     boolean isProven() {
         return isProven;

@@ -13,28 +13,16 @@ import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.system.Capability;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what runs next, and on which cluster, from what has run before. Belongs to one thread. */
+/** Decides what each job runs next, and on which cluster, from what all have run before. Safe for use by many threads. */
 final class Episodes {
-    /** A cluster's settings are kept until its start has cost less than a fifth of its time, but at least this long. */
-    private static final Duration LEAST_PER_CLUSTER = Duration.ofSeconds(10);
-
-    private static final int EPISODES_OF_ONE_NODE = 4;
     /** The share of the time that dense episodes get. Each further workload takes some of it for the others. */
     private static final double DENSE_SHARE = 0.92;
 
@@ -48,7 +36,6 @@ final class Episodes {
     /** The tour takes several episodes, since the time is looked at only between them. */
     private static final int FAMILIES_OF_A_LEG = 3;
 
-    private static final int MAX_REGRESSIONS = 5;
     private static final int MAX_ATTEMPTS = 50;
     /** How many draws each repetition of a known failure counts for. */
     private static final int REPEAT_PENALTY = 2;
@@ -56,8 +43,8 @@ final class Episodes {
     private static final int FAILOVERS_IN_USUAL_EPISODE = 5;
     private static final int MAX_COST = 2;
 
-    private static final int SHORTEST_LOG_TEXT = 16;
-    private static final int LONGEST_LOG_TEXT = 60;
+    /** More clusters at once pay only for a store that starts so fast. The load of a start is not measured. */
+    private static final Duration CHEAP_START = Duration.ofSeconds(3);
 
     private final SearchedSystem system;
     private final Scope scope;
@@ -71,18 +58,9 @@ final class Episodes {
     /** The families that a slow store has yet to see. */
     private final Deque<FaultFamily> tour = new ArrayDeque<>(List.of(FaultFamily.values()));
 
-    private final Set<Integer> sizesWithOutage = new HashSet<>();
-
-    private @Nullable ClusterSettings cluster;
-    /** Whether the cluster has a shorter election timeout than the store's own. */
-    private boolean isHurried;
-
-    private boolean isOpening = true;
     /** Whether the leader has acknowledged writes while it was away, so that a measurement must wait for a new one. */
     private boolean leaderLingers;
 
-    private int onCluster;
-    private Duration timeOnCluster = Duration.ZERO;
     private Duration startUp = Duration.ZERO;
     private long denseMillis;
     private long sparseMillis;
@@ -103,18 +81,15 @@ final class Episodes {
     /** @param expected faults for which its cluster is to be equipped */
     record Next(Kind kind, Generator.Episode drawn, Scenario fitted, List<Fault> expected) {}
 
-    /** @param isFirstJob whether it runs what is needed only once in a search */
-    Episodes(SearchedSystem system, Scope scope, long seed, SearchRecord earlier, boolean isFirstJob) {
+    Episodes(SearchedSystem system, Scope scope, long seed, SearchRecord earlier) {
         this.system = system;
         this.scope = scope;
         this.generator = new Generator(scope.repertoire(), seed);
         this.elections = new Elections(system.electionTimeout().orElse(Duration.ZERO));
         this.pace = new Pace(earlier.failover(), longestFailover());
         earlier.choices().forEach((choice, times) -> generator.discourage(List.of(choice), times));
-        if (isFirstJob) {
-            earlier.findings().forEach(this::tryAgain);
-        }
-        if (isFirstJob && !system.carriesMessages()) {
+        regressions.addAll(Regressions.of(earlier, system, scope));
+        if (!system.carriesMessages()) {
             bursts.addAll(scope.repertoire().workloads().keySet());
         }
     }
@@ -130,23 +105,7 @@ final class Episodes {
         return system.options().stream().anyMatch(option -> option.startsWith("election-timeout"));
     }
 
-    /** A search that goes on after a fix first shows whether the earlier findings are gone. */
-    private void tryAgain(SearchRecord.Located earlier) {
-        try {
-            Path file =
-                    earlier.directory().resolve(earlier.finding().reproduction().scenario());
-            if (regressions.size() < MAX_REGRESSIONS && Files.exists(file)) {
-                Scenario scenario = system.fitted(system.read(file));
-                if (scope.admits(scenario)) {
-                    regressions.add(scenario);
-                }
-            }
-        } catch (IOException | RuntimeException outdated) {
-            // The system file has changed since.
-        }
-    }
-
-    Next next(long number) {
+    synchronized Next next(long number, ClusterUse use) {
         Scenario old = regressions.poll();
         if (old != null) {
             Generator.Episode again =
@@ -157,8 +116,8 @@ final class Episodes {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             try {
                 // Another draw for the same number, since the counts of the choices have changed.
-                Next opening = isOpening ? opening(number) : null;
-                return opening == null ? drawn(number) : opening;
+                Next opening = use.isOpening() ? opening(number, use) : null;
+                return opening == null ? drawn(number, use) : opening;
             } catch (SearchedSystem.UnfitException e) {
                 unfit = e;
             }
@@ -168,10 +127,13 @@ final class Episodes {
     }
 
     /** The measurement and the bursts, on the store as it comes. Null when they are over. */
-    private @Nullable Next opening(long number) {
-        ClusterSettings settings = cluster != null
-                ? cluster
-                : use(system.carriesMessages() ? generator.cluster(number) : ClusterSettings.plain(scope.repertoire()));
+    private @Nullable Next opening(long number, ClusterUse use) {
+        ClusterSettings settings = use.settings();
+        if (settings == null) {
+            settings = use.begin(
+                    system.carriesMessages() ? generator.cluster(number) : ClusterSettings.plain(scope.repertoire()),
+                    0);
+        }
         Generator.Episode measuring = measuring(number, settings);
         if (measuring != null) {
             return next(Kind.MEASURING, measuring, settings);
@@ -179,14 +141,19 @@ final class Episodes {
         if (!bursts.isEmpty()) {
             return next(Kind.BURST, generator.burst(number, settings, bursts.remove(), speed()), settings);
         }
-        isOpening = false;
-        cluster = null;
+        use.endOpening();
         return null;
     }
 
-    private Next drawn(long number) {
-        ClusterSettings settings = cluster == null || isUsedUp(cluster) ? another(number) : cluster;
-        if (isHurried && !elections.isProven() && settings.nodes() > 1 && !settings.isRelaxed()) {
+    private Next drawn(long number, ClusterUse use) {
+        ClusterSettings settings = use.settings();
+        if (settings == null
+                || isOutdated(use)
+                || use.isUsedUp(startUp, system.sizes().size() > 1)) {
+            long timeout = canHurry() ? elections.timeout(startUp) : 0;
+            settings = use.begin(generator.cluster(number, timeout, speed()), timeout);
+        }
+        if (use.timeout() > 0 && !elections.isProven() && settings.nodes() > 1 && !settings.isRelaxed()) {
             return next(Kind.TRIAL, generator.burst(number, settings, generator.mainWorkload(), speed()), settings);
         }
         tour.removeIf(family -> scope.repertoire().faults().stream().noneMatch(family.templates()::contains));
@@ -195,11 +162,9 @@ final class Episodes {
             tour.removeAll(leg);
             return next(Kind.SPARSE, generator.tour(number, settings, leg, speed()), settings);
         }
-        // Left to chance, the power might fail only under workloads that hardly show lost writes.
-        boolean canLosePower = scope.repertoire().faults().stream()
-                .anyMatch(fault -> FaultFamily.of(fault) == FaultFamily.POWER && settings.supports(fault));
-        if (canLosePower && sizesWithOutage.add(settings.nodes())) {
-            return next(Kind.SPARSE, generator.outage(number, settings, speed()), settings);
+        Generator.Episode due = generator.due(number, settings, speed());
+        if (due != null) {
+            return next(Kind.SPARSE, due, settings);
         }
         double share = DENSE_SHARE
                 - SHARE_OF_A_WORKLOAD * (scope.repertoire().workloads().size() - 1);
@@ -228,11 +193,9 @@ final class Episodes {
                 pace.failover(), elections.time(pace.failover()), elections.restart(startUp), pace.margin());
     }
 
-    private ClusterSettings another(long number) {
-        long timeout = canHurry() ? elections.timeout(startUp) : 0;
-        ClusterSettings settings = use(generator.cluster(number, timeout, speed()));
-        isHurried = timeout > 0;
-        return settings;
+    /** Whether another job has found since that the store needs a longer election timeout, or bears a shorter one. */
+    private boolean isOutdated(ClusterUse use) {
+        return use.timeout() > 0 && use.timeout() != elections.wanted();
     }
 
     private Scenario withLeastTimeout(Kind kind, Scenario scenario) {
@@ -247,38 +210,35 @@ final class Episodes {
 
     /** To measure the failover time, the leader is removed, or each node in turn. Null afterwards. */
     private Generator.@Nullable Episode measuring(long number, ClusterSettings settings) {
-        int needed = scope.repertoire().reportsLeader() ? 1 : pace.hasMeasured() ? MEASUREMENTS : settings.nodes();
         Generator.Wait wait = new Generator.Wait(pace.longest(), leaderLingers);
-        return !scope.hasSpare(settings.nodes()) || probes >= needed
-                ? null
-                : generator.measuring(number, settings, probes++, wait);
+        return isMeasured(settings) ? null : generator.measuring(number, settings, probes++, wait);
     }
 
-    private boolean isUsedUp(ClusterSettings settings) {
-        if (settings.nodes() == 1 && system.sizes().size() > 1) {
-            return onCluster >= EPISODES_OF_ONE_NODE;
-        }
-        return timeOnCluster.compareTo(LEAST_PER_CLUSTER) > 0 && timeOnCluster.compareTo(startUp.multipliedBy(5)) > 0;
+    private boolean isMeasured(ClusterSettings settings) {
+        int needed = scope.repertoire().reportsLeader() ? 1 : pace.hasMeasured() ? MEASUREMENTS : settings.nodes();
+        return !scope.hasSpare(settings.nodes()) || probes >= needed;
     }
 
-    private ClusterSettings use(ClusterSettings settings) {
-        cluster = settings;
-        isHurried = false;
-        onCluster = 0;
-        timeOnCluster = Duration.ZERO;
-        return settings;
+    /** Whether more jobs can begin: they need what the first one measures. */
+    synchronized boolean isMeasured(ClusterUse first) {
+        ClusterSettings settings = first.settings();
+        return !first.isOpening() || (settings != null && isMeasured(settings));
+    }
+
+    synchronized boolean startsCheaply() {
+        return startUp.compareTo(CHEAP_START) < 0;
     }
 
     /** Zero until it has been measured. */
-    Duration failover() {
+    synchronized Duration failover() {
         return pace.hasMeasured() ? pace.failover() : Duration.ZERO;
     }
 
     /** Leaves out the faults that a running cluster turns out not to support. Returns whether there were any. */
-    boolean started(Cluster running, Duration took) {
+    synchronized boolean started(ClusterUse use, Cluster running, Duration took) {
         startUp = took;
         generator.alsoAimAt(system.services().stream().filter(running::isUp).toList());
-        ClusterSettings settings = cluster;
+        ClusterSettings settings = use.settings();
         if (settings == null) {
             return false;
         }
@@ -299,8 +259,7 @@ final class Episodes {
     }
 
     /** Returns why the episode tested too little for its kind, whatever its verdict; null if it tested enough. */
-    @Nullable
-    String ended(Next episode, RunResult result, RunEvents events) {
+    synchronized @Nullable String ended(ClusterUse use, Next episode, RunResult result, RunEvents events) {
         List<Long> changes = Elections.changes(events);
         String gap = episode.kind() == Kind.DENSE
                 ? Elections.gap(result.windows(), changes, scope.repertoire().reportsLeader())
@@ -311,12 +270,13 @@ final class Episodes {
             case MEASURING -> elections.measured(result, changes);
             case TRIAL -> {
                 // One election may be due to the start of the cluster, so the trial is then repeated.
-                if (!hasPassed || changes.size() != 1 || onCluster > 0) {
+                if (!isOutdated(use) && (!hasPassed || changes.size() != 1 || !use.isFresh())) {
                     tried(hasPassed && changes.isEmpty());
                 }
             }
             case DENSE -> {
-                if (cluster != null && !cluster.isRelaxed()) {
+                ClusterSettings settings = use.settings();
+                if (settings != null && !settings.isRelaxed() && !isOutdated(use)) {
                     elections.learn(result, changes);
                 }
                 denseMillis += cost;
@@ -325,8 +285,7 @@ final class Episodes {
             case BURST, REGRESSION -> {}
         }
         elections.learnRestart(events);
-        onCluster++;
-        timeOnCluster = timeOnCluster.plus(result.took());
+        use.add(result.took());
         Duration leastTimeout = pace.leastTimeout();
         if (episode.kind() != Kind.DENSE) {
             pace.learn(result, scope.repertoire().reportsLeader() ? changes : null);
@@ -352,9 +311,7 @@ final class Episodes {
         generator.discourage(episode.drawn().faultChoices(), Math.min(MAX_COST, Math.max(0, usual - 1)));
         FaultTemplate first = episode.drawn().firstFault();
         if (first != null) {
-            generator.sawAfter(
-                    first,
-                    events.templates().stream().flatMap(Episodes::expression).toList());
+            generator.sawAfter(first, events.templates());
         }
         return gap;
     }
@@ -365,38 +322,26 @@ final class Episodes {
             pace.expect(elections.time(pace.failover()));
         } else {
             elections.slowDown();
-            cluster = null;
         }
     }
 
-    /** The longest stretch of plain words in a log template, which as a regular expression matches itself. */
-    private static Stream<String> expression(String template) {
-        return Arrays.stream(template.split("[^A-Za-z _-]+| after | within | until "))
-                .map(String::strip)
-                .max(Comparator.comparingInt(String::length))
-                .filter(text -> text.length() >= SHORTEST_LOG_TEXT)
-                .map(text -> text.substring(0, Math.min(text.length(), LONGEST_LOG_TEXT))
-                        .strip())
-                .stream();
-    }
-
     /** The failed cluster is gone, so other settings cost nothing. */
-    void failed(Next episode, boolean isKnown) {
-        cluster = null;
+    synchronized void failed(ClusterUse use, Next episode, boolean isKnown) {
+        use.end();
         if (isKnown) {
             generator.discourage(episode.drawn().choices(), REPEAT_PENALTY);
         }
     }
 
     /** The next cluster has the store's own settings. Returns false if this one had them already. */
-    boolean couldNotRun(Next episode) {
+    synchronized boolean couldNotRun(ClusterUse use, Next episode) {
         ClusterSettings plain = ClusterSettings.plain(scope.repertoire());
-        boolean wasPlain = plain.equals(cluster);
+        boolean wasPlain = plain.equals(use.settings());
         generator.discourage(episode.drawn().choices(), 5L * REPEAT_PENALTY);
-        if (isHurried && !elections.isProven()) {
+        if (use.timeout() > 0 && !isOutdated(use) && !elections.isProven()) {
             elections.slowDown();
         }
-        use(plain);
+        use.begin(plain, 0);
         if (!wasPlain && !pace.hasMeasured()) {
             probes = 0;
         }

@@ -9,6 +9,7 @@ import dev.minos.scenario.Progress;
 import dev.minos.scenario.Reason;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Saturation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.result.AnomalyText;
@@ -31,7 +32,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -60,23 +60,29 @@ public final class Search {
     private final SearchDirectory directory;
     private final Listener listener;
     private final Findings findings;
+    private final Episodes episodes;
+    private final Headroom headroom;
     private final List<Job> jobs = new ArrayList<>();
     private final Suspects suspects = new Suspects();
     private final Set<String> warned = new HashSet<>();
     private final long began = System.nanoTime();
-    /** The other jobs wait for the first episode, which shows whether the store starts and matches its file. */
+    /** The other jobs wait for the first episodes, which show whether the store matches its file and how fast it is. */
     private final CountDownLatch opened = new CountDownLatch(1);
 
     private Duration reproducing = Duration.ZERO;
     private long lastNumber;
+    private int mostAtOnce;
     private volatile boolean interrupted;
+    private volatile boolean isOver;
 
     /**
      * @param seed of this shard
      * @param replays how many confirm a finding; with 0 it is neither replayed nor shrunk
      * @param jobs how many clusters run at once
+     * @param mostJobs how many may do so if the machine has room for them
      */
-    public record Settings(long seed, String command, Duration time, int replays, boolean stopsAtFinding, int jobs) {}
+    public record Settings(
+            long seed, String command, Duration time, int replays, boolean stopsAtFinding, int jobs, int mostJobs) {}
 
     /** Hears what happens while a search runs. */
     public interface Listener {
@@ -96,7 +102,10 @@ public final class Search {
         this.listener = listener;
         findings = new Findings(directory, setup(system.systems()), listener::line);
         lastNumber = directory.earlier().episodes();
-        for (int index = 0; index < settings.jobs(); index++) {
+        episodes = new Episodes(system, scope, settings.seed(), directory.earlier());
+        headroom = new Headroom(settings.jobs(), settings.mostJobs());
+        mostAtOnce = settings.jobs();
+        for (int index = 0; index < settings.mostJobs(); index++) {
             jobs.add(new Job(system, index));
         }
     }
@@ -108,7 +117,8 @@ public final class Search {
 
     /** One cluster at a time, and the episodes that run on it. It tells them of each cluster that has started. */
     private final class Job extends ForwardingSystems {
-        private final Episodes episodes;
+        private final int index;
+        private final ClusterUse use;
         private final Path work;
         private final WarmCluster warm;
         private long madeNanos;
@@ -117,8 +127,8 @@ public final class Search {
 
         Job(SearchedSystem system, int index) {
             super(system.systems());
-            long seed = index == 0 ? settings.seed() : new SplittableRandom(settings.seed() + index).nextLong();
-            episodes = new Episodes(system, scope, seed, directory.earlier(), index == 0);
+            this.index = index;
+            use = new ClusterUse(index == 0);
             work = index == 0 ? directory.work() : directory.work().resolve("job-" + (index + 1));
             warm = new WarmCluster(setup(this), work);
         }
@@ -135,7 +145,7 @@ public final class Search {
             Duration took = Duration.ofNanos(System.nanoTime() - madeNanos);
             super.whenStarted(system, stopped);
             hasStarted = true;
-            if (madeNanos != 0 && episodes.started(system.cluster(), took)) {
+            if (madeNanos != 0 && episodes.started(use, system.cluster(), took)) {
                 synchronized (Search.this) {
                     directory.add(Entry.of(scope.entry()));
                 }
@@ -145,15 +155,24 @@ public final class Search {
 
         void run() throws IOException, InterruptedException {
             try (warm) {
-                for (long number = nextNumber(); number > 0; number = nextNumber()) {
+                for (long number = next(); number > 0; number = next()) {
                     episode(this, number);
-                    if (hasStarted) {
+                    if (hasStarted && episodes.isMeasured(use)) {
                         opened.countDown();
                     }
                 }
             } finally {
+                isOver = true;
                 opened.countDown();
             }
+        }
+
+        private long next() throws IOException, InterruptedException {
+            if (!headroom.admits(index)) {
+                warm.discard();
+                headroom.await(index, () -> isOver);
+            }
+            return nextNumber();
         }
     }
 
@@ -199,7 +218,7 @@ public final class Search {
 
     /** 0 when the search is over. */
     private synchronized long nextNumber() {
-        if (interrupted || left().isNegative() || isSatisfied()) {
+        if (interrupted || isOver || left().isNegative() || isSatisfied()) {
             return 0;
         }
         listener.progress(directory.own(), "");
@@ -219,7 +238,7 @@ public final class Search {
     }
 
     private void episode(Job job, long number) throws IOException, InterruptedException {
-        Episodes.Next next = job.episodes.next(number);
+        Episodes.Next next = episodes.next(number, job.use);
         Path run = job.work.resolve("episode");
         Trees.remove(run);
         RunResult result;
@@ -240,8 +259,9 @@ public final class Search {
             throws IOException, InterruptedException {
         Path run = result.directory();
         RunEvents events = RunEvents.read(run);
-        String gap = job.episodes.ended(next, result, events);
+        String gap = episodes.ended(job.use, next, result, events);
         warn(number, result);
+        adaptJobs(next, result);
         // A signal to the process group may have hit the nodes too, which would look like a crash.
         boolean isSuspect = (interrupted || isSatisfied()) && result.cause() == Cause.SYSTEM_FAILURE;
         List<FailureKind> symptoms =
@@ -256,7 +276,7 @@ public final class Search {
                     ? Conclusion.UNKNOWN
                     : result.conclusion();
             String reason = hasPassed ? Objects.requireNonNullElse(gap, "") : result.sentence();
-            record(job, number, next, conclusion, reason, result, events, "");
+            record(number, next, conclusion, reason, result, events, "");
             suspects.consider(result.observations().untestedReasons(), run, directory.kept(number));
             return;
         }
@@ -265,8 +285,8 @@ public final class Search {
                 ? null
                 : findings.keep(result, number, kind, symptoms, elapsed());
         String key = kind == null ? findings.keyOf(symptoms) : kind.key();
-        record(job, number, next, Conclusion.VIOLATED, "", result, events, key);
-        job.episodes.failed(next, finding == null);
+        record(number, next, Conclusion.VIOLATED, "", result, events, key);
+        episodes.failed(job.use, next, finding == null);
         if (kind != null && finding != null) {
             listener.found(finding, directory.own().findings().size());
             directory.writePage();
@@ -274,6 +294,19 @@ public final class Search {
                 jobs.stream().filter(other -> !other.equals(job)).forEach(other -> other.warm.interrupt());
             }
             reproduce(job, finding, kind);
+        }
+    }
+
+    private void adaptJobs(Episodes.Next next, RunResult result) {
+        Saturation load = result.conditions().saturation();
+        // The clients of a burst take all the time that they can get.
+        if (load == null || next.fitted().plan().steps().isEmpty() || !episodes.startsCheaply()) {
+            return;
+        }
+        int allowed = headroom.learn(load);
+        if (allowed > mostAtOnce) {
+            mostAtOnce = allowed;
+            listener.line("jobs     " + allowed + ", since processors are idle; --jobs sets the number");
         }
     }
 
@@ -287,7 +320,7 @@ public final class Search {
                 : settings.time().dividedBy(5).minus(reproducing);
         Duration time =
                 Stream.of(share, left(), SHRINKING).min(Duration::compareTo).orElseThrow();
-        Duration replaying = job.episodes.failover().multipliedBy(FAILOVERS_IN_A_REPLAY * settings.replays());
+        Duration replaying = episodes.failover().multipliedBy(FAILOVERS_IN_A_REPLAY * settings.replays());
         Duration confirmation = Collections.max(List.of(CONFIRMATION, replaying));
         boolean shrinks = time.compareTo(LEAST_SHRINKING) >= 0 && time.compareTo(replaying) >= 0;
         listener.progress(directory.own(), shrinks ? "shrinking" : "replaying");
@@ -304,11 +337,16 @@ public final class Search {
         if (interrupted || isSatisfied()) {
             return;
         }
-        boolean hasOtherSettings = job.episodes.couldNotRun(next);
+        if (mostAtOnce > settings.jobs() && headroom.giveUp()) {
+            listener.line("jobs     " + settings.jobs() + ", since an episode could not run beside others: "
+                    + Reason.of(cause));
+            return;
+        }
+        boolean hasOtherSettings = episodes.couldNotRun(job.use, next);
         boolean isHopeless = cause instanceof SystemFileException
                 || (jobs.stream().noneMatch(any -> any.hasStarted) && !hasOtherSettings);
         RunEvents none = new RunEvents(List.of(), List.of(), Set.of());
-        record(job, number, next, Conclusion.FAILED, Reason.of(cause), null, none, "");
+        record(number, next, Conclusion.FAILED, Reason.of(cause), null, none, "");
         if (isHopeless || ++job.failuresInARow >= SearchRecord.MAX_FAILURES_IN_A_ROW) {
             if (Files.exists(run)) {
                 listener.line("logs     " + Files.move(run, directory.kept(number)));
@@ -327,7 +365,6 @@ public final class Search {
     }
 
     private void record(
-            Job job,
             long number,
             Episodes.Next next,
             Conclusion conclusion,
@@ -352,7 +389,7 @@ public final class Search {
                 reason,
                 result == null ? 0 : result.operations(),
                 result == null ? 0 : result.took().toMillis(),
-                job.episodes.failover().toMillis(),
+                episodes.failover().toMillis(),
                 situations,
                 events.events().stream().map(RunEvents.Event::kind).distinct().toList(),
                 finding,

@@ -103,14 +103,15 @@ final class EpisodesTest {
                 Entry.of(new Entry.Episode(1, "", 3, none, none, "", "", 0, 0, 30_000, none, none, "", 0, true, true)),
                 Path.of(""));
         Scope scope = scope(THREE, FaultFamily.DELAY, FaultFamily.FAILPOINT, FaultFamily.DAMAGE);
-        Episodes episodes = new Episodes(THREE, scope, 1, earlier, true);
+        Episodes episodes = new Episodes(THREE, scope, 1, earlier);
+        ClusterUse use = new ClusterUse(true);
 
-        assertEquals(Episodes.Kind.MEASURING, episodes.next(2).kind());
-        assertEquals(Episodes.Kind.BURST, episodes.next(3).kind());
-        assertEquals(List.of("partition", "kill", "pause"), families(episodes.next(4)));
-        assertEquals(List.of("loss", "reorder", "duplicate"), families(episodes.next(5)));
-        assertEquals(List.of("power", "disk", "clock"), families(episodes.next(6)));
-        assertEquals(List.of("raft", "membership"), families(episodes.next(7)));
+        assertEquals(Episodes.Kind.MEASURING, episodes.next(2, use).kind());
+        assertEquals(Episodes.Kind.BURST, episodes.next(3, use).kind());
+        assertEquals(List.of("partition", "kill", "pause"), families(episodes.next(4, use)));
+        assertEquals(List.of("loss", "reorder", "duplicate"), families(episodes.next(5, use)));
+        assertEquals(List.of("power", "disk", "clock"), families(episodes.next(6, use)));
+        assertEquals(List.of("raft", "membership"), families(episodes.next(7, use)));
     }
 
     private static List<String> families(Episodes.Next episode) {

@@ -71,6 +71,7 @@ public final class SearchCommand implements Callable<Integer> {
     private static final Duration LONGEST = Duration.ofDays(365);
     private static final int MAX_NODES = 25;
     private static final int MAX_JOBS = 64;
+    private static final int MAX_UNASKED_JOBS = 4;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -155,8 +156,9 @@ public final class SearchCommand implements Callable<Integer> {
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Clusters that run at once on this machine; allow two cores for each. Default: 1.")
-    private int jobs = 1;
+            description = "Clusters that run at once on this machine; allow two cores for each. Default: 1, and up"
+                    + " to 4 for a light store while processors are idle.")
+    private @Nullable Integer jobs;
 
     @Option(names = "--stop-at-violation", description = "End the search with its first finding.")
     private boolean stopAtViolation;
@@ -191,14 +193,15 @@ public final class SearchCommand implements Callable<Integer> {
         Duration duration = OptionValues.duration("--time", time, LONGEST);
         long shardNumber = shardNumber();
         OptionValues.within("--replays", replays, 0, 100);
-        OptionValues.within("--jobs", jobs, 1, MAX_JOBS);
+        int leastJobs = jobs == null ? 1 : jobs;
+        OptionValues.within("--jobs", leastJobs, 1, MAX_JOBS);
         if (nodes != null) {
             OptionValues.within("--nodes", nodes, 1, MAX_NODES);
         }
         MaelstromSearch maelstrom = bin == null ? null : new MaelstromSearch(maelstromOptions());
         Place place = system(maelstrom);
         Scope.Wish wish = new Scope.Wish(workloads(place, maelstrom), excluded(place));
-        if (jobs > 1 && !place.isLocal() && !place.carriesMessages()) {
+        if (leastJobs > 1 && !place.isLocal() && !place.carriesMessages()) {
             throw new UsageException("--jobs needs clusters that Minos starts on this machine.");
         }
         Stream<FaultTemplate> wished = FaultFamily.allTemplates().stream()
@@ -214,7 +217,8 @@ public final class SearchCommand implements Callable<Integer> {
                 duration,
                 replays,
                 stopAtViolation,
-                jobs);
+                leastJobs,
+                jobs == null && place.isolatesClusters() ? MAX_UNASKED_JOBS : leastJobs);
         try {
             return search(settings, place, wish, new Entry.Start(name(), "minos " + command, drawn, shard));
         } catch (SearchedSystem.UnfitException e) {

@@ -36,7 +36,8 @@ final class GeneratorTest {
             @ForAll @IntRange(min = 400, max = 20_000) int failover) {
         Generator generator =
                 new Generator(Repertoire.complete(Catalogue::scenario).forCluster(nodes, hasLeader), seed);
-        FaultFamily.allTemplates().forEach(fault -> generator.sawAfter(fault, List.of("lost the lease")));
+        FaultFamily.allTemplates()
+                .forEach(fault -> generator.sawAfter(fault, List.of("lost the lease of the group <n>")));
         for (int number = 1; number <= 10; number++) {
             ClusterSettings cluster = generator.cluster(number);
             Scenario scenario = generator
@@ -77,6 +78,22 @@ final class GeneratorTest {
             assertEquals(Set.of("consistent"), scenario.stopAt());
             assertTrue(
                     hasLeader || scenario.triggers().stream().allMatch(on -> on.event() == Trigger.Event.LEADER), text);
+        }
+    }
+
+    @Test
+    void everyShortChainIsAPlanOfTheFaultsThatItIsGiven() {
+        Set<String> verbs = Set.of("isolate", "pause", "kill", "slow", "clock");
+        ShortChain.Times times = new ShortChain.Times(120, 20, 200);
+        for (ShortChain chain : ShortChain.values()) {
+            List<String> lines = new ArrayList<>(chain.lines(verbs, times, new Choices()));
+            lines.set(0, "0s " + lines.get(0));
+
+            for (Plan.Step step : Plan.parse(lines).steps()) {
+                assertTrue(verbs.contains(step.fault().line().split(" ", 2)[0]), lines::toString);
+            }
+            assertTrue(chain.weight(Set.of(), verbs, times) > 0, chain::name);
+            assertEquals(0, chain.weight(Set.of(), Set.of("pause"), times), chain::name);
         }
     }
 
@@ -141,20 +158,29 @@ final class GeneratorTest {
     }
 
     @Test
-    void theFirstClusterOfAHeavyStoreCanLosePowerAtEveryNodeAfterSlowFsyncs() {
+    void theFirstClusterOfAHeavyStoreLosesPowerAfterSlowFsyncsAndThenNeedsASnapshot() {
         Duration second = Duration.ofSeconds(1);
         Generator.Speed heavy = new Generator.Speed(second, second, Duration.ofSeconds(4), MARGIN);
         for (int seed = 1; seed <= 20; seed++) {
             Generator generator = new Generator(Repertoire.complete(Catalogue::scenario), seed);
             ClusterSettings cluster = generator.cluster(1, 0, heavy);
 
-            Generator.Episode outage = generator.outage(1, cluster, heavy);
+            Generator.Episode outage = Objects.requireNonNull(generator.due(1, cluster, heavy));
 
             assertEquals(generator.mainWorkload(), outage.workload());
             assertEquals(List.of("slow-fsync", "unsync-drop"), verbs(outage));
             assertEquals(
                     cluster.nodes() == 1 ? "unsync-drop n1" : "unsync-drop all",
                     outage.scenario().plan().steps().get(1).fault().line());
+            if (cluster.nodes() > 1) {
+                Scenario laggard =
+                        Objects.requireNonNull(generator.due(2, cluster, heavy)).scenario();
+                assertEquals(
+                        "isolate follower-1",
+                        laggard.plan().steps().get(0).fault().line());
+                assertEquals("30", laggard.nodeOptions().get("snapshot-every"));
+            }
+            assertNull(generator.due(3, cluster, heavy));
         }
     }
 
@@ -182,7 +208,8 @@ final class GeneratorTest {
     @Test
     void aLongSearchReachesEveryFaultEventAndWorkload() {
         Generator generator = new Generator(Repertoire.complete(Catalogue::scenario), 1);
-        FaultFamily.allTemplates().forEach(fault -> generator.sawAfter(fault, List.of("lost the lease")));
+        FaultFamily.allTemplates()
+                .forEach(fault -> generator.sawAfter(fault, List.of("lost the lease of the group <n>")));
         Set<String> verbs = new HashSet<>();
         Set<Trigger.Event> events = EnumSet.noneOf(Trigger.Event.class);
         List<String> workloads = new ArrayList<>();

@@ -3,9 +3,13 @@ package dev.minos.scenario.internal.generate;
 import dev.minos.fault.Alias;
 import dev.minos.fault.Need;
 import dev.minos.scenario.internal.generate.FaultTemplate.Effect;
+import dev.minos.scenario.internal.generate.ShortChain.Aid;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -25,6 +29,11 @@ final class Chains {
     private static final Map<FaultFamily, Double> WEIGHTS =
             Map.of(FaultFamily.PARTITION, 4.0, FaultFamily.KILL, 2.0, FaultFamily.PAUSE, 2.0, FaultFamily.POWER, 1.5);
 
+    /** Beside those of the {@link ShortChain}s, which take half as long. */
+    private static final double RANDOM_CHAIN_WEIGHT = 6;
+
+    private static final long FAST_LINK_MILLIS = 8;
+
     /** A cut is verified for about this long, so it cannot be shorter. */
     private static final long LEAST_MILLIS = 60;
 
@@ -42,6 +51,7 @@ final class Chains {
     private final Choices choices;
     private final List<FaultTemplate> possible;
     private final boolean seesElections;
+    private final boolean snapshotsOften;
     private final int nodes;
     private final long election;
     private final long restart;
@@ -104,14 +114,15 @@ final class Chains {
                         && !choices.leastTried("chain quick", List.of(true, false), 0.5));
         possible = restarts ? supported : quick;
         seesElections = repertoire.reportsLeader();
+        snapshotsOften = cluster.snapshotsOften();
         nodes = cluster.nodes();
         election = speed.election().toMillis() * (cluster.isRelaxed() ? 2 : 1);
         restart = speed.restart().toMillis();
-        boolean isSlow = !cluster.isRelaxed()
+        boolean isSlow = !(cluster.isRelaxed() && cluster.needs().contains(Need.CLOCK))
                 && has("slow all>all.*")
-                && choices.leastTried("chain links", List.of("slow", "fast"), 0.4)
+                && choices.leastTried("chain links", List.of("slow", "fast"), cluster.isRelaxed() ? 0.8 : 0.25)
                         .equals("slow");
-        delay = isSlow ? choices.between(11, Math.max(22, election * 0.08)) : 0;
+        delay = isSlow ? choices.between(16, Math.max(28, election * 0.12)) : 0;
         leaderShare = cluster.isRelaxed() ? 0.9 : choices.leastTried("chain leaders", List.of(0.4, 0.9), 0.9);
         isolationShare = choices.leastTried("chain isolation", List.of(0.9, 0.4), 0.7);
         restartShare = choices.any(List.of(0.15, 0.5)) * Math.min(1, 4.0 * election / Math.max(1, restart));
@@ -131,7 +142,9 @@ final class Chains {
     /** Chains for about this long. */
     List<String> lines(long millis) {
         while (length < millis) {
-            chain();
+            if (!(nodes == 3 && seesElections && shortChain())) {
+                chain();
+            }
         }
         if (delay > 0) {
             lines.add(0, "0s +" + length + "ms slow all>all " + delay + "ms");
@@ -139,16 +152,38 @@ final class Chains {
         return lines;
     }
 
+    /** Returns false if it is the turn of a random chain, which it is more often where few short ones suit. */
+    private boolean shortChain() {
+        Set<String> verbs = possible.stream().map(FaultTemplate::verb).collect(Collectors.toSet());
+        Set<Aid> aids = EnumSet.of(snapshotsOften ? Aid.SNAPSHOTS : Aid.LONG_LOGS);
+        if (delay > 0) {
+            aids.add(Aid.SLOW_LINKS);
+        }
+        ShortChain.Times times = new ShortChain.Times(election, Math.max(FAST_LINK_MILLIS, delay), restart);
+        ShortChain chain = choices.atMostOne(
+                List.of(ShortChain.values()), one -> one.weight(aids, verbs, times), RANDOM_CHAIN_WEIGHT);
+        if (chain == null) {
+            return false;
+        }
+        List<String> steps = chain.lines(verbs, times, choices);
+        // The node that has returned last may first depose the leader.
+        lines.add(start(elections(0.8, 1.6) + 2 * delay) + " " + steps.get(0));
+        lines.addAll(steps.subList(1, steps.size()));
+        length += 7 * election + 12 * delay;
+        return true;
+    }
+
+    /** The first fault leaves the slow links time to be verified. */
+    private String start(long rest) {
+        return lines.isEmpty() ? 2 * LEAST_MILLIS + 3 * delay + "ms" : "then " + rest + "ms";
+    }
+
     private void chain() {
         long rest = elections(0.2, 1);
         length += rest;
         wasDown = false;
-        // The first fault leaves the slow links time to be verified.
-        Start start = opening(new Start(
-                lines.isEmpty() ? 2 * LEAST_MILLIS + 3 * delay + "ms" : "then " + rest + "ms",
-                " on leader within " + (8 * election + 2 * restart) + "ms",
-                0,
-                Roles.LEADER));
+        Start start = opening(
+                new Start(start(rest), " on leader within " + (8 * election + 2 * restart) + "ms", 0, Roles.LEADER));
         String node = Alias.IT;
         for (long left = choices.between(3, 7); left > 0; left--) {
             // What a leader has committed without this node shows only after the next election.

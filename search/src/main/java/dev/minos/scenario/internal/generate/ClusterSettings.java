@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What is fixed when a cluster starts, and so holds for several episodes.
@@ -35,7 +36,12 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
         List<Integer> sizes = repertoire.sizes().stream()
                 .filter(size -> repertoire.faults().stream().anyMatch(fault -> fault.leastNodes() <= size))
                 .toList();
-        Set<Need> needs = needs(repertoire, choices, speed);
+        // Until the store has borne a very short timeout, a cluster would use up the turn of disks or clocks.
+        boolean isUntried = shortestTimeout > 0
+                && 2 * shortestTimeout < QUICK_ELECTION_MILLIS
+                && speed.election().toMillis() >= QUICK_ELECTION_MILLIS
+                && repertoire.removal() != null;
+        Set<Need> needs = isUntried ? Set.of() : needs(repertoire, choices, speed);
         boolean hasDisks = needs.contains(Need.DISK);
         String subject = hasDisks ? "nodes with disks" : "nodes";
         // No replica makes up for what the disk of a single node has lost. But it has few situations, so once is
@@ -53,7 +59,7 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
         boolean isRelaxed = shortestTimeout > 0
                 && speed.election().toMillis() < QUICK_ELECTION_MILLIS
                 && (needs.contains(Need.CLOCK)
-                        || (needs.isEmpty() && !choices.leastTried("hurried", List.of(true, false), 0.3)));
+                        || (needs.isEmpty() && !choices.leastTried("hurried", List.of(true, false), 0.45)));
         long electionTimeout = isRelaxed ? 2 * shortestTimeout : shortestTimeout;
         Map<String, String> options = new TreeMap<>();
         if (electionTimeout > 0 && repertoire.options().contains("election-timeout")) {
@@ -64,9 +70,11 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
         }
         if (repertoire.options().contains("snapshot-every")) {
             // Frequent snapshots test their transfer, but they also repair a replica that has gone wrong.
-            String every = speed.isLight()
-                    ? choices.leastTried("snapshot-every", List.of("20", "1000", "3", DEFAULT), 0.75)
-                    : choices.leastTried("snapshot-every", List.of("30", DEFAULT, "10", "300"), 0.6);
+            List<String> ofHeavy = List.of("30", DEFAULT, "10", "300");
+            String every = speed.isLight() || isUntried
+                    ? choices.leastTried("snapshot-every", List.of("10000", "20", "3", DEFAULT), 0.8)
+                    : choices.leastTried(
+                            "snapshot-every", ofHeavy, choices.timesMade("snapshot-every 30") == 0 ? 0.01 : 0.6);
             options.put("snapshot-every", every);
             // Only whole segments of a log are dropped.
             options.put("segment-bytes", every.equals(DEFAULT) ? DEFAULT : "16384");
@@ -111,6 +119,20 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
                         needs -> needs.isEmpty()
                                 ? 1
                                 : needs.contains(Need.PACKETS) ? 0.15 : needs.contains(Need.DISK) ? disks : equipped));
+    }
+
+    /** Whether a node that is away for a second or two needs a snapshot. */
+    boolean snapshotsOften() {
+        return options.getOrDefault("snapshot-every", DEFAULT).matches("\\d\\d?");
+    }
+
+    /** The most usual fault of a family that such a cluster supports; null if it supports none. */
+    @Nullable
+    FaultTemplate first(Repertoire repertoire, FaultFamily family) {
+        return family.templates().stream()
+                .filter(fault -> repertoire.faults().contains(fault) && supports(fault))
+                .findFirst()
+                .orElse(null);
     }
 
     public boolean supports(FaultTemplate fault) {

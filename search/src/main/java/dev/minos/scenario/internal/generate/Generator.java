@@ -9,9 +9,12 @@ import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.system.internal.spi.MaelstromTasks;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,12 +51,16 @@ public final class Generator {
     private static final long LONGEST_DENSE_MILLIS = 30_000;
 
     private static final int MAX_LOG_LINES = 40;
+    private static final int SHORTEST_LOG_TEXT = 16;
+    private static final int LONGEST_LOG_TEXT = 60;
     /** A change of members needs a majority of the old and of the new ones. */
     private static final Duration MEMBERS_RECOVER_WITHIN = Duration.ofSeconds(25);
 
     private final Choices choices = new Choices();
     private final Map<FaultTemplate, Set<String>> logLines = new HashMap<>();
+    private final Set<Integer> sizesWithOutage = new HashSet<>();
     private final long seed;
+    private boolean hasCaughtUp;
     private Repertoire repertoire;
     private List<String> services = List.of();
 
@@ -131,10 +139,24 @@ public final class Generator {
         choices.count(names, times);
     }
 
-    /** Later episodes may inject a fault when a node logs a line that one of these expressions matches. */
-    public void sawAfter(FaultTemplate fault, Collection<String> expressions) {
+    /** Later episodes may inject a fault when a node logs a line like one of these templates. */
+    public void sawAfter(FaultTemplate fault, Collection<String> templates) {
         Set<String> known = logLines.computeIfAbsent(fault, unused -> new LinkedHashSet<>());
-        expressions.stream().limit(MAX_LOG_LINES - known.size()).forEach(known::add);
+        templates.stream()
+                .flatMap(Generator::expression)
+                .limit(MAX_LOG_LINES - known.size())
+                .forEach(known::add);
+    }
+
+    /** The longest stretch of plain words in a log template, which as a regular expression matches itself. */
+    private static Stream<String> expression(String template) {
+        return Arrays.stream(template.split("[^A-Za-z _-]+| after | within | until "))
+                .map(String::strip)
+                .max(Comparator.comparingInt(String::length))
+                .filter(text -> text.length() >= SHORTEST_LOG_TEXT)
+                .map(text -> text.substring(0, Math.min(text.length(), LONGEST_LOG_TEXT))
+                        .strip())
+                .stream();
     }
 
     /** For a store of which nothing has been measured. */
@@ -189,9 +211,21 @@ public final class Generator {
         return planned(number, cluster, speed, plan -> plan.oneOfEach(families));
     }
 
-    /** An episode in which all nodes lose power at once, so that only what they have synced survives. */
-    public Episode outage(long number, ClusterSettings cluster, Speed speed) {
-        return planned(number, cluster, speed, PlanGenerator::outage);
+    /**
+     * An episode that is too important to be left to chance, the first time that a cluster allows it; otherwise null. In
+     * one, all nodes lose power at once. In the other, a follower falls so far behind that it needs a snapshot.
+     */
+    public @Nullable Episode due(long number, ClusterSettings cluster, Speed speed) {
+        FaultTemplate power = cluster.first(repertoire, FaultFamily.POWER);
+        if (power != null && sizesWithOutage.add(cluster.nodes())) {
+            return planned(number, cluster, speed, plan -> plan.outage(power));
+        }
+        FaultTemplate removal = repertoire.removal();
+        if (hasCaughtUp || removal == null || cluster.nodes() < 3 || !cluster.snapshotsOften()) {
+            return null;
+        }
+        hasCaughtUp = true;
+        return planned(number, cluster, speed, plan -> plan.laggard(removal));
     }
 
     private Episode planned(

@@ -7,7 +7,6 @@ import dev.minos.scenario.internal.generate.FaultTemplate.Effect;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -129,22 +128,23 @@ final class PlanGenerator {
         return lines;
     }
 
-    /** Every node loses power amid writes, after slow fsyncs have left more unsynced. No lines if none can. */
-    List<String> outage() {
-        Optional<FaultTemplate> power = first(FaultFamily.POWER);
-        if (power.isEmpty()) {
-            return List.of();
-        }
+    /** Every node loses power amid writes, after slow fsyncs have left more unsynced. */
+    List<String> outage(FaultTemplate power) {
         String node = nodes.get(0);
-        first(FaultFamily.DISK)
-                .ifPresent(
-                        slow -> lines.add("0s +" + (scale + 400) + "ms " + slow.line(node, node, failover, choices)));
-        add((lines.isEmpty() ? "" : "with ") + scale + "ms", "", power.get(), node, null);
+        FaultTemplate slow = cluster.first(repertoire, FaultFamily.DISK);
+        if (slow != null) {
+            lines.add("0s +" + (scale + 400) + "ms " + slow.line(node, node, failover, choices));
+        }
+        add((lines.isEmpty() ? "" : "with ") + scale + "ms", "", power, node, null);
         return lines;
     }
 
-    private Optional<FaultTemplate> first(FaultFamily family) {
-        return family.templates().stream().filter(possible::contains).findFirst();
+    /** A node is away for more writes than the others keep in their logs. */
+    List<String> laggard(FaultTemplate removal) {
+        drawn.add(removal);
+        return List.of("0s +" + scale / 2 + "ms until " + 2 * MANY_WRITES + " writes within "
+                + (2 * failover + 20L * MANY_WRITES) + "ms: "
+                + removal.line(nodes.get(1), nodes.get(1), failover, choices));
     }
 
     private Relation relation() {

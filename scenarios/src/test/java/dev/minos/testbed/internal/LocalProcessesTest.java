@@ -1,0 +1,42 @@
+package dev.minos.testbed.internal;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class LocalProcessesTest {
+    @TempDir
+    private Path directory = Path.of("");
+
+    private boolean isolatesClusters(String arguments) throws IOException {
+        Path file = Files.writeString(directory.resolve("store.yaml"), """
+                name: store
+                description: Is never started.
+                status: {get: /status}
+                requests:
+                  read:
+                    default: {get: '/{key}', answers: [{status: 200, means: ok, value: /value}, {status: 404, means: absent}]}
+                  write: {put: '/{key}', body: '{value}', answers: [{status: 200, means: ok}]}
+                peers: {each: '{id}'}
+                command: [sh, -c, 'store --id={number} %s']
+                """.formatted(arguments));
+        return Places.of(file.toString()).isolatesClusters();
+    }
+
+    @Test
+    void clustersRunAtOnceUnaskedOnlyIfMinosChoosesAllTheirAddressesAndDirectories() throws IOException {
+        assertTrue(isolatesClusters("--data={data} --peers={peers}"));
+
+        assertFalse(isolatesClusters("--data={data}"));
+        assertFalse(isolatesClusters("--peers={peers}"));
+        assertFalse(isolatesClusters("--data={data} --peers={peers} --metrics=900{number}"));
+        assertFalse(isolatesClusters("--data={data} --peers={peers} --coordinator=localhost:2181"));
+        assertFalse(isolatesClusters("--data={data} --peers={peers} --gossip-port 7946"));
+        assertFalse(isolatesClusters("--data={data} --peers={peers} --log=/tmp/{id}"));
+    }
+}

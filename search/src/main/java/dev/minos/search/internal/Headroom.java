@@ -1,0 +1,64 @@
+package dev.minos.search.internal;
+
+import dev.minos.scenario.Saturation;
+import java.util.function.BooleanSupplier;
+
+/**
+ * How many jobs may run. One is added while episodes leave processors idle, and taken away while threads have to wait
+ * for them, since late threads miss the moments that faults aim at. Safe for use by many threads.
+ */
+final class Headroom {
+    private static final double ROOMY_UTILIZATION = 0.8;
+    private static final double ROOMY_DELAY_MILLIS = 1;
+    private static final double CROWDED_DELAY_MILLIS = 4;
+
+    private final int least;
+    private int most;
+    private int allowed;
+    /** How many episodes in a row had room; if negative, how many had none. */
+    private int streak;
+
+    Headroom(int least, int most) {
+        this.least = least;
+        this.most = most;
+        this.allowed = least;
+    }
+
+    /** From an episode whose clients kept a rate. Returns the number of jobs from now on. */
+    synchronized int learn(Saturation load) {
+        if (load.schedulingDelayMillis() >= CROWDED_DELAY_MILLIS) {
+            streak = Math.min(0, streak) - 1;
+        } else if (load.cpuUtilization() <= ROOMY_UTILIZATION && load.schedulingDelayMillis() <= ROOMY_DELAY_MILLIS) {
+            streak = Math.max(0, streak) + 1;
+        } else {
+            streak = 0;
+        }
+        // As many episodes as there are jobs, since the first ones may have begun before the last change.
+        if (Math.abs(streak) >= allowed) {
+            allowed = Math.max(least, Math.min(most, allowed + Integer.signum(streak)));
+            streak = 0;
+            notifyAll();
+        }
+        return allowed;
+    }
+
+    /** No job is added any more, and those that were added end. Returns whether there were any. */
+    synchronized boolean giveUp() {
+        boolean hadMore = most > least;
+        most = least;
+        allowed = least;
+        return hadMore;
+    }
+
+    /** @param job counted from 0 */
+    synchronized boolean admits(int job) {
+        return job < allowed;
+    }
+
+    /** Waits until the job may run, or the search is over. */
+    synchronized void await(int job, BooleanSupplier isOver) throws InterruptedException {
+        while (job >= allowed && !isOver.getAsBoolean()) {
+            wait(50);
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package dev.minos.search.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.scenario.Saturation;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class HeadroomTest {
+    private static final Saturation IDLE = new Saturation(0.3, 0.2);
+    private static final Saturation BUSY = new Saturation(0.95, 0.8);
+    private static final Saturation CROWDED = new Saturation(1, 12);
+
+    private static List<Integer> jobs(Headroom headroom, Saturation... episodes) {
+        return Stream.of(episodes).map(headroom::learn).toList();
+    }
+
+    @Test
+    void jobsAreAddedWhileProcessorsAreIdleUpToTheLimit() {
+        assertEquals(List.of(2, 2, 3, 3, 3, 3), jobs(new Headroom(1, 3), IDLE, IDLE, IDLE, IDLE, IDLE, IDLE));
+        assertEquals(List.of(2, 2, 2, 2), jobs(new Headroom(1, 3), IDLE, IDLE, BUSY, IDLE));
+    }
+
+    @Test
+    void aQuotaThatDelaysThreadsLeavesNoRoomAlthoughProcessorsAreIdle() {
+        assertEquals(List.of(1), jobs(new Headroom(1, 3), new Saturation(0.1, 2.5)));
+    }
+
+    @Test
+    void aCrowdedMachineLosesOnlyTheJobsThatWereAdded() {
+        assertEquals(List.of(2, 2, 1, 1), jobs(new Headroom(1, 3), IDLE, CROWDED, CROWDED, CROWDED));
+        assertEquals(List.of(2, 2, 2, 2), jobs(new Headroom(2, 2), CROWDED, CROWDED, IDLE, IDLE));
+    }
+
+    @Test
+    void noJobIsAddedAgainAfterClustersHaveDisturbedEachOther() {
+        Headroom headroom = new Headroom(1, 3);
+        assertEquals(2, headroom.learn(IDLE));
+        assertTrue(headroom.admits(1));
+
+        assertTrue(headroom.giveUp());
+
+        assertEquals(1, headroom.learn(IDLE));
+        assertFalse(headroom.admits(1));
+        assertFalse(headroom.giveUp());
+    }
+}
