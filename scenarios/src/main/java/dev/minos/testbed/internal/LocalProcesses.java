@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /** Processes that Minos starts on this machine, joined by proxies or by network namespaces. */
 record LocalProcesses(Store store) implements Place {
     /** Signs of an address, a port or a directory that Minos does not choose, and that two clusters would share. */
-    private static final Pattern FIXED_PLACE =
-            Pattern.compile("(?i)[\\w}]:\\d{4}|port[\\s=',\"]+\\d{4}|\\d\\{number}|/(tmp|var|run)/");
+    private static final Pattern FIXED_PLACE = Pattern.compile(
+            "(?i)[\\w}]:\\d{4}|port[\\s=',\"]+\\d{4}|\\d\\{number}|/(tmp|var|run)/[\\w/.-]*\\{(id|number)}");
 
     @Override
     public SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Links links) throws IOException {

@@ -30,7 +30,7 @@ final class LocalProcessesTest {
 
     @Test
     void clustersRunAtOnceUnaskedOnlyIfMinosChoosesAllTheirAddressesAndDirectories() throws IOException {
-        assertTrue(isolatesClusters("--data={data} --peers={peers}"));
+        assertTrue(isolatesClusters("--data={data} --peers={peers} --plugins=/tmp/build"));
 
         assertFalse(isolatesClusters("--data={data}"));
         assertFalse(isolatesClusters("--peers={peers}"));

@@ -85,7 +85,7 @@ final class GeneratorTest {
     void everyShortChainIsAPlanOfTheFaultsThatItIsGiven() {
         Set<String> verbs = Set.of("isolate", "pause", "kill", "slow", "clock");
         ShortChain.Times times = new ShortChain.Times(120, 20, 200);
-        for (ShortChain chain : ShortChain.values()) {
+        for (ShortChain chain : EnumSet.complementOf(EnumSet.of(ShortChain.NONE))) {
             List<String> lines = new ArrayList<>(chain.lines(verbs, times, new Choices()));
             lines.set(0, "0s " + lines.get(0));
 

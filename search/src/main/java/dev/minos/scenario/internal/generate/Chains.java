@@ -29,9 +29,6 @@ final class Chains {
     private static final Map<FaultFamily, Double> WEIGHTS =
             Map.of(FaultFamily.PARTITION, 4.0, FaultFamily.KILL, 2.0, FaultFamily.PAUSE, 2.0, FaultFamily.POWER, 1.5);
 
-    /** Beside those of the {@link ShortChain}s, which take half as long. */
-    private static final double RANDOM_CHAIN_WEIGHT = 6;
-
     private static final long FAST_LINK_MILLIS = 8;
 
     /** A cut is verified for about this long, so it cannot be shorter. */
@@ -88,19 +85,6 @@ final class Chains {
         UNKNOWN
     }
 
-    /** What happens before the first leader of a chain is struck. The logs then differ when the election begins. */
-    private enum Opening {
-        /** A follower is away and falls behind. */
-        LAGGARD,
-        NONE,
-        /** The followers get entries that the leader does not know them to have. */
-        DEAF_LEADER,
-        /** Replies take longer and longer, so that the leader has no reason to step down. */
-        LATE_REPLIES,
-        /** The followers crash, and the leader is gone before it can repair what they have lost. */
-        CRASHED_FOLLOWERS
-    }
-
     Chains(Repertoire repertoire, ClusterSettings cluster, Generator.Speed speed, Choices choices) {
         this.choices = choices;
         List<FaultTemplate> supported =
@@ -122,7 +106,7 @@ final class Chains {
                 && has("slow all>all.*")
                 && choices.leastTried("chain links", List.of("slow", "fast"), cluster.isRelaxed() ? 0.8 : 0.25)
                         .equals("slow");
-        delay = isSlow ? choices.between(16, Math.max(28, election * 0.12)) : 0;
+        delay = isSlow ? choices.between(19, Math.max(30, election * 0.12)) : 0;
         leaderShare = cluster.isRelaxed() ? 0.9 : choices.leastTried("chain leaders", List.of(0.4, 0.9), 0.9);
         isolationShare = choices.leastTried("chain isolation", List.of(0.9, 0.4), 0.7);
         restartShare = choices.any(List.of(0.15, 0.5)) * Math.min(1, 4.0 * election / Math.max(1, restart));
@@ -152,7 +136,7 @@ final class Chains {
         return lines;
     }
 
-    /** Returns false if it is the turn of a random chain, which it is more often where few short ones suit. */
+    /** Returns false if it is the turn of a random chain. */
     private boolean shortChain() {
         Set<String> verbs = possible.stream().map(FaultTemplate::verb).collect(Collectors.toSet());
         Set<Aid> aids = EnumSet.of(snapshotsOften ? Aid.SNAPSHOTS : Aid.LONG_LOGS);
@@ -160,12 +144,10 @@ final class Chains {
             aids.add(Aid.SLOW_LINKS);
         }
         ShortChain.Times times = new ShortChain.Times(election, Math.max(FAST_LINK_MILLIS, delay), restart);
-        ShortChain chain = choices.atMostOne(
-                List.of(ShortChain.values()), one -> one.weight(aids, verbs, times), RANDOM_CHAIN_WEIGHT);
-        if (chain == null) {
+        List<String> steps = ShortChain.draw(aids, verbs, times, choices);
+        if (steps.isEmpty()) {
             return false;
         }
-        List<String> steps = chain.lines(verbs, times, choices);
         // The node that has returned last may first depose the leader.
         lines.add(start(elections(0.8, 1.6) + 2 * delay) + " " + steps.get(0));
         lines.addAll(steps.subList(1, steps.size()));

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Random choices that prefer what has been tried least for its weight. Independent draws would repeat some options many
@@ -59,19 +58,6 @@ public final class Choices {
     /** The same for options in descending order of weight: each weighs {@code ratio} times the one before. */
     <T> T leastTried(String subject, List<T> options, double ratio) {
         return leastTried(subject, options, String::valueOf, option -> Math.pow(ratio, options.indexOf(option)));
-    }
-
-    /** An independent draw, for weights that change from one draw to the next. Null has the weight {@code none}. */
-    <T> @Nullable T atMostOne(List<T> options, ToDoubleFunction<T> weight, double none) {
-        double left = random.nextDouble()
-                * (none + options.stream().mapToDouble(weight).sum());
-        for (T option : options) {
-            left -= weight.applyAsDouble(option);
-            if (left < 0) {
-                return option;
-            }
-        }
-        return null;
     }
 
     public <T> T any(List<T> options) {

@@ -6,27 +6,35 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Chains of two or three steps through the moments of a failover, for three nodes that report their leader. A random
+ * Chains of a few fixed steps through the moments of a failover, for three nodes that report their leader. A random
  * chain reaches such a moment too, but seldom from a calm cluster, and its later steps often repair the damage.
  *
  * <p>The first step of each strikes while a leader serves. In the steps, {@code {1-2 elections}} and {@code {1-2 delays}}
  * are random times, {@code {wait}} is as long as an election may take, and {@code {a|b}} is one of several words.
  */
 enum ShortChain {
-    /** Each leader is cut off with entries that no other node has, the last one right after its first decision. */
-    SUCCESSION_TO_COMMIT(
-            6,
+    /** The turn of a random chain, which takes twice as long. It comes more often where few others suit. */
+    NONE(5, Set.of()),
+    /**
+     * Each leader is cut off with entries that no other node has, the last one right after its first decision. The
+     * third node lags, so that it gets the entries in several messages.
+     */
+    SUCCESSION(
+            7,
             Set.of(Aid.SLOW_LINKS, Aid.LONG_LOGS),
-            "+{wait} on write within {wait}: isolate it",
+            "+{wait} on write within {wait}: isolate other-1",
+            "instead {0.4-4 elections} +{wait} isolate it",
             "instead 0s +{wait} on new-leader within {wait}: isolate it",
-            "instead {2-3 delays} +{2-3 elections} on commit within {wait}: isolate it"),
-    /** The voter has heard from the new leader, but has none of its entries, when the old leader stands again. */
-    LAGGING_VOTER(
-            3,
+            "with 0s +{wait} on new-leader within {wait}: slow it>all {1-1.5 delays}",
+            "instead 0s +{2-3 elections} on commit within {wait}: isolate it"),
+    /** The old leader returns as a candidate in the term of its successor, which has not brought its voter up to date. */
+    LATE_RIVAL(
+            5,
             Set.of(Aid.SLOW_LINKS, Aid.LONG_LOGS),
             "+{wait} on write within {wait}: slow it>other-1 {2-3 delays}",
             "instead {3-4 delays} +{wait} isolate it",
-            "instead 0s +{2-3 elections} on new-leader after {0.5-2 delays} within {wait}: isolate it"),
+            "with 0s +{wait} on new-leader within {wait}: cut all>it",
+            "instead {0.9-1.9 elections} +{2-3 elections} isolate it"),
     /** The voter and the old leader restart together, and elect another leader while the new one is cut off. */
     RESTARTED_VOTER(
             10,
@@ -82,7 +90,7 @@ enum ShortChain {
             "with 10ms +{1.5-2 elections} clock others +{2|60|3600}s");
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^}]+)}");
-    private static final Pattern VERB = Pattern.compile("(?<= )\\{?([a-z|-]+)}?(?= (it|other))");
+    private static final Pattern VERB = Pattern.compile("(?<= )\\{?([a-z|-]+)}?(?= (it|other|all))");
 
     /** How many times less a chain weighs for each aid that it lacks. */
     private static final double WITHOUT_AID = 8;
@@ -123,10 +131,19 @@ enum ShortChain {
         }
     }
 
+    /** The lines of a chain of these faults, the first without its start; none for {@link #NONE}. */
+    static List<String> draw(Set<Aid> aids, Set<String> verbs, Times times, Choices choices) {
+        // Each kind of episode takes turns of its own.
+        String subject = "short chain with " + aids + " "
+                + Stream.of("kill", "clock").filter(verbs::contains).toList();
+        return choices.leastTried(subject, List.of(values()), ShortChain::name, one -> one.weight(aids, verbs, times))
+                .lines(verbs, times, choices);
+    }
+
     /** 0 unless every step can be made of these faults. */
     double weight(Set<Aid> given, Set<String> verbs, Times times) {
         boolean isPossible = steps.stream().allMatch(step -> !verbs(step, verbs).isEmpty());
-        boolean restarts = steps.get(steps.size() - 1).contains("kill");
+        boolean restarts = steps.stream().anyMatch(step -> step.contains("kill"));
         // A restart may take as long as many elections.
         double cost = restarts ? Math.max(1, times.restart() / (4.0 * times.election())) : 1;
         long missing = aids.stream().filter(aid -> !given.contains(aid)).count();
@@ -141,7 +158,6 @@ enum ShortChain {
                 .toList();
     }
 
-    /** The first line lacks its start. */
     List<String> lines(Set<String> verbs, Times times, Choices choices) {
         return steps.stream()
                 .map(step -> VERB.matcher(step).replaceFirst(match -> choices.any(verbs(step, verbs))))
