@@ -151,7 +151,7 @@ final class Chains {
         // The node that has returned last may first depose the leader.
         lines.add(start(elections(0.8, 1.6) + 2 * delay) + " " + steps.get(0));
         lines.addAll(steps.subList(1, steps.size()));
-        length += 7 * election + 12 * delay;
+        length += (3 + steps.size()) * (election + 2 * delay);
         return true;
     }
 
