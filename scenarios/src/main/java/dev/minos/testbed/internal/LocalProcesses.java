@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /** Processes that Minos starts on this machine, joined by proxies or by network namespaces. */
 record LocalProcesses(Store store) implements Place {
     /** Signs of an address, a port or a directory that Minos does not choose, and that two clusters would share. */
-    private static final Pattern FIXED_PLACE = Pattern.compile(
-            "(?i)[\\w}]:\\d{4}|port[\\s=',\"]+\\d{4}|\\d\\{number}|/(tmp|var|run)/[\\w/.-]*\\{(id|number)}");
+    private static final Pattern FIXED_PLACE = Pattern.compile("(?i)[\\w}]:\\d{4}|port[\\s=',\"]+\\d{4}|\\d\\{number}"
+            + "|(?<![\\w{}/.~-])(?!\\{home}|\\{data})[\\w{}.~-]*/[\\w{}/.-]*\\{(id|number)}");
 
     @Override
     public SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Links links) throws IOException {
@@ -43,7 +43,7 @@ record LocalProcesses(Store store) implements Place {
         if (description == null) {
             return store instanceof Store.Minos;
         }
-        String text = description.text();
+        String text = description.text().replaceAll("(?m)(^|\\s)#.*", "");
         return text.contains("{peers}")
                 && (text.contains("{data}") || text.contains("{home}"))
                 && !FIXED_PLACE.matcher(text).find();

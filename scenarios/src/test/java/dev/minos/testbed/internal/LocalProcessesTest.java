@@ -15,6 +15,7 @@ final class LocalProcessesTest {
 
     private boolean isolatesClusters(String arguments) throws IOException {
         Path file = Files.writeString(directory.resolve("store.yaml"), """
+                # Comments do not count: {peers}, localhost:8001
                 name: store
                 description: Is never started.
                 status: {get: /status}
@@ -30,7 +31,7 @@ final class LocalProcessesTest {
 
     @Test
     void clustersRunAtOnceUnaskedOnlyIfMinosChoosesAllTheirAddressesAndDirectories() throws IOException {
-        assertTrue(isolatesClusters("--data={data} --peers={peers} --plugins=/tmp/build"));
+        assertTrue(isolatesClusters("--data={data} --peers={peers} --plugins=/tmp/build --wal={home}/wal/{id}"));
 
         assertFalse(isolatesClusters("--data={data}"));
         assertFalse(isolatesClusters("--peers={peers}"));
@@ -38,5 +39,6 @@ final class LocalProcessesTest {
         assertFalse(isolatesClusters("--data={data} --peers={peers} --coordinator=localhost:2181"));
         assertFalse(isolatesClusters("--data={data} --peers={peers} --gossip-port 7946"));
         assertFalse(isolatesClusters("--data={data} --peers={peers} --log=/tmp/{id}"));
+        assertFalse(isolatesClusters("--data={data} --peers={peers} --wal={here}/wal-{id}"));
     }
 }

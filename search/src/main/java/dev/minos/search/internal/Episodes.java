@@ -43,9 +43,6 @@ final class Episodes {
     private static final int FAILOVERS_IN_USUAL_EPISODE = 5;
     private static final int MAX_COST = 2;
 
-    /** More clusters at once pay only for a store that starts so fast. The load of a start is not measured. */
-    private static final Duration CHEAP_START = Duration.ofSeconds(3);
-
     private final SearchedSystem system;
     private final Scope scope;
     private final Generator generator;
@@ -225,8 +222,8 @@ final class Episodes {
         return !first.isOpening() || (settings != null && isMeasured(settings));
     }
 
-    synchronized boolean startsCheaply() {
-        return startUp.compareTo(CHEAP_START) < 0;
+    synchronized Duration startUp() {
+        return startUp;
     }
 
     /** Zero until it has been measured. */

@@ -1,6 +1,7 @@
 package dev.minos.search.internal;
 
 import dev.minos.scenario.Saturation;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -11,6 +12,9 @@ final class Headroom {
     private static final double ROOMY_UTILIZATION = 0.8;
     private static final double ROOMY_DELAY_MILLIS = 1;
     private static final double CROWDED_DELAY_MILLIS = 4;
+
+    /** The load of a start is not measured, so it must be short. */
+    private static final Duration CHEAP_START = Duration.ofSeconds(3);
 
     private final int least;
     private int most;
@@ -25,10 +29,12 @@ final class Headroom {
     }
 
     /** From an episode whose clients kept a rate. Returns the number of jobs from now on. */
-    synchronized int learn(Saturation load) {
+    synchronized int learn(Saturation load, Duration startUp) {
         if (load.schedulingDelayMillis() >= CROWDED_DELAY_MILLIS) {
             streak = Math.min(0, streak) - 1;
-        } else if (load.cpuUtilization() <= ROOMY_UTILIZATION && load.schedulingDelayMillis() <= ROOMY_DELAY_MILLIS) {
+        } else if (startUp.compareTo(CHEAP_START) < 0
+                && load.cpuUtilization() <= ROOMY_UTILIZATION
+                && load.schedulingDelayMillis() <= ROOMY_DELAY_MILLIS) {
             streak = Math.max(0, streak) + 1;
         } else {
             streak = 0;

@@ -257,13 +257,16 @@ public final class Search {
 
     private synchronized void judge(Job job, long number, Episodes.Next next, RunResult result)
             throws IOException, InterruptedException {
+        if (isSatisfied()) {
+            return;
+        }
         Path run = result.directory();
         RunEvents events = RunEvents.read(run);
         String gap = episodes.ended(job.use, next, result, events);
         warn(number, result);
         adaptJobs(next, result);
         // A signal to the process group may have hit the nodes too, which would look like a crash.
-        boolean isSuspect = (interrupted || isSatisfied()) && result.cause() == Cause.SYSTEM_FAILURE;
+        boolean isSuspect = interrupted && result.cause() == Cause.SYSTEM_FAILURE;
         List<FailureKind> symptoms =
                 result.conclusion() == Conclusion.VIOLATED && !isSuspect ? FailureKind.findings(run) : List.of();
         if (next.kind() == Episodes.Kind.TRIAL) {
@@ -299,11 +302,11 @@ public final class Search {
 
     private void adaptJobs(Episodes.Next next, RunResult result) {
         Saturation load = result.conditions().saturation();
-        // The clients of a burst take all the time that they can get.
-        if (load == null || next.fitted().plan().steps().isEmpty() || !episodes.startsCheaply()) {
+        // The clients of a burst take all the time that they can get, so no trial should run beside the first ones.
+        if (load == null || (next.kind() != Episodes.Kind.DENSE && next.kind() != Episodes.Kind.SPARSE)) {
             return;
         }
-        int allowed = headroom.learn(load);
+        int allowed = headroom.learn(load, episodes.startUp());
         if (allowed > mostAtOnce) {
             mostAtOnce = allowed;
             listener.line("jobs     " + allowed + ", since processors are idle; --jobs sets the number");

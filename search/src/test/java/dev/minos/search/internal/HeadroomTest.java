@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.Saturation;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,9 @@ final class HeadroomTest {
     private static final Saturation CROWDED = new Saturation(1, 12);
 
     private static List<Integer> jobs(Headroom headroom, Saturation... episodes) {
-        return Stream.of(episodes).map(headroom::learn).toList();
+        return Stream.of(episodes)
+                .map(load -> headroom.learn(load, Duration.ZERO))
+                .toList();
     }
 
     @Test
@@ -36,14 +39,24 @@ final class HeadroomTest {
     }
 
     @Test
+    void aSlowStartAddsNoJobButLetsOneEnd() {
+        Headroom headroom = new Headroom(1, 3);
+        Duration slow = Duration.ofSeconds(5);
+        assertEquals(1, headroom.learn(IDLE, slow));
+        assertEquals(2, headroom.learn(IDLE, Duration.ZERO));
+        assertEquals(2, headroom.learn(CROWDED, slow));
+        assertEquals(1, headroom.learn(CROWDED, slow));
+    }
+
+    @Test
     void noJobIsAddedAgainAfterClustersHaveDisturbedEachOther() {
         Headroom headroom = new Headroom(1, 3);
-        assertEquals(2, headroom.learn(IDLE));
+        assertEquals(2, headroom.learn(IDLE, Duration.ZERO));
         assertTrue(headroom.admits(1));
 
         assertTrue(headroom.giveUp());
 
-        assertEquals(1, headroom.learn(IDLE));
+        assertEquals(1, headroom.learn(IDLE, Duration.ZERO));
         assertFalse(headroom.admits(1));
         assertFalse(headroom.giveUp());
     }

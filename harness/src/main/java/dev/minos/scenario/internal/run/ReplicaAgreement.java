@@ -37,7 +37,6 @@ final class ReplicaAgreement {
         for (String mode : shift.replicaModes()) {
             List<String> keys = new ArrayList<>(all.subList(Math.max(0, all.size() - MOST_KEYS), all.size()));
             found.addAll(shift.require(() -> {
-                keys.forEach(key -> reads.latest(key, mode).clear());
                 shift.system()
                         .members()
                         .forEach(node -> reads.drain(new ArrayDeque<>(keys), node, mode, log, () -> true));

@@ -1,6 +1,7 @@
 package dev.minos.cli.internal.search;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.management.OperatingSystemMXBean;
 import dev.minos.cli.UnreadableInputException;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.run.ComposeOptions;
@@ -32,6 +33,7 @@ import dev.minos.testbed.internal.Testbed;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,6 +74,7 @@ public final class SearchCommand implements Callable<Integer> {
     private static final int MAX_NODES = 25;
     private static final int MAX_JOBS = 64;
     private static final int MAX_UNASKED_JOBS = 4;
+    private static final long BYTES_OF_A_JOB = 2L << 30;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -218,7 +221,7 @@ public final class SearchCommand implements Callable<Integer> {
                 replays,
                 stopAtViolation,
                 leastJobs,
-                jobs == null && place.isolatesClusters() ? MAX_UNASKED_JOBS : leastJobs);
+                jobs == null && place.isolatesClusters() ? mostUnaskedJobs() : leastJobs);
         try {
             return search(settings, place, wish, new Entry.Start(name(), "minos " + command, drawn, shard));
         } catch (SearchedSystem.UnfitException e) {
@@ -226,6 +229,13 @@ public final class SearchCommand implements Callable<Integer> {
         } catch (Journal.Damaged e) {
             throw new UnreadableInputException(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** A node that the kernel kills for lack of memory would look like a crash. */
+    private static int mostUnaskedJobs() {
+        long memory =
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+        return (int) Math.max(1, Math.min(MAX_UNASKED_JOBS, memory / BYTES_OF_A_JOB));
     }
 
     private int search(Search.Settings settings, Place place, Scope.Wish wish, Entry.Start start)

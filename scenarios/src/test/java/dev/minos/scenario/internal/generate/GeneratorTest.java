@@ -83,7 +83,7 @@ final class GeneratorTest {
 
     @Test
     void everyShortChainIsAPlanOfTheFaultsThatItIsGiven() {
-        Set<String> verbs = Set.of("isolate", "pause", "kill", "slow", "clock");
+        Set<String> verbs = Set.of("isolate", "cut", "pause", "kill", "slow", "clock");
         ShortChain.Times times = new ShortChain.Times(120, 20, 200);
         for (ShortChain chain : EnumSet.complementOf(EnumSet.of(ShortChain.NONE))) {
             List<String> lines = new ArrayList<>(chain.lines(verbs, times, new Choices()));

@@ -118,7 +118,7 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
                         String::valueOf,
                         needs -> needs.isEmpty()
                                 ? 1
-                                : needs.contains(Need.PACKETS) ? 0.1 : needs.contains(Need.DISK) ? disks : equipped));
+                                : needs.contains(Need.PACKETS) ? 0.15 : needs.contains(Need.DISK) ? disks : equipped));
     }
 
     /** Whether a node that is away for a second or two needs a snapshot. */
