@@ -59,6 +59,9 @@ suites:
   - name: every-workload
     description: Each workload once, and membership changes; for a store that has all the requests, such as etcd.
     scenarios: [counter, set, lock, lock-pauses, watch, pages, membership, list-append, rw-register, bank]
+  - name: logs
+    description: Append-only logs under a partition and a kill; for a store that has them, such as Kafka or NATS.
+    scenarios: [log]
   - name: raft
     description: Raft-specific faults (leadership, membership, snapshots, individual message types) on Minos' own nodes.
     scenarios:

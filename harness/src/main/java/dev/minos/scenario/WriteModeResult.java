@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What became of the writes of one write mode. Each went to a key of its own.
+ * What became of the writes of one write mode. Each went to a key of its own, or to a log of its client.
  *
  * @param durable whether the mode promises never to lose an acknowledged write; if so, a loss fails the run
  * @param checked how many of the acknowledged writes were found or proved lost after the run
@@ -17,7 +17,7 @@ public record WriteModeResult(
     }
 
     public long lost() {
-        return keys.size();
+        return new LostWrites(keys).count();
     }
 
     /** The guarantee as a system file spells it: {@code durable} or {@code none}. */

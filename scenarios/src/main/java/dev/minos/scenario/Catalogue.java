@@ -68,7 +68,7 @@ public final class Catalogue {
         for (ReadMode mode : ReadMode.STANDARD) {
             // A role stands in a key, or in the value of one of these keys; descriptions stay as they are.
             String role = mode.role().text();
-            text = text.replaceAll("\\b" + role + "(?=(-read|-txn)?: )", mode.name())
+            text = text.replaceAll("\\b" + role + "(?=(-read|-txn|-poll)?: )", mode.name())
                     .replaceAll("(?m)^((?:until|stop-at-violation): .*)\\b" + role + "\\b", "$1" + mode.name());
         }
         return text;

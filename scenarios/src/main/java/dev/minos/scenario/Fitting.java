@@ -4,6 +4,7 @@ import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.fit.AsLog;
 import dev.minos.scenario.internal.fit.ClusterSize;
 import dev.minos.scenario.internal.fit.Expectations;
 import dev.minos.scenario.internal.fit.FaultOmission;
@@ -13,6 +14,7 @@ import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
 import dev.minos.system.ReadMode.Role;
 import dev.minos.system.SystemFactory;
+import dev.minos.system.internal.spi.Logs;
 import dev.minos.yaml.internal.Suggestion;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -152,9 +154,21 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
                     : lacks.apply(fault);
             return obstacle == null ? FaultSupport.obstacle(fault, capabilities) : obstacle;
         };
-        requireWorkload(written);
         Scenario builtIn = Catalogue.scenario(written.name()).orElse(null);
         Set<String> leftOut = new LinkedHashSet<>();
+        if (builtIn != null && builtIn.workload().kind().isOfRegisters() && capabilities.contains(Logs.ONLY)) {
+            leftOut.add("registers (the clients send to logs and poll them instead)");
+            return of(AsLog.of(written), AsLog.of(builtIn), obstacles, leftOut);
+        }
+        return of(written, builtIn, obstacles, leftOut);
+    }
+
+    private Fitted of(
+            Scenario written,
+            @Nullable Scenario builtIn,
+            Function<Fault, @Nullable String> obstacles,
+            Set<String> leftOut) {
+        requireWorkload(written);
         Scenario scenario = withPossibleFaults(written, builtIn, obstacles, leftOut);
         requireSchedule(scenario, obstacles);
         if (!hasMinosNodes()
@@ -198,6 +212,9 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
         String workload = "the workload '" + kind.word() + "' of " + scenario.name();
         if (capabilities.contains(Capability.TRANSACTIONS_ONLY) && !kind.needs().contains(Capability.TRANSACTIONS)) {
             throw new UnfitException(workload + " reads and writes single keys, and this system has only transactions");
+        }
+        if (capabilities.contains(Logs.ONLY) && !kind.needs().contains(Logs.CAPABILITY)) {
+            throw new UnfitException(workload + " needs keys with values, and this system has only logs");
         }
         List<String> missing = kind.missing(capabilities).stream()
                 .map(Capability::name)

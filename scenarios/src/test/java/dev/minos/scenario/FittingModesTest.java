@@ -60,10 +60,17 @@ final class FittingModesTest {
         return fitted.expectations();
     }
 
+    /** Minos' own nodes have no logs. */
+    private static List<Scenario> withoutLogs() {
+        return Catalogue.scenarios().stream()
+                .filter(scenario -> !scenario.name().equals("log"))
+                .toList();
+    }
+
     @Test
     void everyScenarioRunsUnchangedOnMinosNodes() {
         Fitting minos = new Fitting(new MinosFactory());
-        List<Scenario> scenarios = new ArrayList<>(Catalogue.scenarios());
+        List<Scenario> scenarios = new ArrayList<>(withoutLogs());
         scenarios.addAll(Swarm.suite(1, Duration.ofMinutes(30)).scenarios());
         for (Scenario scenario : scenarios) {
             assertEquals(new Fitting.Fitted(scenario, List.of()), minos.of(scenario));
@@ -73,7 +80,7 @@ final class FittingModesTest {
     @Test
     void aCopyOfABuiltInFileWithItsRoleWordsIsFittedLikeTheOriginal() throws IOException {
         Fitting minos = new Fitting(new MinosFactory());
-        for (Scenario scenario : Catalogue.scenarios()) {
+        for (Scenario scenario : withoutLogs()) {
             assertEquals(scenario, minos.of(copy(scenario.name())).scenario());
         }
         Fitting other = with(QUORUM, WEAK, LOCAL, CACHED);

@@ -7,6 +7,7 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.Transaction;
 import dev.minos.system.internal.preflight.Excerpt;
+import dev.minos.system.internal.spi.Logs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -28,9 +29,15 @@ public record Bodies(Notation notation) {
             return transaction(transaction);
         }
         ObjectNode body = Json.body(request.f());
+        if (request instanceof Logs.Poll poll) {
+            body.putObject("offsets").put(notation.key(poll.key()).asText(), poll.offset());
+            return body;
+        }
         body.set("key", notation.key(request.key()));
         if (request instanceof Request.Write write) {
             body.set("value", notation.value(write.value()));
+        } else if (request instanceof Logs.Send send) {
+            body.put("msg", send.message());
         } else if (request instanceof Request.Cas cas) {
             String expected = cas.expected();
             body.set("from", expected == null ? body.nullNode() : notation.value(expected));
@@ -77,6 +84,19 @@ public record Bodies(Notation notation) {
                     ? malformed(request, "'txn' must repeat the steps of the request, with the values of its reads")
                     : new Reading(Reply.data(results, node), type);
         }
+        if (request instanceof Logs.Send) {
+            Long offset = Json.whole(body.path("offset"));
+            return offset == null || offset < 0
+                    ? malformed(request, "'offset' must be an integer from 0")
+                    : new Reading(Reply.data(offset, node), type);
+        }
+        if (request instanceof Logs.Poll) {
+            List<Object> log =
+                    log(body.path("msgs"), notation.key(request.key()).asText());
+            return log == null
+                    ? malformed(request, "'msgs' must have a list of [offset, message] for the key, and no other key")
+                    : new Reading(Reply.data(log, node), type);
+        }
         if (!(request instanceof Request.Read)) {
             return new Reading(Reply.ok(null, -1, node), type);
         }
@@ -101,6 +121,24 @@ public record Bodies(Notation notation) {
 
     private static Reading malformed(Request request, String why) {
         return new Reading(ErrorCode.indeterminate(request, "malformed response: " + why), null);
+    }
+
+    /** Null if it is malformed. An empty log may be null or left out. */
+    private static @Nullable List<Object> log(JsonNode logs, String key) {
+        if (!logs.isObject()
+                || logs.size() > (logs.has(key) ? 1 : 0)
+                || (logs.hasNonNull(key) && !logs.get(key).isArray())) {
+            return null;
+        }
+        List<Object> log = new ArrayList<>();
+        for (JsonNode entry : logs.path(key)) {
+            Long offset = Json.whole(entry.path(0));
+            if (offset == null || entry.size() != 2) {
+                return null;
+            }
+            log.add(List.of(offset, element(entry.get(1))));
+        }
+        return log;
     }
 
     /** Null unless each step is repeated in its place: a read must never be attributed to another key. */

@@ -3,6 +3,7 @@ package dev.minos.system.internal.preflight;
 import dev.minos.fault.RaftControl;
 import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
+import dev.minos.system.internal.spi.Logs;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.locks.LockSupport;
@@ -53,8 +54,14 @@ public final class Preflight {
     public static boolean run(ProbeTarget target, Listener listener, Time time) throws DescriptionMismatchException {
         Session session = new Session(target, listener, time);
         try {
-            if (!session.modes().isEmpty()) {
+            if (!target.has(Logs.ONLY) && !session.modes().isEmpty()) {
                 checkSingleKeys(target, session);
+            }
+            if (target.has(Logs.CAPABILITY)) {
+                session.require(new LogCheck(session, target.modes(), null)::attempt);
+                for (String mode : target.writeModes()) {
+                    session.require(new LogCheck(session, target.modes().subList(0, 1), mode)::attempt);
+                }
             }
             if (target.has(Capability.TRANSACTIONS)) {
                 TransactionCheck.run(

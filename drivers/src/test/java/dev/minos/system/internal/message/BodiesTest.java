@@ -8,6 +8,7 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.Transaction;
 import dev.minos.system.Transaction.Step;
+import dev.minos.system.internal.spi.Logs;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -43,6 +44,30 @@ final class BodiesTest {
         assertEquals("{'type':'cas','key':'p-k','from':null,'to':'b','create_if_not_exists':true}", body(CREATE));
         assertEquals("{'type':'txn','txn':[['r','p-x',null],['append','p-y',3]]}", body(TXN));
         assertNull(BODIES.of(new Request.Release("k", 1)));
+    }
+
+    @Test
+    void aSendNeedsAnOffsetAndAPollThePairsOfItsOwnKey() {
+        Request send = new Logs.Send("k", 3, null);
+        Request poll = new Logs.Poll("k", 4, "consistent");
+        assertEquals("{'type':'send','key':'p-k','msg':3}", body(send));
+        assertEquals("{'type':'poll','offsets':{'p-k':4}}", body(poll));
+
+        assertEquals(0L, reply(send, "{'type': 'send_ok', 'offset': 0}").data());
+        for (String rest : List.of("", ", 'offset': -1", ", 'offset': 'x'")) {
+            assertEquals(
+                    Outcome.INFO, reply(send, "{'type': 'send_ok'" + rest + "}").outcome(), rest);
+        }
+        String polled = "{'type': 'poll_ok', 'msgs': %s}";
+        assertEquals(
+                List.of(List.of(9L, 2L), List.of(4L, "null")),
+                reply(poll, polled.formatted("{'p-k': [[9, 2], [4, null]]}")).data());
+        for (String empty : List.of("{}", "{'p-k': []}", "{'p-k': null}")) {
+            assertEquals(List.of(), reply(poll, polled.formatted(empty)).data(), empty);
+        }
+        for (String wrong : List.of("null", "[]", "{'k': [[4, 1]]}", "{'p-k': 4}", "{'p-k': [4]}", "{'p-k': [[4]]}")) {
+            assertEquals(Outcome.FAIL, reply(poll, polled.formatted(wrong)).outcome(), wrong);
+        }
     }
 
     @Test

@@ -41,7 +41,7 @@ public final class ClientLog {
     }
 
     /** Another log of the same client, under a process number that has not been used. */
-    ClientLog newProcess() {
+    public ClientLog newProcess() {
         latest.addAndGet(processes);
         return new ClientLog(recorder, state, latest, processes);
     }

@@ -5,6 +5,7 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.Transaction;
+import dev.minos.system.internal.spi.Logs;
 import dev.minos.system.internal.spi.WriteModes;
 import java.io.IOException;
 import java.time.Duration;
@@ -85,6 +86,12 @@ record KeySpace(int number, boolean isNumeric) {
         }
         if (request instanceof WriteModes.Write write) {
             return new WriteModes.Write(key, write.value(), write.writeMode());
+        }
+        if (request instanceof Logs.Send send) {
+            return new Logs.Send(key, send.message(), send.writeMode());
+        }
+        if (request instanceof Logs.Poll poll) {
+            return new Logs.Poll(key, poll.offset(), poll.mode());
         }
         if (request instanceof Request.Cas cas) {
             return new Request.Cas(key, cas.expected(), cas.value());

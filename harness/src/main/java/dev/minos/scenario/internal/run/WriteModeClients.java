@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.run;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.history.History;
 import dev.minos.history.Recorder;
+import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.Scenario;
@@ -15,6 +16,7 @@ import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.verdict.Thrown;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.SystemClient;
+import dev.minos.system.internal.spi.Logs;
 import dev.minos.system.internal.spi.WriteModes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +36,7 @@ import java.util.stream.Stream;
  * Writes in each of the system's write modes beside the workload, and counts what each mode lost. Belongs to the thread
  * of the run.
  *
- * <p>A mode has a client at every node, a new key for every write, and a history of its own. Its writes are therefore no
+ * <p>A mode has a client at every node, a new key for every write or a log for every client, and a history of its own. Its writes are therefore no
  * part of any other check: their loss cannot convict a read mode or another write mode, and a write that a deposed
  * primary acknowledges does not count as progress of the cluster.
  */
@@ -58,12 +60,12 @@ final class WriteModeClients implements AutoCloseable {
     /** Counts these writes, which keeps them out of the run's figures. */
     private final RunState uncounted = new RunState();
 
-    /** Without clients unless the run can prove a loss: it must end, and read single keys. */
+    /** Without clients unless the run can prove a loss: it must end, and read single keys or logs. */
     WriteModeClients(RunFacts run, ClientContext context) throws IOException {
         this.context = context;
         this.scenario = run.scenario();
         if (run.scenario().timing().endless()
-                || !context.workload().kind().isOfRegisters()
+                || !(isOfLogs() || context.workload().kind().isOfRegisters())
                 || context.workload().readModes().isEmpty()) {
             return;
         }
@@ -71,6 +73,10 @@ final class WriteModeClients implements AutoCloseable {
             Path directory = Files.createDirectories(run.directory().path().resolve("write-modes"));
             recorders.put(mode, Recorder.create(directory.resolve(mode.name() + ".jsonl"), run.clock()));
         }
+    }
+
+    private boolean isOfLogs() {
+        return context.workload().kind().needs().contains(Logs.CAPABILITY);
     }
 
     /** The clients write until those of the workload are told to stop. */
@@ -99,6 +105,11 @@ final class WriteModeClients implements AutoCloseable {
         Duration timeout = Collections.max(List.of(context.workload().timeout(), MIN_TIMEOUT));
         try (SystemClient client = context.system().client(node, timeout)) {
             new RateLimiter(context.state(), RATE).keep(() -> {
+                if (isOfLogs()) {
+                    Logs.Send send = new Logs.Send(name, writes.incrementAndGet(), mode.name());
+                    Invocation entry = new Invocation(Logs.SEND, null, send.argument(), null);
+                    return log.record(entry, node, () -> client.execute(send), send::result);
+                }
                 String value = name + "-" + writes.incrementAndGet();
                 WriteModes.Write write = new WriteModes.Write(WriteOnceKeys.keyOf(value), value, mode.name());
                 return log.record(write.plain(), node, () -> client.execute(write));
@@ -117,7 +128,9 @@ final class WriteModeClients implements AutoCloseable {
     List<WriteModeResult> unchecked() {
         List<WriteModeResult> results = new ArrayList<>();
         recorders.forEach((mode, recorder) -> {
-            long acknowledged = WriteOnceKeys.acknowledged(recorder.snapshot()).size();
+            long acknowledged = isOfLogs()
+                    ? new LostMessages(context, recorder.snapshot()).count()
+                    : WriteOnceKeys.acknowledged(recorder.snapshot()).size();
             results.add(new WriteModeResult(mode.name(), mode.durable(), acknowledged, 0, List.of()));
         });
         return results;
@@ -130,9 +143,13 @@ final class WriteModeClients implements AutoCloseable {
             WriteModes.Mode mode = entry.getKey();
             Recorder recorder = entry.getValue();
             History history = recorder.snapshot();
-            long acknowledged = WriteOnceKeys.acknowledged(history).size();
             // As many readers as there were writers, or a store with slow reads would never be read back in time.
             int writers = context.system().nodes().size();
+            if (isOfLogs()) {
+                results.add(new LostMessages(context, history).check(mode, log(recorder, writers), patience));
+                continue;
+            }
+            long acknowledged = WriteOnceKeys.acknowledged(history).size();
             LossCheck check = new LossCheck(
                     context, history, log(recorder, writers), context.state().elapsed(), writers);
             LostWrites lost = check.run(Long.MAX_VALUE, patience);

@@ -1,19 +1,18 @@
 package dev.minos.scenario.internal.maelstrom;
 
-import static dev.minos.scenario.internal.maelstrom.kafka.KafkaClients.ASSIGN;
-import static dev.minos.scenario.internal.maelstrom.kafka.KafkaClients.COMMIT;
-import static dev.minos.scenario.internal.maelstrom.kafka.KafkaClients.POLL;
-import static dev.minos.scenario.internal.maelstrom.kafka.KafkaClients.SEND;
+import static dev.minos.scenario.internal.log.KafkaClients.ASSIGN;
+import static dev.minos.scenario.internal.log.KafkaClients.COMMIT;
+import static dev.minos.system.internal.spi.Logs.POLL;
+import static dev.minos.system.internal.spi.Logs.SEND;
 
 import dev.minos.checker.CheckResult;
-import dev.minos.checker.Invariants;
-import dev.minos.checker.Models;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.CheckContext;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.WorkloadDefinition;
-import dev.minos.scenario.internal.maelstrom.kafka.KafkaClients;
+import dev.minos.scenario.internal.log.KafkaClients;
+import dev.minos.scenario.internal.log.LogWorkload;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -33,7 +32,7 @@ final class KafkaWorkload implements Protocol {
     public WorkloadDefinition define(WorkloadDefinition workload, Settings settings) {
         return workload.generator(List.of(SEND), List.of("MODE-" + POLL, ASSIGN))
                 .clients(run -> new PacedClients(run, settings, new KafkaClients(run, settings.writesPerKey())))
-                .checker("return every message once and in order", KafkaWorkload::check);
+                .checker(LogWorkload.CLAIM, KafkaWorkload::check);
     }
 
     /** In Maelstrom the final assigns send no request, so a program passes although every other assign fails. */
@@ -43,7 +42,7 @@ final class KafkaWorkload implements Protocol {
     }
 
     private static CheckResult checkLogs(History history, CheckContext context) {
-        CheckResult result = Invariants.check(history, context.options().withModel(Models.named("kafka")), keys -> {});
+        CheckResult result = LogWorkload.checkLogs(history, context);
         long refused = count(history, COMMIT, Outcome.FAIL);
         if (refused > 0) {
             result = result.withWarning("commit_offsets failed " + (refused == 1 ? "once" : refused + " times")

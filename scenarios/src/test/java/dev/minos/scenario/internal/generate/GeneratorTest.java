@@ -237,7 +237,10 @@ final class GeneratorTest {
         assertEquals(
                 EnumSet.complementOf(EnumSet.of(Trigger.Event.LEADER, Trigger.Event.WRITE, Trigger.Event.COMMIT)),
                 events);
-        assertEquals(WorkloadSource.builtIn(Catalogue::scenario).keySet(), Set.copyOf(workloads.subList(0, 30)));
+        Set<String> ofMinosNodes =
+                new HashSet<>(WorkloadSource.builtIn(Catalogue::scenario).keySet());
+        ofMinosNodes.remove(WorkloadSource.LOG);
+        assertEquals(ofMinosNodes, Set.copyOf(workloads.subList(0, 30)));
     }
 
     @Property(tries = 30)

@@ -50,8 +50,10 @@ public record Repertoire(
 
     /** Everything but damaged files, as Minos' own nodes support it on a machine with every means. */
     public static Repertoire complete(Function<String, Optional<Scenario>> catalogue) {
+        Map<String, WorkloadSource> workloads = WorkloadSource.builtIn(catalogue);
+        workloads.remove(WorkloadSource.LOG);
         return new Repertoire(
-                WorkloadSource.builtIn(catalogue),
+                workloads,
                 FaultFamily.allTemplates().stream()
                         .filter(fault -> FaultFamily.of(fault) != FaultFamily.DAMAGE)
                         .toList(),

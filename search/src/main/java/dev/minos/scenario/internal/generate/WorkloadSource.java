@@ -10,6 +10,7 @@ import java.util.function.Function;
 /** Draws the clients of an episode. */
 public interface WorkloadSource {
     String REGISTERS = "registers";
+    String LOG = "log";
 
     /**
      * A scenario whose workload and expectations are used; its faults, times and node options are not.
@@ -26,7 +27,8 @@ public interface WorkloadSource {
     static Map<String, WorkloadSource> builtIn(Function<String, Optional<Scenario>> catalogue) {
         Map<String, WorkloadSource> all = new LinkedHashMap<>();
         all.put(REGISTERS, Workloads::registers);
-        for (String name : List.of("list-append", "rw-register", "bank", "counter", "set", "lock", "watch", "pages")) {
+        for (String name :
+                List.of("list-append", "rw-register", "bank", "counter", "set", "lock", "watch", "pages", LOG)) {
             all.put(
                     name,
                     (nodes, failover, choices) ->

@@ -1,6 +1,7 @@
 package dev.minos.system.described.internal.driver;
 
 import dev.minos.system.Request;
+import dev.minos.system.internal.spi.Logs;
 import dev.minos.system.internal.spi.WriteModes;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,10 +10,10 @@ import java.util.function.Function;
 /**
  * A write mode of a system file.
  *
- * @param driver the file's driver with the mode's changes; only its write is used
+ * @param driver the file's driver with the mode's changes; only its write and its send are used
  */
 public record WriteMode(WriteModes.Mode declared, Driver driver) {
-    /** Sends each {@link WriteModes.Write} with its mode's driver, and all else as usual. Belongs to one thread. */
+    /** Sends a write or a message in a write mode with that mode's driver, and all else as usual. Belongs to one thread. */
     static final class Client implements DriverClient {
         private final Map<String, Connector> writers;
         private final Function<Connector, DriverClient> open;
@@ -27,6 +28,9 @@ public record WriteMode(WriteModes.Mode declared, Driver driver) {
 
         @Override
         public Completion attempt(Request request) {
+            if (request instanceof Logs.Send send && send.writeMode() != null) {
+                return clients.computeIfAbsent(send.writeMode(), this::connect).attempt(send);
+            }
             return request instanceof WriteModes.Write write
                     ? clients.computeIfAbsent(write.writeMode(), this::connect).attempt(write.plain())
                     : usual.attempt(request);

@@ -3,11 +3,13 @@ package dev.minos.system.described.internal.file;
 import dev.minos.system.Capability;
 import dev.minos.system.described.internal.driver.Driver;
 import dev.minos.system.described.internal.driver.Routing;
+import dev.minos.system.internal.spi.Logs;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads {@code capabilities}. A file can claim only what its requests provide, and by default it claims all of that. */
 public final class CapabilityReader {
@@ -22,7 +24,8 @@ public final class CapabilityReader {
             Capability.TTL,
             Capability.WATCH,
             Capability.TRANSACTIONS,
-            Capability.MEMBERSHIP);
+            Capability.MEMBERSHIP,
+            Logs.CAPABILITY);
 
     private static final String KEY = "capabilities";
 
@@ -61,8 +64,11 @@ public final class CapabilityReader {
         if (name.equals(Capability.SNAPSHOT_LOG.name())) {
             return "The capability '" + name + "' needs patterns under 'log.snapshot'.";
         }
-        List<String> known =
-                Capability.STANDARD.stream().map(Capability::name).sorted().toList();
+        List<String> known = Stream.concat(Capability.STANDARD.stream(), OPTIONAL.stream())
+                .map(Capability::name)
+                .distinct()
+                .sorted()
+                .toList();
         if (!known.contains(name)) {
             return "There is no capability '" + name + "'." + Suggestion.of(name, known);
         }

@@ -9,7 +9,6 @@ import dev.minos.system.described.internal.driver.Routing;
 import dev.minos.system.described.internal.driver.Template;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.preflight.Preflight;
-import dev.minos.system.internal.preflight.Spelling;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

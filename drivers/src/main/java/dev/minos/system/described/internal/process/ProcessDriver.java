@@ -11,6 +11,7 @@ import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.described.internal.driver.Routing;
 import dev.minos.system.described.internal.driver.Template;
 import dev.minos.system.described.internal.launch.Placeholders;
+import dev.minos.system.internal.spi.Logs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -43,6 +44,8 @@ record ProcessDriver(
             "cas", Capability.CAS,
             "delete", Capability.DELETE,
             "txn", Capability.TRANSACTIONS,
+            "log", Logs.CAPABILITY,
+            "log-only", Logs.ONLY,
             "leader", Capability.LEADER);
 
     @Override
@@ -54,7 +57,12 @@ record ProcessDriver(
     }
 
     boolean accepts(Request request) {
-        return request instanceof Request.Read || request instanceof Request.Write || supports.contains(request.f());
+        if (request instanceof Logs.Send || request instanceof Logs.Poll) {
+            return supports.contains("log");
+        }
+        return request instanceof Request.Read || request instanceof Request.Write
+                ? !supports.contains("log-only")
+                : supports.contains(request.f());
     }
 
     boolean tellsLeader() {

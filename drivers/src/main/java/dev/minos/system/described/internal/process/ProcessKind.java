@@ -16,7 +16,7 @@ import java.util.Set;
 
 /** {@code driver: process}. */
 public final class ProcessKind {
-    private static final List<String> OPTIONAL = List.of("cas", "delete", "txn", "status", "leader");
+    private static final List<String> OPTIONAL = List.of("cas", "delete", "txn", "log", "log-only", "status", "leader");
 
     public static final DriverKind KIND = new DriverKind(
             "process",
@@ -60,6 +60,10 @@ public final class ProcessKind {
                 throw client.mistake(
                         "supports", i, "'" + word + "' is not a valid value here." + Suggestion.of(word, OPTIONAL));
             }
+        }
+        if (words.contains("log-only")
+                && !(words.contains("log") && (words.contains("status") || words.contains("leader")))) {
+            throw client.mistake("supports", "With 'log-only', also list 'log', and 'status' or 'leader'.");
         }
         return Set.copyOf(words);
     }

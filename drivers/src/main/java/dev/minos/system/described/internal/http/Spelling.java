@@ -1,4 +1,4 @@
-package dev.minos.system.internal.preflight;
+package dev.minos.system.described.internal.http;
 
 import dev.minos.yaml.internal.Suggestion;
 import java.util.List;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Finds misspelled consistency parameters. Most stores ignore a parameter that they do not know and serve a weaker
  * read, which no exchange with a healthy cluster reveals.
  */
-public final class Spelling {
+final class Spelling {
     private static final List<String> TERMS =
             List.of("consistent", "consistency", "linearizable", "serializable", "quorum", "strong", "stale", "level");
     /** Real words that are one edit away from a term. */

@@ -1,10 +1,11 @@
-package dev.minos.scenario.internal.maelstrom.kafka;
+package dev.minos.scenario.internal.log;
 
 import dev.minos.history.Outcome;
 import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.internal.status.FailureSource;
+import dev.minos.system.internal.spi.Logs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,10 +19,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 
-/** The clients of {@code kafka}, and their final polls. */
+/** The clients of Maelstrom's {@code kafka}, and their final polls. */
 public final class KafkaClients implements WorkloadClients {
-    public static final String SEND = "send";
-    public static final String POLL = "poll";
     public static final String COMMIT = "commit";
     public static final String ASSIGN = "assign";
 
@@ -31,13 +30,13 @@ public final class KafkaClients implements WorkloadClients {
     private static final Duration BETWEEN_POLLS = Duration.ofMillis(200);
 
     private final WorkloadRun run;
-    private final KafkaKeys keys;
+    private final LogKeys keys;
     private final List<KafkaClient> clients = new ArrayList<>();
     private final Map<String, KafkaClient> firstOfNode = new LinkedHashMap<>();
 
     public KafkaClients(WorkloadRun run, int writesPerKey) {
         this.run = run;
-        this.keys = new KafkaKeys(run.workload().keys(), writesPerKey);
+        this.keys = new LogKeys(run.workload().keys(), writesPerKey);
     }
 
     @Override
@@ -81,15 +80,14 @@ public final class KafkaClients implements WorkloadClients {
      * because one poll of each message, at any node, is enough.
      */
     private void pollAll(KafkaClient client, Map<String, Long> ends, long deadline) {
-        client.restart(ends.keySet());
-        Map<String, Long> offsets = client.offsets();
+        Map<String, Long> offsets = client.restart(ends.keySet());
         while (!offsets.isEmpty() && !isCutShort()) {
             if (System.nanoTime() - deadline >= 0) {
-                client.finalPoll();
+                client.poll(List.of(Logs.FINAL));
                 return;
             }
             Map<String, Long> before = Map.copyOf(offsets);
-            boolean isServed = client.poll().outcome() == Outcome.OK;
+            boolean isServed = client.poll(List.of()).outcome() == Outcome.OK;
             offsets.entrySet().removeIf(next -> next.getValue() > ends.getOrDefault(next.getKey(), Long.MIN_VALUE));
             if (offsets.equals(before)) {
                 List<String> behind = keys.behind();

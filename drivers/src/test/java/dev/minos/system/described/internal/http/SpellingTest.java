@@ -1,4 +1,4 @@
-package dev.minos.system.internal.preflight;
+package dev.minos.system.described.internal.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;

@@ -1,5 +1,7 @@
-package dev.minos.scenario.internal.maelstrom.kafka;
+package dev.minos.scenario.internal.log;
 
+import dev.minos.system.internal.spi.Logs;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,14 +13,13 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of {@code kafka}, and what all clients have seen of them. As in Maelstrom, keys are decimal numbers, which
+ * The keys of the logs, and what all clients have seen of them. As in Maelstrom, keys are decimal numbers, which
  * programs parse, and the messages of each count from 1. Safe for use by many threads.
  */
-final class KafkaKeys {
-    record Send(String key, long message) {}
-
+final class LogKeys {
     private static final class Log {
         long sends;
+        final List<Long> acknowledged = new ArrayList<>();
         final Set<@Nullable Object> polled = new HashSet<>();
         final Set<Long> unseen = new HashSet<>();
     }
@@ -30,7 +31,7 @@ final class KafkaKeys {
     private final Set<String> behind = new LinkedHashSet<>();
     private int keys;
 
-    KafkaKeys(int count, int writesPerKey) {
+    LogKeys(int count, int writesPerKey) {
         this.writesPerKey = writesPerKey;
         this.live = new int[count];
         for (; keys < count; keys++) {
@@ -52,21 +53,22 @@ final class KafkaKeys {
         return String.valueOf(live[slot(random)]);
     }
 
-    synchronized Send next(SplittableRandom random) {
+    synchronized Logs.Send next(SplittableRandom random) {
         int slot = slot(random);
         if (log(String.valueOf(live[slot])).sends >= writesPerKey) {
             live[slot] = keys++;
         }
         String key = String.valueOf(live[slot]);
-        return new Send(key, ++log(key).sends);
+        return new Logs.Send(key, ++log(key).sends, null);
     }
 
-    synchronized void acknowledged(Send send, long offset) {
-        highest.merge(send.key, offset, Math::max);
-        Log log = log(send.key);
-        if (!log.polled.contains(send.message)) {
-            log.unseen.add(send.message);
-            behind.add(send.key);
+    synchronized void acknowledged(Logs.Send send, long offset) {
+        highest.merge(send.key(), offset, Math::max);
+        Log log = log(send.key());
+        log.acknowledged.add(send.message());
+        if (!log.polled.contains(send.message())) {
+            log.unseen.add(send.message());
+            behind.add(send.key());
         }
     }
 
@@ -82,6 +84,13 @@ final class KafkaKeys {
     /** The keys with an acknowledged message that no client has polled. */
     synchronized List<String> behind() {
         return List.copyOf(behind);
+    }
+
+    /** Every key that a client has tried to send to, with its acknowledged messages. */
+    synchronized Map<String, List<Long>> acknowledged() {
+        Map<String, List<Long>> all = new HashMap<>();
+        logs.forEach((key, log) -> all.put(key, List.copyOf(log.acknowledged)));
+        return all;
     }
 
     /** The highest known offset of each key. */

@@ -1,0 +1,143 @@
+package dev.minos.scenario.internal.log;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.scenario.Catalogue;
+import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.Expectation;
+import dev.minos.scenario.Fitting;
+import dev.minos.scenario.Progress;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioFile;
+import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.ScenarioYaml;
+import dev.minos.scenario.WriteModeResult;
+import dev.minos.system.Capability;
+import dev.minos.system.Guarantee;
+import dev.minos.system.MinosFactory;
+import dev.minos.system.ReadMode;
+import dev.minos.system.internal.spi.Logs;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class LogWorkloadTest {
+    private static final String SCENARIO = """
+            name: mine
+            description: Sends and polls.
+            nodes: 2
+            workload:
+              kind: log
+              keys: 2
+              clients: [{count: 2, rate: 500, mix: {send: 2, consistent-poll: 1, stale-poll: 1}}]
+            warm-up: 0s
+            time: 100ms
+            schedule: [{wait: 100ms, until: {writes: 30, within: %s}}]
+            quiet: 0s
+            expect: {consistent: kept, stale: kept}
+            """;
+
+    private static final Fitting BROKER = new Fitting(
+            List.of(new ReadMode("committed", Guarantee.NONE, ReadMode.Role.STRONGEST)),
+            Set.of(Logs.CAPABILITY, Logs.ONLY, Capability.LEADER),
+            Set.of());
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private RunResult run(FakeBroker broker, String within) throws Exception {
+        Progress.Display silent = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+        ScenarioRun.Setup setup = new ScenarioRun.Setup(1, null, "test", (scenario, run) -> broker, silent);
+        Scenario scenario = ScenarioFile.parse("mine.yaml", SCENARIO.formatted(within));
+        return new ScenarioRun(scenario, setup, new RunDirectory(directory)).run();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            NONE                  | EXPECTED | consistent: holds, stale: holds
+            ONLY_UNRELIABLE       | EXPECTED | consistent: holds, stale: holds
+            LOSES                 | VIOLATED | poll-skip
+            DUPLICATES            | VIOLATED | duplicate-message
+            REORDERS              | VIOLATED | nonmonotonic-poll
+            REUSES_OFFSET         | VIOLATED | inconsistent-offsets
+            STORES_REFUSED        | VIOLATED | aborted-read
+            TRUNCATES_AT_ONE_NODE | VIOLATED | unseen-message
+            POLLS_NOTHING         | VIOLATED | unseen-message
+            FINAL_READ_BREAKS_OFF | UNKNOWN  | the final read at n2 is incomplete
+            REFUSES_POLLS         | UNKNOWN  | is incomplete
+            LOSES_DURABLE_SENDS   | VIOLATED | lost in the write mode 'durable'
+            """)
+    void theVerdictNamesTheBrokersBug(FakeBroker.Bug bug, Conclusion conclusion, String words) throws Exception {
+        RunResult result = run(new FakeBroker(bug), "30s");
+
+        assertEquals(conclusion, result.conclusion(), result.sentence());
+        assertTrue(result.sentence().contains(words), result.sentence());
+    }
+
+    @Test
+    void aRunWithoutAnAcknowledgedSendIsUnknown() throws Exception {
+        RunResult result = run(new FakeBroker(FakeBroker.Bug.REFUSES_SENDS), "200ms");
+
+        assertEquals(Conclusion.UNKNOWN, result.conclusion(), result.sentence());
+        assertTrue(result.sentence().contains("no send was acknowledged"), result.sentence());
+    }
+
+    @Test
+    void theLossesOfAWeakModeAreCountedAndConvictNothingElse() throws Exception {
+        FakeBroker broker = new FakeBroker(FakeBroker.Bug.LOSES_WEAK_SENDS);
+        RunResult result = run(broker, "30s");
+
+        assertEquals(Conclusion.EXPECTED, result.conclusion(), result.sentence());
+        assertTrue(broker.dropped() > 0);
+        assertEquals(
+                List.of(0L, broker.dropped()),
+                result.lostWrites().modes().stream().map(WriteModeResult::lost).toList());
+    }
+
+    @Test
+    void noLossIsClaimedWhileANodeWithholdsItsLog() throws Exception {
+        RunResult result = run(new FakeBroker(FakeBroker.Bug.WITHHOLDS_WEAK_LOGS), "30s");
+
+        WriteModeResult weak = result.lostWrites().modes().get(1);
+        assertEquals(0, weak.lost());
+        assertTrue(weak.checked() < weak.acknowledged(), weak.text());
+    }
+
+    @Test
+    void aBuiltInScenarioOfRegistersKeepsItsFaultsOnAStoreWithOnlyLogs() {
+        Scenario builtIn = Catalogue.scenario("isolated-leader").orElseThrow();
+        Scenario fitted = BROKER.of(builtIn).scenario();
+
+        assertEquals(builtIn.schedule(), fitted.schedule());
+        assertEquals("[send, committed-poll]", fitted.workload().operations().toString());
+        assertEquals(Map.of("committed", Expectation.KEPT), fitted.expectations());
+        // As a replay does.
+        Scenario reread = ScenarioFile.parse("scenario.yaml", ScenarioYaml.text(fitted));
+        assertEquals(
+                ScenarioYaml.text(fitted), ScenarioYaml.text(BROKER.of(reread).scenario()));
+    }
+
+    @Test
+    void otherWorkloadsAndOtherStoresDoNotFit() {
+        Scenario own =
+                ScenarioFile.parse("mine.yaml", Catalogue.source("healthy").replace("name: healthy", "name: own"));
+        for (Scenario scenario : List.of(own, Catalogue.scenario("set").orElseThrow())) {
+            String why = assertThrows(Fitting.UnfitException.class, () -> BROKER.of(scenario))
+                    .getMessage();
+            assertTrue(String.valueOf(why).endsWith("this system has only logs"), why);
+        }
+        Scenario log = Catalogue.scenario("log").orElseThrow();
+        assertThrows(Fitting.UnfitException.class, () -> new Fitting(new MinosFactory()).of(log));
+    }
+}
