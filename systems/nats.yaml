@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=system.schema.json
 # Tested with NATS 2.9.10 from Debian (apt install nats-server). The client below needs only Python 3.
-#   ./minos run --system nats isolated-leader
+#   ./minos run --system nats isolated-leader log
 # JetStream acknowledges a write before it is synced, so search it with --without power.
 name: nats
-description: A NATS JetStream key-value bucket with three replicas; reads go to the stream's leader or to any replica.
+description: A NATS JetStream stream with three replicas, as a key-value bucket and as logs; reads go to the stream's leader or to any replica.
 driver: process
 compose: {store: nats, port: 4222, other-ports: {cluster: 6222}}
 nodes: 3
@@ -15,19 +15,20 @@ command: [nats-server, --name, '{id}', --addr, '{host}', --port, '{nats-port}', 
           --cluster_name, minos, --cluster, 'nats://{cluster}', --routes, '{peers}']
 
 client:
-  supports: [delete, leader]
+  supports: [cas, delete, log, leader]
   modes:
     # Any node passes these reads, and all writes, on to the leader.
     leader: {guarantee: none, role: leader-local}
-    direct: {guarantee: none, role: node-local}
+    # The replicas form a queue group, so any of them may respond, whichever node the client talks to.
+    direct: {guarantee: none}
   command:
     - python3
     - -c
     - &client |
-      import base64, json, os, socket, sys, uuid
+      import base64, json, os, socket, sys, time, uuid
 
       STREAM, KEYS, API = 'KV_minos', '$KV.minos.', '$JS.API.'
-      NO_MESSAGE = 10037
+      NO_MESSAGE, WRONG_SEQUENCE = 10037, 10071
       INBOX = '_INBOX.' + uuid.uuid4().hex
       link = server = None
 
@@ -84,19 +85,43 @@ client:
           raise Refused(13, json.dumps(response['error']))
 
 
-      def at_leader(key):
-          """A deleted key has an empty value."""
-          found = call(API + 'STREAM.MSG.GET.' + STREAM, json.dumps(dict(last_by_subj=key)), expected=NO_MESSAGE)
-          if found is None:
-              return None
-          return base64.b64decode(found['message'].get('data', '')).decode() or None
-
-
-      def direct(key):
-          head, value = ask(API + 'DIRECT.GET.' + STREAM + '.' + key)
-          if head.startswith('NATS/1.0 ') and not head.startswith('NATS/1.0 404'):
+      def fetch(mode, **query):
+          """The sequence number and the body of a message, or 0 and None. A deleted key has an empty body."""
+          if mode != 'direct':
+              found = call(API + 'STREAM.MSG.GET.' + STREAM, json.dumps(query), expected=NO_MESSAGE)
+              if found is None:
+                  return 0, None
+              return found['message']['seq'], base64.b64decode(found['message'].get('data', '')).decode() or None
+          subject = API + 'DIRECT.GET.' + STREAM
+          head, value = ask(subject + '.' + query['last_by_subj']) if 'last_by_subj' in query else ask(subject, json.dumps(query))
+          if head.startswith('NATS/1.0 404'):
+              return 0, None
+          if head.startswith('NATS/1.0 '):
               raise Refused(13, head.strip())
-          return value or None
+          return int(head.split('Nats-Sequence:')[1].split()[0]), value or None
+
+
+      def cas(key, request):
+          """JetStream compares sequence numbers, so a mismatch is a read at the leader, and may be as stale as one."""
+          for _ in range(3):
+              sequence, value = fetch('leader', last_by_subj=key)
+              if value != request['from']:
+                  raise Refused(22, 'mismatch')
+              if call(key, request['to'], 'Nats-Expected-Last-Subject-Sequence: %d' % sequence, expected=WRONG_SEQUENCE):
+                  return
+          raise Refused(14, 'the sequence number kept changing')
+
+
+      def poll(key, offset, mode):
+          """Each message takes a request, so a poll returns what it has after 0.1 s."""
+          log, deadline = [], time.monotonic() + 0.1
+          while not log or time.monotonic() < deadline:
+              sequence, message = fetch(mode, next_by_subj=KEYS + key.encode().hex() + '.*', seq=offset)
+              if not sequence:
+                  break
+              log.append([sequence, int(message)])
+              offset = sequence + 1
+          return log
 
 
       def handle(request):
@@ -105,7 +130,14 @@ client:
               cluster = call(API + 'STREAM.INFO.' + STREAM, patience=0.7)['cluster']
               return dict(id=server, leader=cluster.get('leader'), ready=bool(cluster.get('leader')))
           if kind == 'read':
-              return dict(value=direct(key) if request['mode'] == 'direct' else at_leader(key))
+              return dict(value=fetch(request['mode'], last_by_subj=key)[1])
+          if kind == 'send':
+              # Logs use the bucket's stream, so faults aim at one leader. That stream keeps one message for each subject.
+              return dict(offset=call(key + '.' + uuid.uuid4().hex, str(request['msg']))['seq'])
+          if kind == 'poll':
+              return dict(msgs=dict((log, poll(log, offset, request['mode'])) for log, offset in request['offsets'].items()))
+          if kind == 'cas':
+              cas(key, request)
           if kind == 'write':
               call(key, request['value'])
           if kind == 'delete':
