@@ -102,10 +102,11 @@ final class Chains {
         nodes = cluster.nodes();
         election = speed.election().toMillis() * (cluster.isRelaxed() ? 2 : 1);
         restart = speed.restart().toMillis();
+        // Over slow links a log always has a tail, and a node seldom has nothing but its snapshot.
+        double fast = snapshotsOften ? 1 : cluster.isRelaxed() ? 0.8 : 0.2;
         boolean isSlow = !(cluster.isRelaxed() && cluster.needs().contains(Need.CLOCK))
                 && has("slow all>all.*")
-                && choices.leastTried("chain links", List.of("slow", "fast"), cluster.isRelaxed() ? 0.8 : 0.25)
-                        .equals("slow");
+                && choices.leastTried("chain slow " + fast, List.of(true, false), fast);
         delay = isSlow ? choices.between(19, Math.max(30, election * 0.12)) : 0;
         leaderShare = cluster.isRelaxed() ? 0.9 : choices.leastTried("chain leaders", List.of(0.4, 0.9), 0.9);
         isolationShare = choices.leastTried("chain isolation", List.of(0.9, 0.4), 0.7);

@@ -72,7 +72,7 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
             // Frequent snapshots test their transfer, but they also repair a replica that has gone wrong.
             List<String> ofHeavy = List.of("30", DEFAULT, "10", "300");
             String every = speed.isLight() || isUntried
-                    ? choices.leastTried("snapshot-every with " + needs, List.of("10000", "20", "3", DEFAULT), 0.6)
+                    ? choices.leastTried("snapshot-every with " + needs, List.of("10000", "3", "20", DEFAULT), 0.7)
                     : choices.leastTried(
                             "snapshot-every", ofHeavy, choices.timesMade("snapshot-every 30") == 0 ? 0.01 : 0.6);
             options.put("snapshot-every", every);

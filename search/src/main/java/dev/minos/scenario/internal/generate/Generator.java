@@ -202,8 +202,7 @@ public final class Generator {
                 source(mainWorkload()).draw(cluster.nodes(), election, choices), cluster.isRelaxed(), choices);
         List<String> lines = new Chains(repertoire, cluster, speed, choices)
                 .lines(Math.min(LONGEST_DENSE_MILLIS, SHORTEST_DENSE_MILLIS + ELECTIONS_OF_DENSE * election));
-        Scenario checked = clients.workload().kind().isOfRegisters() ? clients.withStopAtViolation() : clients;
-        return episode(number, cluster, mainWorkload(), checked, new Faults(lines, List.of()), speed);
+        return episode(number, cluster, mainWorkload(), stopping(clients), new Faults(lines, List.of()), speed);
     }
 
     /** An episode with one fault of each of these families, as far as the cluster supports them. */
@@ -225,7 +224,13 @@ public final class Generator {
             return null;
         }
         hasCaughtUp = true;
-        return planned(number, cluster, speed, plan -> plan.laggard(removal));
+        Episode episode = planned(number, cluster, speed, plan -> plan.laggard(removal));
+        return new Episode(stopping(episode.scenario()), episode.workload(), episode.firstFault(), episode.choices());
+    }
+
+    /** After a violation, such a scenario does not wait for its replicas to converge. */
+    private static Scenario stopping(Scenario scenario) {
+        return scenario.workload().kind().isOfRegisters() ? scenario.withStopAtViolation() : scenario;
     }
 
     private Episode planned(
