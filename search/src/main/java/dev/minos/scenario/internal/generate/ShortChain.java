@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 enum ShortChain {
     /** The turn of a random chain, which takes twice as long. It comes more often where few others suit. */
-    NONE(5, Set.of()),
+    NONE(8, Set.of()),
     /**
      * Each leader is cut off with entries that no other node has, the last one right after its first decision. The
      * third node lags, so that it gets the entries in several messages.
@@ -49,6 +49,13 @@ enum ShortChain {
             "+{wait} on write within {wait}: isolate it",
             "instead 0s +{wait} on new-leader after {2-10 delays} within {wait}: isolate other-2",
             "instead {1-6 delays} +{2-3 elections} isolate it"),
+    /** The same, right after it has acknowledged a write with the help of that log. */
+    ACKNOWLEDGED_REPAIR(
+            3,
+            Set.of(Aid.SLOW_LINKS),
+            "+{wait} on write within {wait}: isolate it",
+            "instead 0s +{wait} on new-leader after {0.1-4 delays} within {wait}: isolate other-2",
+            "instead {1-1.5 delays} +{2-3 elections} on write within {wait}: isolate it"),
     /** The same, and what is left of the cluster restarts with the half-repaired log. */
     RESTARTED_REPAIR(
             1.5,
