@@ -39,6 +39,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** A map of a YAML file that keeps source positions, so that each error is reported with its line. */
 public final class YamlMap {
@@ -103,6 +104,8 @@ public final class YamlMap {
             LoadSettings settings = LoadSettings.builder()
                     .setLabel(file)
                     .setUseMarks(true)
+                    // The only schema with the merge key, <<.
+                    .setSchema(new CoreSchema())
                     .setBufferSize(text.length() + 2)
                     .build();
             requireShallow(file, new Parse(settings).parseString(text));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,19 @@ final class YamlLimitsTest {
         assertEquals("1", YamlMap.parse("f", "a: &x {k: 1}\nb: *x").map("b").text("k"));
         assertRefused(() -> YamlMap.parse("f", "a: &x\n  b: *x"), "f:2", "nested");
         assertRefused(() -> YamlMap.parse("f", "a: &x [1]\nb: [" + "*x, ".repeat(1000) + "]"), "f:1", "aliases");
+    }
+
+    @Test
+    void aMergeKeyAddsTheEntriesThatAMapLacks() {
+        YamlMap merged = YamlMap.parse("f", "a: &x {k: 1, l: 2}\nb: {l: 3, <<: *x}\nc: <<")
+                .map("b");
+        assertEquals(List.of("1", "3", "f:1"), List.of(merged.text("k"), merged.text("l"), merged.location("k")));
+        assertRefused(() -> YamlMap.parse("f", "a: 1\nb: {<<: 5}"), "f:2", "map");
+        assertRefused(
+                () -> YamlMap.parse("f", "a: &x {k: 1}\nb: {<<: *x, l: 1, l: 2}")
+                        .map("b"),
+                "f:2",
+                "twice");
     }
 
     private static void assertRefused(Executable reading, String place, String reason) {

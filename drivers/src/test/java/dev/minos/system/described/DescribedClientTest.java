@@ -122,6 +122,15 @@ final class DescribedClientTest {
     }
 
     @Test
+    void aNullAtThePointerIsAbsentButAPointerThatFindsNothingIsNot() {
+        answer = "{\"kvs\":[{\"value\":null}]}";
+        assertEquals(Reply.ok(null, -1, "n1"), client.execute(new Request.Read("k", "stale")));
+        answer = "{\"kvs\":[{\"valeu\":null}]}";
+        assertEquals(
+                Outcome.FAIL, client.execute(new Request.Read("k", "stale")).outcome());
+    }
+
+    @Test
     void anAnswerThatCannotBeReadTellsNothing() {
         answer = "{\"kvs\":[{\"value\":\"?\"}]}";
         assertEquals(

@@ -29,11 +29,15 @@ record Body(JsonNode json, Map<String, String> values) {
 
     /** What is written at a place, as text; JSON null is nothing. */
     Optional<String> at(String place) {
-        JsonNode found = json.at(new Template(place).fill(values));
+        JsonNode found = node(place);
         if (found.isMissingNode() || found.isNull()) {
             return Optional.empty();
         }
         return Optional.of(found.isValueNode() ? found.asText() : found.toString());
+    }
+
+    JsonNode node(String place) {
+        return json.at(new Template(place).fill(values));
     }
 
     /** Whether this is what is written at these places. */

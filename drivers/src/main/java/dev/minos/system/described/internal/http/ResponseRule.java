@@ -161,6 +161,10 @@ public record ResponseRule(
     }
 
     private @Nullable String value(HttpExchange.Answer answer, Body body) {
+        // Only an explicit null: a pointer that finds nothing is more likely misspelled.
+        if (value != null && body.node(value).isNull()) {
+            return null;
+        }
         String written = value == null
                 ? answer.body()
                 : body.at(value).orElseThrow(() -> new IllegalArgumentException("no value at " + value));
