@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=system.schema.json
 # Tested with MongoDB 8.3 from conda-forge (micromamba create -p DIR -c conda-forge mongodb, with DIR/bin on PATH).
 #   ./minos run --system mongodb isolated-leader
+#   ./minos run --system mongodb list-append
 # Members replicate on their client port, so links are cut in network namespaces.
 name: mongodb
-description: A MongoDB replica set; three read concerns, and writes with w=majority and w=1 side by side.
+description: A MongoDB replica set; four read concerns, transactions, and writes with w=majority and w=1 side by side.
 driver: process
 compose: {port: 27017}
 network: namespace
@@ -23,9 +24,13 @@ command:
   - --setParameter=shutdownTimeoutMillisForSignaledShutdown=500
 
 client:
-  supports: [cas, leader]
+  shared: true
+  supports: [cas, txn, leader]
   modes:
+    # Transactions have no linearizable read concern. These write each document that they read, the manual's remedy for
+    # stale reads, so any two that touch the same document conflict.
     linearizable: {guarantee: linearizable, at: primary}
+    snapshot: {guarantee: snapshot-isolation, at: primary}
     majority: {guarantee: none, role: leader-local, at: primary}
     secondary: {guarantee: none, role: node-local}
   environment: {W: majority}
@@ -34,12 +39,13 @@ client:
     - -Ic
     # It speaks OP_MSG itself, so it needs no driver, and nothing retries a write or picks another node.
     - &client |
-      import json, os, socket, struct, sys
+      import json, os, queue, socket, struct, sys, threading, uuid
 
       FIXED = {1: 'd', 7: '12s', 8: '?', 9: 'q', 10: '0s', 16: 'i', 17: 'Q', 18: 'q'}
-      NOT_WRITABLE_PRIMARY, ALREADY_INITIALIZED = 10107, 23
+      NOT_WRITABLE_PRIMARY, ALREADY_INITIALIZED, WRITE_CONFLICT = 10107, 23, 112
       W = int(os.environ['W']) if os.environ['W'].isdigit() else os.environ['W']
-      stream = None
+      # Each client has a thread, with its own connection and session.
+      own, printing = threading.local(), threading.Lock()
 
       def encode(document):
           body = b''
@@ -48,8 +54,10 @@ client:
                   kind, data = 10, b''
               elif isinstance(value, str):
                   kind, data = 2, struct.pack('<i', len(value.encode()) + 1) + value.encode() + b'\0'
+              elif isinstance(value, uuid.UUID):
+                  kind, data = 5, struct.pack('<iB', 16, 4) + value.bytes
               elif isinstance(value, int):
-                  kind = 8 if isinstance(value, bool) else 16
+                  kind = 8 if isinstance(value, bool) else 18
                   data = struct.pack('<' + FIXED[kind], value)
               else:
                   kind, data = 4 if isinstance(value, list) else 3, encode(value)
@@ -72,11 +80,10 @@ client:
           return document
 
       def connect():
-          global stream
-          stream = stream or socket.create_connection((sys.argv[1], int(sys.argv[2]))).makefile('rwb')
+          own.stream = own.stream or socket.create_connection(own.address, timeout=30).makefile('rwb')
 
       def call(database, **command):
-          message = encode({**command, '$db': database})
+          stream, message = own.stream, encode({**command, '$db': database})
           stream.write(struct.pack('<iiiiIB', 21 + len(message), 1, 0, 2013, 0, 0) + message)
           stream.flush()
           size, = struct.unpack('<i', stream.read(4))
@@ -111,15 +118,52 @@ client:
               return error(22, 'mismatch')
           return dict(type=request['type'] + '_ok')
 
+      def step(kind, key, argument, mode, **options):
+          if kind == 'r' and mode != 'linearizable':
+              reply = call('minos', find='keys', filter=dict(_id=key), singleBatch=True, **options)
+              return reply, next(iter(reply['cursor']['firstBatch']), None) if reply['ok'] else None
+          # An update that changes nothing takes no lock, so a read counts itself.
+          update = dict(r={'$inc': dict(n=1)}, w={'$set': dict(v=argument)}, append={'$push': dict(v=argument)},
+                        add={'$inc': dict(v=argument)})[kind]
+          reply = call('minos', findAndModify='keys', query=dict(_id=key), update=update, upsert=True, new=True, **options)
+          return reply, reply.get('value')
+
+      def transact(steps, mode):
+          # A secondary runs no transactions, so its reads are separate ones.
+          if mode == 'secondary' and all(kind == 'r' for kind, _, _ in steps):
+              reads = [read(key, mode) for _, key, _ in steps]
+              return next((it for it in reads if it['type'] == 'error'), None) or dict(
+                  type='txn_ok', txn=[['r', key, it['value']] for (_, key, _), it in zip(steps, reads)])
+          own.number += 1
+          session = dict(lsid=dict(id=own.session), txnNumber=own.number, autocommit=False)
+          level = dict(linearizable='snapshot', secondary='local').get(mode, mode)
+          start, done = dict(startTransaction=True, readConcern=dict(level=level)), []
+          for kind, key, argument in steps:
+              reply, document = step(kind, key, argument, mode, **session, **(dict() if done else start))
+              value = (document or dict()).get('v')
+              # Without a commit it has certainly failed, whatever becomes of the abort.
+              if not reply['ok'] or kind == 'add' and value < 0:
+                  call('admin', abortTransaction=1, writeConcern=dict(w=1), **session)
+                  code = 22 if reply['ok'] else 30 if reply.get('code') == WRITE_CONFLICT else 11
+                  return error(code, reply.get('codeName', 'negative sum'))
+              done.append([kind, key, value if kind == 'r' else argument])
+          # A read concern promises something only if the commit waits for a majority.
+          reply = call('admin', commitTransaction=1, writeConcern=dict(w='majority', wtimeout=5000), **session)
+          if reply['ok'] and 'writeConcernError' not in reply:
+              return dict(type='txn_ok', txn=done)
+          aborted = 'TransientTransactionError' in reply.get('errorLabels', []) and 'writeConcernError' not in reply
+          return error(30 if aborted else 13, reply.get('writeConcernError', reply).get('codeName'))
+
       def status():
           hello = call('admin', hello=1)
           return dict(type='status_ok', ready=bool(hello.get('isWritablePrimary') or hello.get('secondary')),
-                      id=hello.get('me', sys.argv[1]), leader=hello.get('primary'),
+                      id=hello.get('me', own.address[0]), leader=hello.get('primary'),
                       term=hello['lastWrite']['opTime']['t'] if 'lastWrite' in hello else 0)
 
       def handle(request):
-          global stream
           if request['type'] == 'init':
+              own.address, own.stream = (request['host'], request['port']), None
+              own.session, own.number = uuid.uuid4(), 0
               return dict(type='init_ok')
           try:
               connect()
@@ -128,21 +172,36 @@ client:
           try:
               if request['type'] == 'status':
                   return status()
+              if request['type'] == 'txn':
+                  return transact(request['txn'], request['mode'])
               return read(request['key'], request['mode']) if request['type'] == 'read' else change(request)
-          except (OSError, struct.error):
-              stream = None
-              return error(13, 'connection lost')
+          except Exception as e:
+              own.stream = None
+              return error(13, 'connection lost' if isinstance(e, (OSError, struct.error)) else repr(e))
+
+      def serve(requests):
+          for request in iter(requests.get, None):
+              line = json.dumps(dict(handle(request), in_reply_to=request['msg_id']))
+              with printing:
+                  print(line, flush=True)
 
       if len(sys.argv) > 3:
+          own.address, own.stream = (sys.argv[1], int(sys.argv[2])), None
           connect()
           members = [dict(_id=i, host=host) for i, host in enumerate(sys.argv[3].split(','))]
           settings = dict(electionTimeoutMillis=2000, heartbeatIntervalMillis=500)
           reply = call('admin', replSetInitiate=dict(_id='minos', members=members, settings=settings))
           sys.exit(0 if reply['ok'] or reply['code'] == ALREADY_INITIALIZED else reply['errmsg'])
+      clients = dict()
       for request in map(json.loads, sys.stdin):
-          print(json.dumps(dict(handle(request), in_reply_to=request['msg_id'])), flush=True)
-    - '{host}'
-    - '{mongo-port}'
+          client = request['client']
+          if request['type'] == 'init':
+              clients[client] = queue.SimpleQueue()
+              threading.Thread(target=serve, args=[clients[client]], daemon=True).start()
+          if request['type'] == 'close':
+              clients.pop(client).put(None)
+          else:
+              clients[client].put(request)
 setup: [python3, -Ic, *client, '{host}', '{mongo-port}', '{endpoints}']
 
 write-modes:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=system.schema.json
 # Tested with PostgreSQL 15 from Debian (apt install postgresql). Nothing promotes the replica.
 #   ./minos run --system postgres-replica healthy
+#   ./minos run --system postgres-replica isolation
 name: postgres-replica
-description: PostgreSQL with one asynchronous streaming replica; reads go to the primary or to the client's own node.
+description: PostgreSQL with one asynchronous streaming replica; reads and read-only transactions go to the primary or to the client's own node.
 driver: jdbc
 compose: {store: postgres-replica, port: 5432}
 nodes: 2
@@ -47,6 +48,8 @@ command:
   - --unix_socket_directories=
   - --max_connections=200
   - --dynamic_shared_memory_type=mmap
+  # Random transactions often deadlock, and the default would stall each for a second.
+  - --deadlock_timeout=20ms
   - --log_min_messages=log
   # A replica that was cut off or down finds the log that it missed, and asks for it soon.
   - --wal_keep_size=1GB
@@ -58,12 +61,20 @@ status: {leads: SELECT NOT pg_is_in_recovery()}
 setup: CREATE TABLE IF NOT EXISTS minos (k text PRIMARY KEY, v text NOT NULL)
 
 modes:
-  primary: {at: primary, isolation: read-committed, guarantee: linearizable}
-  replica: {isolation: read-committed, guarantee: none, role: node-local}
+  primary: {at: primary, isolation: serializable, guarantee: strict-serializable}
+  # Transactions that write go to the primary. Each server gives snapshots, but PostgreSQL does not promise that both
+  # show commits in the same order, so this is not snapshot isolation: a long fork appears as G-nonadjacent-item.
+  replica: {isolation: repeatable-read, guarantee: read-committed, role: node-local}
+
+transactions:
+  read: &read SELECT v FROM minos WHERE k = {key}
+  write: &write INSERT INTO minos VALUES ({key}, {value}) ON CONFLICT (k) DO UPDATE SET v = excluded.v
+  read-list: *read
+  append: INSERT INTO minos VALUES ({key}, {value}) ON CONFLICT (k) DO UPDATE SET v = minos.v || ',' || excluded.v
 
 requests:
-  read: SELECT v FROM minos WHERE k = {key}
-  write: INSERT INTO minos VALUES ({key}, {value}) ON CONFLICT (k) DO UPDATE SET v = excluded.v
+  read: *read
+  write: *write
   cas: UPDATE minos SET v = {value} WHERE k = {key} AND v = {expected}
   delete: DELETE FROM minos WHERE k = {key}
 
