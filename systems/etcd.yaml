@@ -155,6 +155,30 @@ members:
   remove: {post: /v3/cluster/member/remove, body: '{"ID":{member|json}}'}
   add: {post: /v3/cluster/member/add, body: '{"peerURLs":["http://{raft}"]}'}
 
+operations:
+  # Drops all history up to the node's current revision. With 'physical', the response waits for the deletion.
+  compact:
+    before:
+      post: /v3/kv/range
+      body: '{"key":"AA=="}'
+      answers: [{status: 200, means: ok, value: /header/revision}]
+    post: /v3/kv/compaction
+    body: '{"revision":{before},"physical":true}'
+    # An earlier attempt, whose response was lost, has done it.
+    answers: [{contains: required revision has been compacted, means: ok}]
+  # Rewrites the node's database file, which blocks its reads and writes.
+  defragment: {post: /v3/maintenance/defragment, body: '{}'}
+  move-leader:
+    at: follower
+    before:
+      post: /v3/maintenance/status
+      body: '{}'
+      answers: [{status: 200, means: ok, value: /header/member_id}]
+    to: leader
+    post: /v3/maintenance/transfer-leadership
+    body: '{"targetID":{before|json}}'
+    new-leader: true
+
 # These requests were rejected before they were proposed. Any other error leaves a write indeterminate.
 errors:
   - {contains: 'etcdserver: too many requests', means: fail}

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * clock n3 +5s                   also: -5s, strobe 200ms 20ms, drift +10%; needs libfaketime
  * flip-bit n3 raft/**            also: truncate, tear, copy-chunk, lose-file, save, restore
  * transfer followers             also: add, remove, replace a member; snapshot, purge the log; uses Raft
+ * admin compact leader           one of the store's own operations, as its system file names it
  * block appends n3               also: delay, fail, crash; nodes with failpoints only ({@link Failpoint})
  * unsync-drop n2                 power failure; also: torn-write n3 raft/**; both need a disk that can fail
  * disk-error n1 write 20%        EIO; also: disk-full n2, slow-fsync n3 200ms
@@ -48,6 +49,7 @@ public sealed interface Fault
                 ScarcityFault,
                 ClockFault,
                 RaftFault,
+                AdminFault,
                 Failpoint {
 
     /** Every word that a line may begin with. */

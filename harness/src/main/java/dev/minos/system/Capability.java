@@ -69,6 +69,11 @@ public record Capability(String name) {
         }
     }
 
+    /** Of a system that has this operation of its own, for the fault {@code admin}. */
+    public static Capability ofOperation(String operation) {
+        return new Capability("admin-" + operation);
+    }
+
     @Override
     public String toString() {
         return name;

@@ -1,5 +1,6 @@
 package dev.minos.scenario;
 
+import dev.minos.fault.AdminFault;
 import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
@@ -356,6 +357,10 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
         Plan plan = scenario.plan().retain(step -> {
             String fault = "'" + step.fault().line() + "'";
             boolean isPossible = obstacles.apply(step.fault()) == null;
+            if (!isPossible && step.fault() instanceof AdminFault) {
+                // Its name may be misspelled, and the plan was written for it.
+                throw new UnfitException(fault + " of " + scenario.name() + " " + obstacles.apply(step.fault()));
+            }
             String unseen = isPossible ? FaultSupport.obstacle(step.trigger(), capabilities) : null;
             boolean stays = isPossible && unseen == null;
             if (unseen != null) {

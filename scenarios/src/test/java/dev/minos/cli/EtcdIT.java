@@ -12,6 +12,7 @@ import dev.minos.system.described.SystemDescription;
 import dev.minos.testing.TakesLong;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +50,17 @@ final class EtcdIT {
         JsonNode result =
                 new ObjectMapper().readTree(out.resolve("latest/verdict.json").toFile());
         assertEquals(verdict, result.at("/modes/" + mode + "/verdict").asText());
+    }
+
+    @Test
+    void eachOperationTakesEffect() throws Exception {
+        try (CommandProcess probe = CommandProcess.start(
+                directory, "probe", "--system", "etcd", "--faults", "--out", directory.toString())) {
+            assertEquals(ExitCode.AS_EXPECTED, probe.exitCode(), probe::output);
+            for (String name : List.of("compact", "defragment", "move-leader")) {
+                assertTrue(probe.output().matches("(?s).*admin " + name + " n\\d: took effect.*"), probe::output);
+            }
+        }
     }
 
     /** etcd exits if no member responds while it joins. Here each node's first attempt does so, and leaves a file. */

@@ -12,6 +12,7 @@ import dev.minos.fault.Plan;
 import dev.minos.fault.RaftFault;
 import dev.minos.system.Capability;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,6 +48,22 @@ final class FittingTest {
                 fitted.scenario().expectations());
         assertNull(fitted.scenario().until());
         assertEquals(Map.of(), fitted.scenario().nodeOptions());
+    }
+
+    @Test
+    void aPlanDoesNotRunWithoutAnOperationThatItNames() {
+        Set<Capability> capabilities = new HashSet<>(withAll().capabilities());
+        capabilities.add(Capability.ofOperation("compact"));
+        Fitting system = new Fitting(withAll().readModes(), capabilities, Set.of());
+        Plan right = Plan.parse(List.of("0s +1s admin compact n1", "with 5ms +1s kill n1"));
+        assertEquals(
+                right, system.of(SCENARIO.following("own", right)).scenario().plan());
+
+        Plan misspelled = Plan.parse(List.of("0s +1s admin compat n1", "with 5ms +1s kill n1"));
+        assertEquals(
+                "'admin compat n1' of own needs 'compat' under 'operations' in the system file",
+                assertThrows(Fitting.UnfitException.class, () -> system.of(SCENARIO.following("own", misspelled)))
+                        .getMessage());
     }
 
     @Test

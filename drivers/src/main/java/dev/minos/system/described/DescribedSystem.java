@@ -1,5 +1,8 @@
 package dev.minos.system.described;
 
+import dev.minos.fault.CannotInjectException;
+import dev.minos.fault.Effect;
+import dev.minos.fault.Fault;
 import dev.minos.fault.RaftControl;
 import dev.minos.fault.internal.process.ProcessGroup;
 import dev.minos.system.Capability;
@@ -8,6 +11,7 @@ import dev.minos.system.NodeStatus;
 import dev.minos.system.Port;
 import dev.minos.system.ProcessSystem;
 import dev.minos.system.Rig;
+import dev.minos.system.described.internal.admin.OperationEffect;
 import dev.minos.system.described.internal.driver.Connector;
 import dev.minos.system.described.internal.driver.DescribedCluster;
 import dev.minos.system.described.internal.driver.Nodes;
@@ -211,6 +215,11 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
     @Override
     protected boolean isJoining(String node) {
         return launcher(node).isJoining();
+    }
+
+    @Override
+    public Effect effect(Fault fault) throws CannotInjectException {
+        return new OperationEffect.Site(description.operationsByName(), this, access.nodes(), statuses).effect(fault);
     }
 
     @Override

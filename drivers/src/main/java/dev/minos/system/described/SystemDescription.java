@@ -1,11 +1,13 @@
 package dev.minos.system.described;
 
+import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
 import dev.minos.system.Capability;
 import dev.minos.system.LogRules;
 import dev.minos.system.Port;
 import dev.minos.system.ReadMode;
 import dev.minos.system.SystemFactory;
+import dev.minos.system.described.internal.admin.Operation;
 import dev.minos.system.described.internal.driver.Connector;
 import dev.minos.system.described.internal.driver.Driver;
 import dev.minos.system.described.internal.driver.DriverClient;
@@ -45,6 +47,7 @@ public final class SystemDescription {
     private final ComposeSettings compose;
     private final Map<String, InetSocketAddress> endpoints;
     private final FaultCommands faults;
+    private final Map<String, Operation> operations;
     private final Driver driver;
     private final List<WriteMode> writeModes;
     private final Checks checks;
@@ -60,6 +63,7 @@ public final class SystemDescription {
             ComposeSettings compose,
             Map<String, InetSocketAddress> endpoints,
             FaultCommands faults,
+            Map<String, Operation> operations,
             Driver driver,
             List<WriteMode> writeModes,
             Checks checks,
@@ -73,6 +77,7 @@ public final class SystemDescription {
         this.compose = compose;
         this.endpoints = Collections.unmodifiableMap(new LinkedHashMap<>(endpoints));
         this.faults = faults;
+        this.operations = operations;
         this.driver = driver;
         this.writeModes = List.copyOf(writeModes);
         this.checks = checks;
@@ -123,6 +128,11 @@ public final class SystemDescription {
     /** Whether the file gives commands that inject faults into its external cluster. */
     public boolean hasFaultCommands() {
         return !faults.isEmpty();
+    }
+
+    /** The store's own operations, each aimed at the role that its node must have, or else at {@code one}. */
+    public List<AdminFault> operations() {
+        return operations.values().stream().map(Operation::fault).toList();
     }
 
     /** Why its external cluster cannot have a fault, as the rest of a sentence about the fault; otherwise null. */
@@ -236,6 +246,10 @@ public final class SystemDescription {
 
     FaultCommands faults() {
         return faults;
+    }
+
+    Map<String, Operation> operationsByName() {
+        return operations;
     }
 
     ComposeSettings compose() {

@@ -1,7 +1,9 @@
 package dev.minos.system.described;
 
+import dev.minos.system.Capability;
 import dev.minos.system.LogRules;
 import dev.minos.system.Port;
+import dev.minos.system.described.internal.admin.Operation;
 import dev.minos.system.described.internal.driver.Driver;
 import dev.minos.system.described.internal.driver.DriverKind;
 import dev.minos.system.described.internal.driver.Endpoints;
@@ -22,8 +24,10 @@ import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Reads the description of a system from YAML; {@code docs/reference/system.md} explains every line of it, and its schema is
@@ -39,6 +43,7 @@ public final class SystemFile {
                     "command",
                     "endpoints",
                     "faults",
+                    Operation.KEY,
                     ComposeReader.KEY,
                     "ready",
                     "leads",
@@ -77,6 +82,9 @@ public final class SystemFile {
                 .findFirst()
                 .orElse(0);
         Driver driver = kind.read(yaml, node);
+        Set<Capability> capabilities = new HashSet<>(CapabilityReader.capabilities(yaml, driver));
+        Map<String, Operation> operations = Operation.read(yaml, node, capabilities);
+        operations.keySet().forEach(operation -> capabilities.add(Capability.ofOperation(operation)));
         return new SystemDescription(
                 name,
                 description,
@@ -86,11 +94,12 @@ public final class SystemFile {
                 yaml.has("faults")
                         ? FaultCommandReader.read(yaml, new Endpoints(endpoints, first.name(), ""))
                         : FaultCommands.NONE,
+                operations,
                 driver,
                 WriteModeReader.modes(yaml, kind, node),
                 LaunchReader.checks(yaml, node.placeholders()),
                 node.ports(),
-                CapabilityReader.capabilities(yaml, driver),
+                capabilities,
                 yaml.has("log") ? LogReader.log(yaml.map("log")) : LogRules.general(),
                 text);
     }

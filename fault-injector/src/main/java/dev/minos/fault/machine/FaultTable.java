@@ -53,7 +53,8 @@ final class FaultTable {
                 both(firstOf(
                         Files.isReadable(Path.of("/proc/self/stat")) ? null : "/proc is missing (Linux only)",
                         shell()));
-            case BLOCKING, FILES, RAFT_REQUESTS, MEMBER_REQUESTS, FAILPOINTS -> new Support(YES, inNamespaces);
+            case BLOCKING, FILES, RAFT_REQUESTS, MEMBER_REQUESTS, OPERATIONS, FAILPOINTS ->
+                new Support(YES, inNamespaces);
             case DELAYING, RAMPING, THROTTLING, STALLING -> new Support(YES, inside(Carrier.packetsObstacle()));
             case RESETTING, LATE_CLOSING -> new Support(YES, NO_STREAMS);
             case PACKETS -> new Support(NO_PACKETS, inside(Carrier.packetsObstacle()));

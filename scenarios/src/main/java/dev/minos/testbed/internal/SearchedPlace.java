@@ -1,5 +1,6 @@
 package dev.minos.testbed.internal;
 
+import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Trigger;
 import dev.minos.scenario.Fitting;
@@ -50,6 +51,11 @@ public record SearchedPlace(Place place, ScenarioRun.Systems systems, List<Integ
     @Override
     public List<String> services() {
         return place.coordinators();
+    }
+
+    @Override
+    public List<AdminFault> operations() {
+        return place.store().operations();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.minos.testbed.internal;
 
+import dev.minos.fault.AdminFault;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
@@ -48,6 +49,12 @@ public interface Store {
     /** Its system file; null if it has none. */
     default @Nullable SystemDescription description() {
         return null;
+    }
+
+    /** See {@link SystemDescription#operations}. */
+    default List<AdminFault> operations() {
+        SystemDescription description = description();
+        return description == null ? List.of() : description.operations();
     }
 
     /** Whether all of its state is in its nodes, so that a cluster can serve another scenario. */
@@ -120,7 +127,7 @@ public interface Store {
         public ComposeProject.Contents inContainers(List<String> nodes) {
             return new ComposeProject.Contents(
                     ComposedSystem.store(description, nodes),
-                    description.capabilities(),
+                    ComposedSystem.offered(description),
                     site -> new ComposedSystem(description, site));
         }
     }

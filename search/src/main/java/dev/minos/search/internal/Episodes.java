@@ -10,6 +10,7 @@ import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
+import dev.minos.scenario.internal.generate.Operations;
 import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.system.Capability;
@@ -46,6 +47,7 @@ final class Episodes {
     private final SearchedSystem system;
     private final Scope scope;
     private final Generator generator;
+    private final Operations operations;
     private final Pace pace;
     private final Deque<Scenario> regressions = new ArrayDeque<>();
     private final Elections elections;
@@ -71,6 +73,8 @@ final class Episodes {
         MEASURING,
         /** A burst that shows whether the store bears a shorter election timeout. */
         TRIAL,
+        /** One of the store's own operations, and a fault that meets it. */
+        OPERATION,
         DENSE,
         SPARSE
     }
@@ -82,6 +86,7 @@ final class Episodes {
         this.system = system;
         this.scope = scope;
         this.generator = new Generator(scope.repertoire(), seed);
+        this.operations = new Operations(scope.operations(), seed);
         this.elections = new Elections(system.electionTimeout().orElse(Duration.ZERO));
         this.pace = new Pace(earlier.failover(), longestFailover());
         earlier.choices().forEach((choice, times) -> generator.discourage(List.of(choice), times));
@@ -162,6 +167,11 @@ final class Episodes {
         Generator.Episode due = generator.due(number, settings, speed());
         if (due != null) {
             return next(Kind.SPARSE, due, settings);
+        }
+        if (operations.isDue(scope.repertoire(), settings, denseMillis + sparseMillis)) {
+            Generator.Episode plain = generator.episode(number, settings, pace.failover(), pace.margin(), 0);
+            long failover = pace.failover().toMillis();
+            return next(Kind.OPERATION, operations.in(plain, scope.repertoire(), settings, failover), settings);
         }
         double share = DENSE_SHARE
                 - SHARE_OF_A_WORKLOAD * (scope.repertoire().workloads().size() - 1);
@@ -278,6 +288,7 @@ final class Episodes {
                 }
                 denseMillis += cost;
             }
+            case OPERATION -> operations.took(cost);
             case SPARSE -> sparseMillis += cost;
             case BURST, REGRESSION -> {}
         }

@@ -1,7 +1,9 @@
 package dev.minos.search.internal;
 
+import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
+import dev.minos.fault.Target;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Scenario;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a search can try on one system and machine, and why it cannot try the rest. Safe for use by many threads. */
@@ -31,6 +34,8 @@ public final class Scope {
     private final SearchedSystem system;
     /** What is left out, by the reason. */
     private final Map<String, Set<String>> omitted = new LinkedHashMap<>();
+
+    private final List<AdminFault> operations = new ArrayList<>();
 
     private volatile Repertoire repertoire;
 
@@ -73,6 +78,20 @@ public final class Scope {
                 faults.add(template);
             } else {
                 omit(template.verb(), obstacle);
+            }
+        }
+        for (AdminFault operation : system.operations()) {
+            String obstacle = wish.excluded().get(FaultFamily.ADMIN);
+            if (obstacle == null) {
+                // The file has it, so only a Compose project can lack it.
+                obstacle = system.obstacle(operation) != null
+                        ? "the system file says 'compose: false'"
+                        : largest == 1 && operation.target() != Target.Role.ONE ? "needs more nodes" : null;
+            }
+            if (obstacle == null) {
+                operations.add(operation);
+            } else {
+                omit(FaultKind.nameOf(operation.line()), obstacle);
             }
         }
         repertoire = new Repertoire(
@@ -146,12 +165,11 @@ public final class Scope {
      * what the user has since said that the store does not promise.
      */
     boolean admits(Scenario scenario) {
-        Set<String> verbs =
-                repertoire.faults().stream().map(FaultTemplate::verb).collect(Collectors.toSet());
+        List<String> verbs = faultNames();
         return repertoire.sizes().contains(scenario.nodes())
                 && scenario.plan().steps().stream()
                         .allMatch(step ->
-                                verbs.contains(FaultKind.of(step.fault()).verb()))
+                                verbs.contains(FaultKind.nameOf(step.fault().line())))
                 && repertoire.workloads().values().stream()
                         .map(source -> sample(source, scenario.nodes()))
                         .filter(clients -> obstacle(clients) == null)
@@ -183,9 +201,21 @@ public final class Scope {
         return repertoire;
     }
 
+    List<AdminFault> operations() {
+        return operations;
+    }
+
+    private List<String> faultNames() {
+        return Stream.concat(
+                        repertoire.faults().stream().map(FaultTemplate::text),
+                        operations.stream().map(Fault::line))
+                .map(FaultKind::nameOf)
+                .distinct()
+                .toList();
+    }
+
     public synchronized Entry.Scope entry() {
-        List<String> faults =
-                repertoire.faults().stream().map(FaultTemplate::verb).distinct().toList();
+        List<String> faults = faultNames();
         List<String> lines = new ArrayList<>();
         omitted.forEach((reason, names) -> {
             String missing =

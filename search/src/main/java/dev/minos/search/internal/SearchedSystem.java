@@ -1,5 +1,6 @@
 package dev.minos.search.internal;
 
+import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Trigger;
 import dev.minos.scenario.Scenario;
@@ -28,6 +29,11 @@ public interface SearchedSystem {
 
     /** The services beside the nodes that take part in choosing a leader, by their names in faults. */
     List<String> services();
+
+    /** Its own operations, each aimed at the role that its node must have. */
+    default List<AdminFault> operations() {
+        return List.of();
+    }
 
     /** The names of its node options. */
     Set<String> options();

@@ -59,6 +59,7 @@ public enum FaultKind {
     REPLACE(FaultParser::raft, Impact.REMOVES_MEMBER, Remains.STATE, Mechanism.MEMBER_REQUESTS, "n1"),
     SNAPSHOT(FaultParser::raft, Impact.OTHER, Remains.STATE, Mechanism.RAFT_REQUESTS, "n1"),
     PURGE(FaultParser::raft, Impact.OTHER, Remains.STATE, Mechanism.RAFT_REQUESTS, "n1"),
+    ADMIN(FaultParser::admin, Impact.OTHER, Remains.STATE, Mechanism.OPERATIONS, "compact n1"),
     BLOCK(FaultParser::failpoint, Impact.OTHER, Remains.STATE, Mechanism.FAILPOINTS, "appends n1", "elections n1"),
     DELAY(FaultParser::failpoint, Impact.OTHER, Remains.STATE, Mechanism.FAILPOINTS, "votes n1 300ms"),
     FAIL(FaultParser::failpoint, Impact.OTHER, Remains.ERRORS, Mechanism.FAILPOINTS, "log-sync n1"),
@@ -120,6 +121,11 @@ public enum FaultKind {
             end++;
         }
         return text.substring(0, end);
+    }
+
+    /** What a search counts a line as: its verb, and for an operation also its name. */
+    public static String nameOf(String line) {
+        return line.startsWith("admin ") ? line.replaceFirst("^(admin \\S+).*", "$1") : verbOf(line);
     }
 
     public static List<String> verbs(Predicate<FaultKind> filter) {

@@ -1,5 +1,6 @@
 package dev.minos.fault.internal.kind;
 
+import dev.minos.fault.AdminFault;
 import dev.minos.fault.ClockFault;
 import dev.minos.fault.DiskFault;
 import dev.minos.fault.DiskTrouble;
@@ -68,6 +69,13 @@ public final class FaultParser {
 
     static Fault raft(FaultKind kind, List<String> words) {
         return new RaftFault(RaftFault.Verb.valueOf(kind.name()), Target.parse(only(words)));
+    }
+
+    static Fault admin(FaultKind kind, List<String> words) {
+        if (words.size() != 2) {
+            throw new IllegalArgumentException("expected an operation and a target, such as 'admin compact leader'");
+        }
+        return new AdminFault(words.get(0), Target.parse(words.get(1)));
     }
 
     static Fault partition(FaultKind kind, List<String> words) {

@@ -19,6 +19,7 @@ public enum Mechanism {
     FILES("changes the files of a node while it is down", Help.NONE, InContainers.NO),
     RAFT_REQUESTS("admin requests; needs the capability raft-control", Help.RAFT_CONTROL, InContainers.ENGINE),
     MEMBER_REQUESTS("admin requests; needs the capability membership", Help.MEMBERSHIP, InContainers.ENGINE),
+    OPERATIONS("a request or command under 'operations' in the system file", Help.OPERATION, InContainers.ENGINE),
     FAILPOINTS("failpoints; Minos nodes with node-options: {failpoints: true}", Help.FAILPOINTS, InContainers.NO),
     FUSE("a FUSE file system under each node", Help.NONE, InContainers.NO),
     FAKETIME("libfaketime in each node process", Help.NONE, InContainers.NO),
@@ -31,6 +32,7 @@ public enum Mechanism {
         NONE,
         RAFT_CONTROL,
         MEMBERSHIP,
+        OPERATION,
         FAILPOINTS
     }
 

@@ -27,7 +27,7 @@ public final class Services {
                                 : "the services are " + String.join(", ", existing));
             }
             Mechanism.Help help = FaultKind.of(fault).mechanism().help();
-            if (help == Mechanism.Help.MEMBERSHIP || help == Mechanism.Help.RAFT_CONTROL) {
+            if (help != Mechanism.Help.NONE && help != Mechanism.Help.FAILPOINTS) {
                 return "applies only to nodes";
             }
         }

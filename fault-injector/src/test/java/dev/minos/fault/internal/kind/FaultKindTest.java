@@ -25,7 +25,7 @@ final class FaultKindTest {
 
     @Test
     void everyExampleReadsBackAsItsOwnKind() {
-        assertEquals(47, Fault.VERBS.size());
+        assertEquals(48, Fault.VERBS.size());
         for (FaultKind kind : FaultKind.values()) {
             for (String example : kind.examples()) {
                 assertEquals(example, Fault.parse(example).line());
@@ -70,13 +70,14 @@ final class FaultKindTest {
         assertVerbs("clock", kind -> needs(kind, Need.CLOCK));
         assertVerbs("wipe add remove replace", kind -> kind.mechanism().help() == Help.MEMBERSHIP);
         assertVerbs("transfer snapshot purge", kind -> kind.mechanism().help() == Help.RAFT_CONTROL);
+        assertVerbs("admin", kind -> kind.mechanism().help() == Help.OPERATION);
         assertVerbs("block delay fail crash", kind -> kind.mechanism().help() == Help.FAILPOINTS);
     }
 
     @Test
     void containers() {
         assertVerbs(
-                "kill pause stop restart roll transfer snapshot purge wipe add remove replace",
+                "kill pause stop restart roll transfer snapshot purge wipe add remove replace admin",
                 by(InContainers.ENGINE));
         assertVerbs("partition isolate flaky cut", by(InContainers.FIREWALL));
         assertVerbs("slow throttle stall reset slow-close ramp " + PACKETS, by(InContainers.SHAPER));

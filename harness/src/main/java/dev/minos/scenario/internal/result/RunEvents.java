@@ -34,7 +34,7 @@ public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> te
     /** A fault that took effect, and the kinds of event that were in progress at any node when its injection began. */
     public record Strike(int id, String fault, Set<String> during) {
         public String verb() {
-            return FaultKind.verbOf(fault);
+            return FaultKind.nameOf(fault);
         }
     }
 

@@ -4,7 +4,6 @@ import dev.minos.cli.internal.list.CatalogueListing;
 import dev.minos.cli.internal.list.FaultListing;
 import dev.minos.cli.internal.list.SystemListing;
 import dev.minos.cli.internal.list.WorkloadListing;
-import dev.minos.testbed.internal.Place;
 import dev.minos.testbed.internal.Places;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -67,8 +66,7 @@ final class ListCommand implements Runnable {
         if (system == null) {
             FaultListing.details(out());
         } else {
-            Place place = Places.of(system);
-            FaultListing.ofSystem(out(), system, place.fitting().capabilities(), place::obstacle);
+            FaultListing.ofSystem(out(), system, Places.of(system));
         }
     }
 

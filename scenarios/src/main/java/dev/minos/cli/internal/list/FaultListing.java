@@ -1,12 +1,13 @@
 package dev.minos.cli.internal.list;
 
+import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.machine.FaultRow;
 import dev.minos.fault.machine.Machine;
 import dev.minos.scenario.internal.fit.FaultSupport;
-import dev.minos.system.Capability;
 import dev.minos.system.internal.compose.ContainerFaults;
+import dev.minos.testbed.internal.Place;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -75,14 +76,19 @@ public final class FaultListing {
         reasons.forEach((missing, verbs) -> out.printf("  %-10s %s: %s%n", place, String.join(", ", verbs), missing));
     }
 
-    /** @param lacks why the system cannot have a fault although its capabilities allow it; null if it can */
-    public static void ofSystem(
-            PrintWriter out, String system, Set<Capability> capabilities, Function<Fault, @Nullable String> lacks) {
+    /** The faults of one system, with a line for each of its own operations. */
+    public static void ofSystem(PrintWriter out, String system, Place place) {
         out.println("Faults of " + system);
         for (FaultRow row : Machine.faults()) {
-            String lacking = lacks.apply(row.fault());
-            String obstacle = lacking == null ? FaultSupport.obstacle(row.fault(), capabilities) : lacking;
-            out.printf("  %-34s %s%n", row.example(), obstacle == null ? "yes" : "no: " + obstacle);
+            boolean isOwn = row.fault() instanceof AdminFault
+                    && !place.store().operations().isEmpty();
+            for (Fault fault : isOwn ? place.store().operations() : List.of(row.fault())) {
+                String lacking = place.obstacle(fault);
+                String obstacle = lacking == null
+                        ? FaultSupport.obstacle(fault, place.fitting().capabilities())
+                        : lacking;
+                out.printf("  %-34s %s%n", fault.line(), obstacle == null ? "yes" : "no: " + obstacle);
+            }
         }
     }
 

@@ -1,10 +1,13 @@
 package dev.minos.cli.internal.run;
 
+import dev.minos.fault.AdminFault;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
 import dev.minos.fault.FaultLog;
+import dev.minos.fault.Injection;
 import dev.minos.fault.Injector;
 import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.fit.FaultSupport;
 import dev.minos.testbed.internal.Place;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -12,17 +15,30 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The part of {@code minos probe} that concerns a file's fault commands. */
-record FaultProbe(Place place, PrintWriter terminal) {
+/** The part of {@code minos probe} that concerns a file's fault commands or, if Minos starts the nodes, its operations. */
+record FaultProbe(Place place, boolean hasCommands, PrintWriter terminal) {
     /** One for each pair of commands. */
     private List<String> verbs() {
         return Stream.of("kill", "pause", "isolate")
-                .filter(verb -> place.obstacle(Fault.parse(verb + " n1")) == null)
+                .filter(verb -> hasCommands && place.obstacle(Fault.parse(verb + " n1")) == null)
+                .toList();
+    }
+
+    boolean isEmpty() {
+        return operations().isEmpty() && verbs().isEmpty();
+    }
+
+    private List<AdminFault> operations() {
+        return place.store().operations().stream()
+                .filter(operation ->
+                        FaultSupport.obstacle(operation, place.fitting().capabilities()) == null)
                 .toList();
     }
 
     void list() {
-        terminal.println("fault commands: " + String.join(", ", verbs()) + " (only --faults runs them)");
+        List<String> names = operations().stream().map(AdminFault::operation).toList();
+        terminal.println((names.isEmpty() ? "fault commands: " : "operations: ")
+                + String.join(", ", names.isEmpty() ? verbs() : names) + " (only --faults runs them)");
         terminal.flush();
     }
 
@@ -32,17 +48,20 @@ record FaultProbe(Place place, PrintWriter terminal) {
         try (FaultLog log = FaultLog.create(directory.faults(), System::nanoTime);
                 Injector injector = new Injector(cluster, log, 1)) {
             log.onEntry(entries::add);
+            List<Fault> faults = new ArrayList<>(operations());
             for (String verb : verbs()) {
-                for (String node : cluster.nodes()) {
-                    injector.inject(Fault.parse(verb + " " + node)).close();
-                    for (FaultLog.Entry entry : entries) {
-                        if (entry.reason() != null) {
-                            throw new IOException("'" + entry.fault() + "' failed: " + entry.reason() + ".");
-                        }
+                cluster.nodes().forEach(node -> faults.add(Fault.parse(verb + " " + node)));
+            }
+            for (Fault fault : faults) {
+                Injection injection = injector.inject(fault);
+                injection.close();
+                for (FaultLog.Entry entry : entries) {
+                    if (entry.reason() != null) {
+                        throw new IOException("'" + entry.fault() + "' failed: " + entry.reason() + ".");
                     }
-                    terminal.println(verb + " " + node + ": took effect and was healed");
-                    terminal.flush();
                 }
+                terminal.println(injection.fault() + ": took effect and was healed");
+                terminal.flush();
             }
         }
     }

@@ -77,7 +77,8 @@ public final class ProbeCommand implements Callable<Integer> {
 
     @Option(
             names = "--faults",
-            description = "Also run the file's fault commands: inject, verify and heal each fault at each node.")
+            description =
+                    "Also inject, verify and heal the file's faults: each fault command at each node, each operation once.")
     private boolean triesFaults;
 
     @Override
@@ -88,10 +89,13 @@ public final class ProbeCommand implements Callable<Integer> {
         if (description == null) {
             throw new UsageException("Only a system file can be probed, such as etcd or mine.yaml: give --system.");
         }
-        if (triesFaults && !description.hasFaultCommands()) {
-            throw new UsageException("--faults runs the commands under 'faults', and " + file + " has none.");
-        }
         Place place = compose.around(Places.on(described, hosts));
+        FaultProbe faults = new FaultProbe(
+                place, description.hasFaultCommands(), spec.commandLine().getOut());
+        if (triesFaults && faults.isEmpty()) {
+            throw new UsageException(
+                    "--faults runs the commands under 'faults' or 'operations', and " + file + " has none.");
+        }
         Scenario healthy = Catalogue.scenario("healthy").orElseThrow().withNodes(nodes(place));
         if (Relaunch.isDue(place, false, Stream.empty())) {
             return Relaunch.call(spec);
@@ -99,8 +103,7 @@ public final class ProbeCommand implements Callable<Integer> {
         RunDirectory directory = new RunDirectory(Files.createTempDirectory(Files.createDirectories(out), "probe-"));
         try (SystemUnderTest system = place.make(healthy, directory, 1, Links.AS_NEEDED)) {
             probe(system, directory);
-            if (description.hasFaultCommands()) {
-                FaultProbe faults = new FaultProbe(described, spec.commandLine().getOut());
+            if (!faults.isEmpty()) {
                 faults.list();
                 if (triesFaults) {
                     faults.tryEach(system.cluster(), directory);

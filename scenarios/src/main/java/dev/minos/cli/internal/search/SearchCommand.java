@@ -121,7 +121,7 @@ public final class SearchCommand implements Callable<Integer> {
             split = ",",
             description =
                     "Inject only these: partition, kill, pause, delay, loss, reorder, duplicate, power, disk, clock,"
-                            + " raft, membership, failpoint, damage. Default: all but damage, as far as the system and the machine"
+                            + " raft, membership, failpoint, admin, damage. Default: all but damage, as far as the system and the machine"
                             + " support them.")
     private List<String> faults = new ArrayList<>();
 

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.fit;
 
+import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
@@ -16,6 +17,9 @@ public final class FaultSupport {
     public static @Nullable String obstacle(Fault fault, Set<Capability> capabilities) {
         Capability needed = needed(fault);
         if (needed != null && !capabilities.contains(needed)) {
+            if (fault instanceof AdminFault admin) {
+                return "needs '" + admin.operation() + "' under 'operations' in the system file";
+            }
             return FaultKind.of(fault) == FaultKind.WIPE
                     ? "restarts a voter with an empty disk, which is safe only with the capability " + needed
                     : "needs the capability " + needed + ", which this system does not declare";
@@ -47,6 +51,7 @@ public final class FaultSupport {
             case NONE -> null;
             case RAFT_CONTROL -> Capability.RAFT_CONTROL;
             case MEMBERSHIP -> Capability.MEMBERSHIP;
+            case OPERATION -> Capability.ofOperation(((AdminFault) fault).operation());
             case FAILPOINTS -> Capability.FAILPOINTS;
         };
     }

@@ -74,6 +74,8 @@ public enum FaultFamily {
             REMOVES.of(1, 3, "block appends follower"),
             DEGRADES.of(1, 2, "delay appends followers {delay}"),
             DEGRADES.of(1, 1, "delay log-sync {node} {tick}")),
+    /** The store's own, which {@link Operations} draws. */
+    ADMIN(0),
     /** Only on request, since few stores promise to survive it, and only at one node of a cluster. */
     DAMAGE(
             2,

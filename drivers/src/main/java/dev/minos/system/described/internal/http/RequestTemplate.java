@@ -48,6 +48,10 @@ public record RequestTemplate(
         return new RequestTemplate(method, path, headers, body, answers, location, before, newItems, newParts);
     }
 
+    RequestTemplate withoutBefore() {
+        return new RequestTemplate(method, path, headers, body, answers, location, null, items, parts);
+    }
+
     Items requireItems() {
         return Objects.requireNonNull(items, location);
     }

@@ -3,6 +3,7 @@ package dev.minos.system.described.internal.launch;
 import dev.minos.fault.LocalProcess;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.ProcessGuard;
+import dev.minos.fault.internal.support.Commands;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.described.internal.driver.Connector;
 import dev.minos.system.described.internal.driver.Nodes;
@@ -100,31 +101,54 @@ public final class Statuses implements AutoCloseable {
     }
 
     private boolean succeeds(Checks.Check check, String node) throws IOException {
-        Path output = Files.createTempFile("minos-" + check.key(), ".log");
-        CountDownLatch exited = new CountDownLatch(1);
         String key = check.key() + " " + node;
-        try (NodeProcess process = new LocalProcess(spec(check, node, output), guard(), exit -> exited.countDown())) {
-            process.start();
-            if (!exited.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new IOException("did not exit within " + PATIENCE.toSeconds() + " s");
-            }
-            int code = process.exitCode().orElse(-1);
-            String printed = new String(Files.readAllBytes(output), StandardCharsets.UTF_8).strip();
-            lastRuns.put(key, "exited with " + code + (printed.isEmpty() ? "" : ": " + Excerpt.of(printed)));
-            return code == 0;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
+        try {
+            Commands.Result exit = execute(check, nodes.values(node), PATIENCE);
+            lastRuns.put(key, text(exit));
+            return exit.code() == 0;
         } catch (IOException e) {
             lastRuns.put(key, String.valueOf(e.getMessage()));
             throw new IOException("'" + check.key() + "' " + e.getMessage(), e);
+        }
+    }
+
+    /** Runs another command of the file in the same way, and fails unless it exits with 0. */
+    public void run(Checks.Check command, Map<String, String> values, Duration patience) throws IOException {
+        try {
+            Commands.Result exit = execute(command, values, patience);
+            if (exit.code() != 0) {
+                // The last lines have the error.
+                throw new IOException(text(new Commands.Result(exit.code(), exit.complaint(), "")));
+            }
+        } catch (IOException e) {
+            throw new IOException("the command at " + command.location() + " " + e.getMessage(), e);
+        }
+    }
+
+    private static String text(Commands.Result exit) {
+        return "exited with " + exit.code() + (exit.out().isEmpty() ? "" : ": " + Excerpt.of(exit.out()));
+    }
+
+    private Commands.Result execute(Checks.Check check, Map<String, String> values, Duration patience)
+            throws IOException {
+        Path output = Files.createTempFile("minos-" + check.key(), ".log");
+        CountDownLatch exited = new CountDownLatch(1);
+        try (NodeProcess process = new LocalProcess(spec(check, values, output), guard(), exit -> exited.countDown())) {
+            process.start();
+            if (!exited.await(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new IOException("did not exit within " + patience.toSeconds() + " s");
+            }
+            String printed = new String(Files.readAllBytes(output), StandardCharsets.UTF_8).strip();
+            return new Commands.Result(process.exitCode().orElse(-1), printed, "");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
         } finally {
             Files.deleteIfExists(output);
         }
     }
 
-    private NodeProcess.Spec spec(Checks.Check check, String node, Path output) {
-        Map<String, String> values = nodes.values(node);
+    private NodeProcess.Spec spec(Checks.Check check, Map<String, String> values, Path output) {
         List<String> command = Template.fill(check.command(), values);
         Map<String, String> environment = new HashMap<>();
         if (launch != null) {

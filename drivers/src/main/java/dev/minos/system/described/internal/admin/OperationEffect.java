@@ -1,0 +1,197 @@
+package dev.minos.system.described.internal.admin;
+
+import dev.minos.fault.AdminFault;
+import dev.minos.fault.CannotInjectException;
+import dev.minos.fault.Cluster;
+import dev.minos.fault.Durations;
+import dev.minos.fault.Effect;
+import dev.minos.fault.Evidence;
+import dev.minos.fault.Fault;
+import dev.minos.fault.Scope;
+import dev.minos.fault.Target.Role;
+import dev.minos.system.described.internal.driver.Nodes;
+import dev.minos.system.described.internal.launch.Statuses;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs an operation at one node after the other. Other faults may interrupt it, and a failed attempt seldom shows whether
+ * it has reached the store. So it is repeated, and counts as injected only once the store has confirmed it.
+ */
+public final class OperationEffect implements Effect {
+    private static final long PAUSE_NANOS = Duration.ofMillis(200).toNanos();
+
+    private final Operation operation;
+    private final Site site;
+    private final List<String> targets;
+    /** The nodes at which it may have taken effect, and has not been undone. */
+    private final List<String> begun = new ArrayList<>();
+
+    private final SortedMap<String, String> facts = new TreeMap<>();
+
+    /** A cluster with its operations, and the means to run their commands. */
+    public record Site(Map<String, Operation> operations, Cluster cluster, Nodes nodes, Statuses commands) {
+        /** See {@link Cluster#effect}. */
+        public Effect effect(Fault fault) throws CannotInjectException {
+            Operation operation = fault instanceof AdminFault admin ? operations.get(admin.operation()) : null;
+            Scope scope = new Scope(cluster.nodes(), () -> null, new Random(0));
+            return operation == null
+                    ? fault.on(cluster)
+                    : new OperationEffect(
+                            operation, this, fault.targets().get(0).resolve(scope));
+        }
+    }
+
+    private interface Attempt {
+        void run() throws IOException, CannotInjectException;
+    }
+
+    private OperationEffect(Operation operation, Site site, List<String> targets) {
+        this.operation = operation;
+        this.site = site;
+        this.targets = targets;
+    }
+
+    @Override
+    public List<String> nodes() {
+        return targets;
+    }
+
+    @Override
+    public void install() throws IOException, CannotInjectException {
+        for (String node : targets) {
+            try {
+                facts.put(node, perform(node));
+            } catch (IOException e) {
+                if (site.nodes().isRunning(node)) {
+                    throw e;
+                }
+                throw new CannotInjectException(node + " is down or paused, and " + e.getMessage());
+            }
+        }
+    }
+
+    private String perform(String node) throws IOException, CannotInjectException {
+        List<String> leaders = new ArrayList<>();
+        String fact = repeat("the operation", () -> {
+            boolean needsLeader = operation.movesLeader() || operation.fault().target() != Role.ONE;
+            leaders.add(0, needsLeader ? leaderBeside(node) : "");
+            if (!begun.contains(node)) {
+                begun.add(node);
+            }
+            run(operation.action(), node);
+        });
+        Operation.Step verify = operation.verify();
+        if (verify != null) {
+            fact += "; " + repeat("'verify'", () -> run(verify, node));
+        }
+        if (operation.movesLeader()) {
+            String old = leaders.get(0);
+            repeat("the change of the leader", () -> {
+                if (leader().equals(old)) {
+                    throw new IOException(old + " still leads");
+                }
+            });
+            fact += "; another node leads in place of " + old;
+        }
+        return fact;
+    }
+
+    /** The leader, provided that the node has the role that the operation needs. */
+    private String leaderBeside(String node) throws IOException, CannotInjectException {
+        String leader = leader();
+        if (operation.fault().target() == (leader.equals(node) ? Role.FOLLOWER : Role.LEADER)) {
+            throw new CannotInjectException(
+                    "it needs 'at: " + operation.fault().target().text() + "', and " + leader + " leads"
+                            + (begun.contains(node) ? " now; an earlier attempt may have taken effect" : ""));
+        }
+        return leader;
+    }
+
+    private String leader() throws IOException {
+        String leader = site.cluster().leader();
+        if (leader == null) {
+            throw new IOException("there is no leader");
+        }
+        return leader;
+    }
+
+    private void run(Operation.Step step, String node) throws IOException {
+        Map<String, String> values = new HashMap<>(site.nodes().values(node));
+        String leader = step.needsLeader() ? leader() : node;
+        site.nodes().values(leader).forEach((name, value) -> values.putIfAbsent(Operation.LEADER + name, value));
+        if (step.command() != null) {
+            site.commands().run(step.command(), values, operation.timeout());
+        } else if (step.request() != null) {
+            step.request().send(site.nodes(), node, step.toLeader() ? leader : node, values, operation.timeout());
+        }
+    }
+
+    /** Returns how it succeeded. */
+    private String repeat(String what, Attempt attempt) throws IOException, CannotInjectException {
+        long deadline = System.nanoTime() + operation.timeout().toNanos();
+        @Nullable String first = null;
+        for (int number = 1; ; number++) {
+            try {
+                attempt.run();
+                return what + " succeeded"
+                        + (first == null ? "" : " at attempt " + number + " (at first " + first + ")");
+            } catch (IOException e) {
+                first = first == null ? e.getMessage() : first;
+                if (System.nanoTime() - deadline > 0
+                        || site.nodes().hasCrashed()
+                        || Thread.currentThread().isInterrupted()) {
+                    throw new IOException(
+                            what + " was not confirmed within " + Durations.text(operation.timeout()) + ": "
+                                    + e.getMessage(),
+                            e);
+                }
+            }
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+    }
+
+    @Override
+    public Evidence installed() {
+        return new Evidence(true, facts);
+    }
+
+    /** The fault lasts until its nodes serve again, so that the time which the operation takes from them is no stall. */
+    @Override
+    public void undo() throws IOException {
+        facts.clear();
+        Operation.Step undo = operation.undo();
+        for (String node : List.copyOf(begun)) {
+            try {
+                if (undo != null) {
+                    facts.put(node, repeat("'undo'", () -> run(undo, node)));
+                }
+            } catch (CannotInjectException e) {
+                throw new IOException(e);
+            }
+            begun.remove(node);
+            long deadline = System.nanoTime() + operation.timeout().toNanos();
+            // A node that stays away is a matter for the final checks, which make it the store's failure.
+            while (site.nodes().isRunning(node)
+                    && !site.cluster().isUp(node)
+                    && System.nanoTime() - deadline < 0
+                    && !Thread.currentThread().isInterrupted()) {
+                LockSupport.parkNanos(PAUSE_NANOS);
+            }
+        }
+    }
+
+    @Override
+    public Evidence undone() {
+        return installed();
+    }
+}

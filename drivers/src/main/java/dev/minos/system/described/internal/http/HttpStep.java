@@ -1,0 +1,48 @@
+package dev.minos.system.described.internal.http;
+
+import dev.minos.system.described.internal.driver.Fields;
+import dev.minos.system.described.internal.driver.NodeShape;
+import dev.minos.system.described.internal.driver.Nodes;
+import dev.minos.yaml.YamlMap;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A request outside the workload, which a file of any driver may describe. */
+public record HttpStep(RequestTemplate request, String port) {
+    public static final List<String> KEYS = Fields.concat(RequestReader.ASK, List.of("port", RequestReader.BEFORE));
+
+    private static final HttpApi PLAIN =
+            new HttpApi(null, null, new HttpApi.Requests(List.of(), Map.of(), Map.of(), Map.of(), Map.of(), null));
+
+    public static HttpStep read(YamlMap yaml, NodeShape node) {
+        return new HttpStep(RequestReader.control(yaml, node.placeholders()), node.port(yaml));
+    }
+
+    /** Sends its {@code before} request to {@code node}, and itself to {@code receiver}. Fails unless both are ok. */
+    public void send(Nodes nodes, String node, String receiver, Map<String, String> values, Duration timeout)
+            throws IOException {
+        Map<String, String> all = new HashMap<>(values);
+        // A JSON pointer may name a key.
+        all.put("key", "");
+        if (request.before() != null) {
+            all.put(RequestReader.BEFORE, value(nodes, node, request.before(), all, timeout));
+        }
+        value(nodes, receiver, request.withoutBefore(), all, timeout);
+    }
+
+    private String value(Nodes nodes, String node, RequestTemplate ask, Map<String, String> values, Duration timeout)
+            throws IOException {
+        try (Transport transport = new Transport(PLAIN, Map.of(node, nodes.address(node, port)), node, timeout)) {
+            transport.resolveWith(nodes);
+            Transport.Call call = transport.call(new Transport.Query("", ""), ask, values, Transport.Success.AS_RULED);
+            if (!call.isOk()) {
+                throw new IOException("the response of " + node + " to the request at " + ask.location() + " was "
+                        + call.response().text());
+            }
+            return String.valueOf(call.reply().value());
+        }
+    }
+}

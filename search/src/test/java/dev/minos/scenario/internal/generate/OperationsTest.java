@@ -1,0 +1,90 @@
+package dev.minos.scenario.internal.generate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.fault.AdminFault;
+import dev.minos.fault.Plan;
+import dev.minos.fault.Target.Role;
+import dev.minos.fault.internal.kind.FaultKind;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class OperationsTest {
+    private static final Repertoire ALL = Repertoire.complete(name -> Optional.empty());
+    private static final ClusterSettings THREE = new ClusterSettings(3, Map.of(), Set.of());
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    private final Operations operations = new Operations(
+            List.of(
+                    new AdminFault("compact", Role.ONE),
+                    new AdminFault("step-down", Role.LEADER),
+                    new AdminFault("promote", Role.FOLLOWER)),
+            1);
+
+    private List<Plan> plans(Repertoire repertoire, ClusterSettings cluster) {
+        Generator.Episode plain = new Generator(repertoire, 1).episode(1, cluster, SECOND, SECOND, 0);
+        return IntStream.range(0, 200)
+                .mapToObj(i -> operations
+                        .in(plain, repertoire, cluster, 1000)
+                        .scenario()
+                        .plan())
+                .toList();
+    }
+
+    private static Set<String> operationsIn(List<Plan> plans) {
+        Set<String> lines = new HashSet<>();
+        plans.forEach(plan -> plan.steps().stream()
+                .filter(step -> step.fault() instanceof AdminFault)
+                .forEach(step -> lines.add(step.fault().line().replaceAll("-\\d$", ""))));
+        return lines;
+    }
+
+    @Test
+    void everyOperationRunsWhereItAppliesAndMeetsAFaultThatKeepsTheData() {
+        List<Plan> plans = plans(ALL, THREE);
+
+        assertEquals(
+                Set.of(
+                        "admin compact first-leader",
+                        "admin compact follower",
+                        "admin step-down first-leader",
+                        "admin promote follower"),
+                operationsIn(plans));
+        Set<String> verbs = new HashSet<>();
+        for (Plan plan : plans) {
+            assertEquals(2, plan.steps().size());
+            assertEquals(Plan.Start.WITH, plan.steps().get(1).start());
+            plan.steps().forEach(step -> verbs.add(FaultKind.of(step.fault()).verb()));
+        }
+        assertEquals(Set.of("admin", "isolate", "cut", "kill", "stop", "pause", "strobe"), verbs);
+        assertTrue(plans.stream()
+                .anyMatch(plan -> plan.steps().get(0).fault().line().equals("admin compact first-leader")
+                        && plan.steps().get(1).fault().line().equals("kill first-leader")));
+        assertTrue(plans.stream().anyMatch(plan -> plan.steps().get(1).fault() instanceof AdminFault));
+    }
+
+    @Test
+    void aSingleNodeGetsNoOperationThatNeedsARole() {
+        assertEquals(Set.of("admin compact n1"), operationsIn(plans(ALL, new ClusterSettings(1, Map.of(), Set.of()))));
+    }
+
+    @Test
+    void operationsGetAQuarterOfTheTimeOrAllOfItWithoutOtherFaults() {
+        assertFalse(new Operations(List.of(), 1).isDue(ALL, THREE, 1000));
+        operations.took(1000);
+        assertFalse(operations.isDue(ALL, THREE, 2900));
+        assertTrue(operations.isDue(ALL, THREE, 3100));
+
+        Repertoire none = ALL.withFaults(List.of());
+        assertTrue(operations.isDue(none, THREE, 0));
+        assertTrue(plans(none, THREE).stream().allMatch(plan -> plan.steps().size() == 1));
+    }
+}
