@@ -106,11 +106,15 @@ final class JdbcClient implements DriverClient {
         }
         Link link = links.computeIfAbsent(mode, its -> new Link(driver.database(), nodes.values(node), its, timeout));
         try {
-            if (request.changes() && !unanswered.admit(System.nanoTime())) {
+            long nanos = System.nanoTime();
+            if (request.changes() && !unanswered.admit(nanos)) {
                 throw new SQLException("the node has left the last writes unanswered", "08001");
             }
-            Reply reply = link.run(attempt, work);
-            if (request.changes() && reply.outcome() == Outcome.OK) {
+            Reply reply = request.changes() && unanswered.isLimiting()
+                    ? link.run(attempt, work, UnansweredWrites.LONGEST_GAP, () -> unanswered.ended(nanos))
+                    : link.run(attempt, work);
+            // A delete that finds no row waits for no standby.
+            if (request.changes() && reply.outcome() == Outcome.OK && !(request instanceof Request.Delete)) {
                 unanswered.clear();
             }
             return new Result(attempt, reply, null);

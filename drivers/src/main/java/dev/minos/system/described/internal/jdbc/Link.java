@@ -44,9 +44,23 @@ final class Link implements AutoCloseable {
 
     /** Runs the work and commits it, within the time limit. After an exception, the attempt's stage is final. */
     <T> T run(Attempt attempt, Work<T> work) throws SQLException {
+        return run(attempt, work, Duration.ZERO, () -> {});
+    }
+
+    /**
+     * @param linger how long the connection still waits for the server after the time limit
+     * @param whenEnded runs on the connection's thread when that waits no more
+     */
+    <T> T run(Attempt attempt, Work<T> work, Duration linger, Runnable whenEnded) throws SQLException {
         Worker current = worker == null ? new Worker() : worker;
         worker = current;
-        Future<T> result = current.thread.submit(() -> current.run(attempt, work));
+        Future<T> result = current.thread.submit(() -> {
+            try {
+                return current.run(attempt, work, linger);
+            } finally {
+                whenEnded.run();
+            }
+        });
         try {
             return result.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
@@ -80,13 +94,17 @@ final class Link implements AutoCloseable {
         volatile long idleNanos = System.nanoTime();
 
         private @Nullable Connection connection;
+        private Duration lingering = Duration.ZERO;
 
-        <T> T run(Attempt attempt, Work<T> work) throws SQLException {
+        <T> T run(Attempt attempt, Work<T> work, Duration linger) throws SQLException {
             idleNanos = System.nanoTime();
             attempt.enter(Stage.CONNECTING);
             Connection open = connection == null ? connect(attempt) : connection;
             attempt.enter(mode.autocommit() ? Stage.COMMITTING : Stage.BEFORE_COMMIT);
             try {
+                if (!linger.equals(lingering)) {
+                    limitWaiting(open, linger);
+                }
                 T result = work.run(open);
                 if (!mode.autocommit()) {
                     attempt.enter(Stage.COMMITTING);
@@ -106,7 +124,7 @@ final class Link implements AutoCloseable {
             Connection open = database.connect(node);
             connection = open;
             try {
-                limitWaiting(open);
+                limitWaiting(open, Duration.ZERO);
                 open.setAutoCommit(true);
                 mode.isolation().apply(open);
                 attempt.execute(open, database.session());
@@ -120,9 +138,11 @@ final class Link implements AutoCloseable {
         }
 
         /** Frees this thread, and the locks of its transaction, soon after the client has given up. */
-        private void limitWaiting(Connection open) throws SQLException {
+        private void limitWaiting(Connection open, Duration linger) throws SQLException {
+            lingering = linger;
+            long millis = timeout.plus(linger).toMillis() + 100;
             try {
-                open.setNetworkTimeout(Runnable::run, (int) Math.min(Integer.MAX_VALUE, timeout.toMillis() + 100));
+                open.setNetworkTimeout(Runnable::run, (int) Math.min(Integer.MAX_VALUE, millis));
             } catch (SQLFeatureNotSupportedException e) {
                 // The thread then waits until the server responds.
             }

@@ -9,24 +9,35 @@ import java.time.Duration;
  */
 final class UnansweredWrites {
     static final int LIMIT = 20;
-    private static final long LONGEST_GAP_NANOS = Duration.ofSeconds(5).toNanos();
+    static final Duration LONGEST_GAP = Duration.ofSeconds(5);
 
     private int count;
     private long limitedNanos;
     private long admittedNanos;
+    private boolean isPending;
+
+    synchronized boolean isLimiting() {
+        return count >= LIMIT;
+    }
 
     /**
-     * Whether a write may be sent now. Beyond the limit, the gap between two writes is a quarter of the time since then,
-     * so their number grows slowly and a recovery is still seen soon.
+     * Whether a write may be sent now. Beyond the limit, it waits until the last one has ended, or else for a quarter of
+     * the time since the limit was reached. So the sessions grow slowly, and a recovery is seen at once.
      */
     synchronized boolean admit(long nanos) {
-        if (count < LIMIT) {
+        if (!isLimiting()) {
             limitedNanos = nanos;
-        } else if (nanos - admittedNanos < Math.min(LONGEST_GAP_NANOS, (nanos - limitedNanos) / 4)) {
+        } else if (isPending && nanos - admittedNanos < Math.min(LONGEST_GAP.toNanos(), (nanos - limitedNanos) / 4)) {
             return false;
         }
         admittedNanos = nanos;
+        isPending = isLimiting();
         return true;
+    }
+
+    /** The write that was admitted at this time has a response, however late, or has lost or never had a connection. */
+    synchronized void ended(long nanos) {
+        isPending &= nanos != admittedNanos;
     }
 
     /** A write was sent and had no response. */

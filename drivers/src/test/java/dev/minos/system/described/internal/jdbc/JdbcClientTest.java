@@ -239,20 +239,35 @@ final class JdbcClientTest {
         assertTrue(database.calls.contains("connect"));
     }
 
+    private DriverClient clientOfASilentNode(Duration timeout) {
+        database.errors.put("commit", new SQLException("read timed out", "08006"));
+        DriverClient client = client("", timeout);
+        for (int i = 0; i < UnansweredWrites.LIMIT; i++) {
+            Await.until("unanswered", () -> client.execute(WRITE).outcome() == INFO);
+        }
+        database.errors.clear();
+        return client;
+    }
+
     @Test
     void writesAreHeldBackAtANodeThatAnswersNoneButReadsAreNot() {
-        database.errors.put("commit", new SQLException("read timed out", "08006"));
-        DriverClient client = client("", LONG);
-        for (int i = 0; i < UnansweredWrites.LIMIT; i++) {
-            assertEquals(INFO, client.execute(WRITE).outcome());
-        }
-        Await.until("held back", () -> {
-            database.calls.removeIf(UPDATE::equals);
-            return client.execute(WRITE).outcome() == FAIL && !database.calls.contains(UPDATE);
-        });
-        database.errors.clear();
-        assertEquals(OK, client.execute(new Request.Read("k", "weak")).outcome());
+        DriverClient client = clientOfASilentNode(SHORT);
+        database.blocking.add(UPDATE);
+        Reply heldBack = Reply.fail("not sent: the node has left the last writes unanswered (SQLSTATE 08001)", null);
+        Await.until("held back", () -> client.execute(WRITE).equals(heldBack));
+        Await.until("read", () -> client.execute(new Request.Read("k", "weak")).outcome() == OK);
+        database.resumed.countDown();
         Await.until("served", () -> client.execute(WRITE).outcome() == OK);
+    }
+
+    @Test
+    void aWriteThatLeavesNoSessionDoesNotDelayTheNext() {
+        DriverClient client = clientOfASilentNode(LONG);
+        database.errors.put(UPDATE, new SQLException("read-only", "25006"));
+        for (int i = 0; i < 100; i++) {
+            assertEquals("n1", client.execute(WRITE).node());
+        }
+        database.errors.clear();
         assertEquals(OK, client.execute(WRITE).outcome());
     }
 

@@ -30,6 +30,18 @@ final class UnansweredWritesTest {
     }
 
     @Test
+    void onlyTheEndOfTheLatestWriteAdmitsTheNextAtOnce() {
+        offer(0, 600_000);
+        assertTrue(writes.admit(605_000 * MILLI));
+        assertTrue(writes.admit(610_000 * MILLI));
+        writes.ended(605_000 * MILLI);
+        assertFalse(writes.admit(610_001 * MILLI));
+        writes.ended(610_000 * MILLI);
+        assertTrue(writes.admit(610_002 * MILLI));
+        assertFalse(writes.admit(610_003 * MILLI));
+    }
+
+    @Test
     void aWriteIsTriedEveryFiveSecondsAndItsSuccessEndsTheLimit() {
         offer(0, 600_000);
         assertTrue(writes.admit(605_000 * MILLI));
