@@ -7,14 +7,12 @@ import dev.minos.fault.Network;
 import dev.minos.history.History;
 import dev.minos.history.Recorder;
 import dev.minos.scenario.Clause;
-import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Progress;
 import dev.minos.scenario.Reached;
 import dev.minos.scenario.Saturation;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.Clients;
 import dev.minos.scenario.internal.client.OtherReads;
@@ -24,14 +22,10 @@ import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.reach.Conditions;
 import dev.minos.scenario.internal.reach.Situations;
-import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.reuse.ClusterLease;
-import dev.minos.scenario.internal.reuse.Rereads;
-import dev.minos.scenario.internal.status.FailureSource;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.LivenessViolation;
-import dev.minos.scenario.internal.verdict.LossProof;
 import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.scenario.internal.verdict.Observed;
 import dev.minos.scenario.internal.verdict.RunningTally;
@@ -48,8 +42,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,8 +51,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunExecution {
     private static final Duration START_PATIENCE = Duration.ofSeconds(60);
-    private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(10);
-    private static final int WARM_UP_WRITES = 10;
     private static final Duration CLIENT_PATIENCE = Duration.ofSeconds(15);
 
     private final RunFacts run;
@@ -113,13 +103,7 @@ public final class RunExecution {
     }
 
     /** How it went when the clients had stopped. */
-    private record End(
-            List<String> troubles,
-            Observations readBack,
-            List<LivenessViolation> late,
-            LostWrites lost,
-            long nanos,
-            boolean allStopped) {}
+    private record End(List<String> troubles, ClosingReads.Found read, long nanos, boolean allStopped) {}
 
     public Observed observe() throws IOException, InterruptedException {
         try (FaultLog faults = FaultLog.create(run.directory().faults(), run.clock());
@@ -181,7 +165,7 @@ public final class RunExecution {
                     bytesBefore == Observed.NOT_COUNTED ? bytesBefore : linkBytes() - bytesBefore,
                     machine,
                     tally,
-                    end.lost(),
+                    end.read().lost(),
                     system.unexplained());
         }
     }
@@ -296,7 +280,8 @@ public final class RunExecution {
                 tally.follow(injector);
             }
             writers.start();
-            phases(injector, shift.recorder(), clients, events);
+            new Phases(run, state, writes, conditions, supervisor, complaints, timeline)
+                    .follow(injector, shift, clients, events);
             saturation = load.read();
             state.enter("stopping clients");
             endNanos = run.clock().getAsLong();
@@ -326,56 +311,11 @@ public final class RunExecution {
         // Where a fault could not be undone, nobody can be expected to serve again: the testbed has failed.
         boolean isAsked = !state.interrupted() && !isBroken && !complaints.isReportedByTheSystem();
         long finalFromNanos = run.clock().getAsLong();
-        List<LivenessViolation> late = new ArrayList<>(isAsked ? last.ask(stopped) : List.of());
+        List<LivenessViolation> late = isAsked ? last.ask(stopped) : List.of();
         troubles.addAll(0, stopped.failures());
-        boolean canProveLoss = isAsked
-                && allStopped
-                && tally == null
-                // An episode that was stopped at a violation has its finding, and a broken store can take minutes to
-                // read.
-                && !(scenario.generated() && state.hasFailed())
-                && scenario.workload().kind().isOfRegisters();
-        Duration patience = BoundedLag.of(system, LossCheck.PATIENCE);
-        long rereadFromNanos = run.clock().getAsLong();
-        LostWrites lost = LostWrites.NONE;
-        Observations doubts = Observations.NONE;
-        List<String> lagging = new ArrayList<>();
-        if (canProveLoss) {
-            LossCheck check = new LossCheck(shift);
-            lost = check.run(finalFromNanos, patience);
-            // A node that has failed the final checks would only add its timeouts.
-            if (late.isEmpty() && last.wereComplete()) {
-                doubts = check.doubts(scenario).and(check.readTheRest(lagging));
-                if (scenario.generated() && lagging.isEmpty() && ReplicaAgreement.isPromised(shift)) {
-                    lagging.addAll(ReplicaAgreement.check(shift));
-                }
-            }
-            if (lost.isEmpty() && !LossProof.isIntended(scenario, shift.workload())) {
-                doubts = doubts.and(LossCheck.violation(
-                        shift.workload(), shift.recorder(), shift.unusedStrictModes(), "after the run"));
-            }
-        }
-        List<WriteModeResult> modes = isAsked ? writers.check(patience) : writers.unchecked();
-        if (isAsked && late.isEmpty() && last.wereComplete()) {
-            doubts = doubts.and(writers.readTheRest(lagging));
-        }
-        boolean isWhole = isAsked && allStopped && late.isEmpty() && lagging.isEmpty() && last.wereComplete();
-        Rereads rereads = isWhole && lease != null ? lease.finish(shift) : Rereads.NONE;
-        lagging.addAll(rereads.lagging());
-        // A crash meanwhile has cut the replicas' time short.
-        for (String replica : last.wereComplete() ? lagging : List.<String>of()) {
-            late.add(new LivenessViolation(
-                    Clause.Kind.DIVERGED.saying(replica),
-                    rereadFromNanos,
-                    run.clock().getAsLong()));
-        }
-        Observations readBack = Observations.of(
-                        rereads.violations().stream()
-                                .map(Clause.Kind.CHANGED_KEY::saying)
-                                .toList(),
-                        rereads.unread().stream().map(Clause.Kind.OTHER::saying).toList())
-                .and(doubts);
-        return new End(troubles, readBack, late, new LostWrites(lost.keys(), modes), endNanos, allStopped);
+        ClosingReads reads = new ClosingReads(run, last, writers, lease);
+        ClosingReads.Found read = reads.read(finalFromNanos, late, isAsked, allStopped);
+        return new End(troubles, read, endNanos, allStopped);
     }
 
     private int writeOnceInterval() {
@@ -385,62 +325,6 @@ public final class RunExecution {
                         || scenario.generated()
                         || ForwardingSystem.find(system, ExactWorkloads.class).isEmpty());
         return canShowLoss ? WriteOnceKeys.USUAL_INTERVAL : WriteOnceKeys.NEVER;
-    }
-
-    private void phases(Injector injector, Recorder recorder, Clients clients, EventMonitor events)
-            throws InterruptedException {
-        state.enter("warm-up");
-        LongSupplier acknowledged = writes.fromNow();
-        pause(scenario.timing().warmUp(), () -> true);
-        if (scenario.generated()) {
-            // An episode can be over before its clients have started, if they are processes or the machine is busy.
-            pause(LONGEST_WARM_UP, () -> acknowledged.getAsLong() < WARM_UP_WRITES);
-        }
-        state.enter("running");
-        String until = tally == null ? scenario.until() : null;
-        Nemesis nemesis = new Nemesis(
-                injector,
-                state,
-                writes,
-                () -> keepUp(injector),
-                () -> system.cluster().leader(),
-                () -> until != null && Judge.isStale(recorder.snapshot(), until),
-                conditions);
-        try (StopMonitor lookout = lookout(clients)) {
-            nemesis.follow(scenario, run.setup().seed(), events);
-        }
-        injector.healAll();
-        state.enter("quiet");
-        pause(scenario.timing().quiet(), () -> true);
-        conditions.awaitRest();
-    }
-
-    /** Null for a run that nothing but a violation ends early. */
-    private @Nullable StopMonitor lookout(Clients clients) {
-        if (tally == null && ForwardingSystem.find(system, FailureSource.class).isEmpty()) {
-            return null;
-        }
-        return StopMonitor.start(
-                () -> complaints.isReportedByTheSystem()
-                        || (tally != null && complaints.isReasonToEnd(timeline.verbs()))
-                        || !clients.failures().isEmpty(),
-                state);
-    }
-
-    /** A node that nobody knows to be down would count as up, while the next fault takes another one. */
-    private void keepUp(Injector injector) {
-        try {
-            boolean ignored = supervisor.startAgain(injector::touches);
-        } catch (IOException | IllegalStateException e) {
-            // Somebody else has started it, or it is tried again when everything is healed, and told then.
-        }
-    }
-
-    private void pause(Duration duration, BooleanSupplier goesOn) throws InterruptedException {
-        long deadline = System.nanoTime() + duration.toNanos();
-        while (!state.ending() && System.nanoTime() < deadline && goesOn.getAsBoolean()) {
-            Thread.sleep(20);
-        }
     }
 
     private Observations found(End end, MachineLoad machine) throws IOException, InterruptedException {
@@ -461,7 +345,7 @@ public final class RunExecution {
                     + " should have been available without it");
             timeline.loses(node);
         }
-        untested.addAll(WriteModeClients.untested(end.lost().modes()));
+        untested.addAll(WriteModeClients.untested(end.read().lost().modes()));
         untested.addAll(conditions.missed());
         system.fetchLogs();
         for (String words : scenario.evidence()) {
@@ -469,7 +353,7 @@ public final class RunExecution {
                 untested.add("no node's log contains '" + words + "'");
             }
         }
-        List<LivenessViolation> late = state.unlessInterrupted(end.late());
+        List<LivenessViolation> late = state.unlessInterrupted(end.read().late());
         if (!liveness.isAsserted()) {
             // Its owner may have taken nodes down or cut them off, so the final checks prove nothing.
             late.forEach(check ->
@@ -482,7 +366,7 @@ public final class RunExecution {
                                 .map(Clause.Kind.FAULT_NOT_VERIFIED::saying)
                                 .toList())
                 .and(new Observations(List.of(), troubles, untested, false, ""))
-                .and(end.readBack())
+                .and(end.read().observations())
                 .and(LivenessViolation.observations(late, machine));
     }
 }

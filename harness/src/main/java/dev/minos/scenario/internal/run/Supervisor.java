@@ -14,20 +14,13 @@ import java.util.function.Predicate;
 /**
  * Starts nodes again that have ended of a fault, which may be long after it was healed, as whoever runs the store would do.
  * A node that ended for no such reason has crashed, and stays as it is. Safe for use by many threads.
+ *
+ * @param hasProcesses whether the nodes are the testbed's to start
  */
-final class Supervisor {
+record Supervisor(SystemUnderTest system, boolean hasProcesses) {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     /** A member that joins anew is sent everything first. */
     private static final Duration JOINED = Duration.ofSeconds(60);
-
-    private final SystemUnderTest system;
-    private final boolean hasProcesses;
-
-    /** @param hasProcesses whether the nodes are the testbed's to start */
-    Supervisor(SystemUnderTest system, boolean hasProcesses) {
-        this.system = system;
-        this.hasProcesses = hasProcesses;
-    }
 
     /**
      * Whether any had to be started.

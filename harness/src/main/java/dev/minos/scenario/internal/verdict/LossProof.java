@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,12 +66,11 @@ public final class LossProof {
      * @param finalValues what every replica holds after the last operation has ended; null for absent
      */
     public List<Operation> lost(String key, Collection<? extends @Nullable Object> finalValues) {
-        List<Integer> all = changes.getOrDefault(key, List.of());
         int newest = finalValues.stream()
-                .mapToInt(value -> latestSource(all, value))
+                .mapToInt(value -> latestSource(key, value))
                 .max()
                 .orElse(History.NEVER);
-        return all.stream()
+        return changes.getOrDefault(key, List.of()).stream()
                 .filter(i -> history.outcome(i) == Outcome.OK && history.invoked(i) > newest)
                 .map(history::operation)
                 .toList();
@@ -78,16 +78,19 @@ public final class LossProof {
 
     /** Whether the value is "absent", or an operation can have stored it. */
     public boolean hasSource(String key, @Nullable Object value) {
-        return value == null || changes.getOrDefault(key, List.of()).stream().anyMatch(i -> value.equals(stored(i)));
+        return value == null || sources(key, value).findAny().isPresent();
     }
 
     /** The position at which the last source of the value completed. */
-    private int latestSource(List<Integer> all, @Nullable Object value) {
-        return all.stream()
-                .filter(i -> Objects.equals(stored(i), value))
+    private int latestSource(String key, @Nullable Object value) {
+        return sources(key, value)
                 .mapToInt(history::completed)
                 .max()
                 .orElse(value == null ? BEFORE_EVERYTHING : History.NEVER);
+    }
+
+    private Stream<Integer> sources(String key, @Nullable Object value) {
+        return changes.getOrDefault(key, List.of()).stream().filter(i -> Objects.equals(stored(i), value));
     }
 
     private @Nullable Object stored(int i) {

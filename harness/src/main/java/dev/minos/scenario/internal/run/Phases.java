@@ -1,0 +1,91 @@
+package dev.minos.scenario.internal.run;
+
+import dev.minos.fault.Injector;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.client.ClientContext;
+import dev.minos.scenario.internal.client.Clients;
+import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.event.EventMonitor;
+import dev.minos.scenario.internal.output.RunFacts;
+import dev.minos.scenario.internal.reach.Conditions;
+import dev.minos.scenario.internal.result.Judge;
+import dev.minos.scenario.internal.status.FailureSource;
+import dev.minos.scenario.internal.verdict.FaultTimeline;
+import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.ForwardingSystem;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The time in which the clients run: warm-up, faults, and quiet. Belongs to the thread of the run. */
+record Phases(
+        RunFacts run,
+        RunState state,
+        AcknowledgedWrites writes,
+        Conditions conditions,
+        Supervisor supervisor,
+        NodeFailures complaints,
+        FaultTimeline timeline) {
+    private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(10);
+    private static final int WARM_UP_WRITES = 10;
+
+    void follow(Injector injector, ClientContext shift, Clients clients, EventMonitor events)
+            throws InterruptedException {
+        Scenario scenario = run.scenario();
+        state.enter("warm-up");
+        LongSupplier acknowledged = writes.fromNow();
+        pause(scenario.timing().warmUp(), () -> true);
+        if (scenario.generated()) {
+            // An episode can be over before its clients have started, if they are processes or the machine is busy.
+            pause(LONGEST_WARM_UP, () -> acknowledged.getAsLong() < WARM_UP_WRITES);
+        }
+        state.enter("running");
+        String until = scenario.timing().endless() ? null : scenario.until();
+        Nemesis nemesis = new Nemesis(
+                injector,
+                state,
+                writes,
+                () -> keepUp(injector),
+                () -> shift.system().cluster().leader(),
+                () -> until != null && Judge.isStale(shift.recorder().snapshot(), until),
+                conditions);
+        try (StopMonitor lookout = lookout(shift.system(), clients)) {
+            nemesis.follow(scenario, run.setup().seed(), events);
+        }
+        injector.healAll();
+        state.enter("quiet");
+        pause(scenario.timing().quiet(), () -> true);
+        conditions.awaitRest();
+    }
+
+    /** Null for a run that nothing but a violation ends early. */
+    private @Nullable StopMonitor lookout(SystemUnderTest system, Clients clients) {
+        boolean isEndless = run.scenario().timing().endless();
+        if (!isEndless && ForwardingSystem.find(system, FailureSource.class).isEmpty()) {
+            return null;
+        }
+        return StopMonitor.start(
+                () -> complaints.isReportedByTheSystem()
+                        || (isEndless && complaints.isReasonToEnd(timeline.verbs()))
+                        || !clients.failures().isEmpty(),
+                state);
+    }
+
+    /** A node that nobody knows to be down would count as up, while the next fault takes another one. */
+    private void keepUp(Injector injector) {
+        try {
+            boolean ignored = supervisor.startAgain(injector::touches);
+        } catch (IOException | IllegalStateException e) {
+            // Somebody else has started it, or it is tried again when everything is healed, and told then.
+        }
+    }
+
+    private void pause(Duration duration, BooleanSupplier goesOn) throws InterruptedException {
+        long deadline = System.nanoTime() + duration.toNanos();
+        while (!state.ending() && System.nanoTime() < deadline && goesOn.getAsBoolean()) {
+            Thread.sleep(20);
+        }
+    }
+}
