@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The containers of a private copy of a Compose project.
@@ -43,9 +44,15 @@ public record ComposeProject(
 
     /** Moves the store of a place into the project of these files. */
     public static ComposeProject of(Place place, List<Path> files, List<String> nodes) throws IOException {
+        return of(place, files, nodes, null);
+    }
+
+    /** @param read the roles of these files, if the caller has them */
+    public static ComposeProject of(Place place, List<Path> files, List<String> nodes, @Nullable Roles read)
+            throws IOException {
         Contents contents = place.inContainers(nodes);
         Engine engine = Engine.find();
-        Roles roles = Roles.of(engine, files);
+        Roles roles = read == null ? Roles.of(engine, files) : read;
         Layout layout = new Layout(roles, contents.known());
         Set<String> said = ConcurrentHashMap.newKeySet();
         Consumer<String> told =

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Nodes of some store as processes of their own, joined directly, on ports and in directories that they keep. */
 abstract class BenchCluster implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Duration ANSWER = Duration.ofSeconds(10);
+    static final Duration ANSWER = Duration.ofSeconds(10);
 
     private final List<String> nodes;
     private final Path directory;
@@ -83,14 +83,6 @@ abstract class BenchCluster implements AutoCloseable {
 
     final InetSocketAddress peerOf(String node) {
         return Objects.requireNonNull(peer.get(node), node);
-    }
-
-    static Duration answer() {
-        return ANSWER;
-    }
-
-    static String text(InetSocketAddress address) {
-        return address.getAddress().getHostAddress() + ":" + address.getPort();
     }
 
     /** Starts all nodes; how long it took until all are ready. */

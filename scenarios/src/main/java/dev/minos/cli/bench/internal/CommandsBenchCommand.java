@@ -5,23 +5,21 @@ import dev.minos.cli.UsageException;
 import dev.minos.cli.bench.internal.targets.CommandTimes;
 import dev.minos.cli.bench.internal.targets.Launcher;
 import dev.minos.cli.internal.support.OptionValues;
+import dev.minos.cli.internal.support.Subcommand;
+import dev.minos.system.internal.minos.NodeCommandLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code minos bench commands}. */
 @Command(
         name = "commands",
-        mixinStandardHelpOptions = true,
         description =
                 "Time check, kv get and --version as whole processes, beside an empty Java program and Porcupine.")
-public final class CommandsBenchCommand implements Callable<Integer> {
+public final class CommandsBenchCommand extends Subcommand {
     @Option(
             names = "--porcupine",
             paramLabel = "FILE",
@@ -39,9 +37,6 @@ public final class CommandsBenchCommand implements Callable<Integer> {
             paramLabel = "DIR",
             description = "Directory for temporary data. Default: the current one.")
     private Path below = Path.of(".");
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -63,7 +58,7 @@ public final class CommandsBenchCommand implements Callable<Integer> {
                 MinosCluster node = new MinosCluster(1, directory.path().toAbsolutePath(), new byte[0])) {
             node.start();
             new CommandTimes(Launcher.in(Path.of(installation)), directory.path())
-                    .measure(MinosCluster.text(node.httpOf(node.nodes().get(0))), porcupine, rounds)
+                    .measure(NodeCommandLine.text(node.httpOf(node.nodes().get(0))), porcupine, rounds)
                     .forEach(spec.commandLine().getOut()::println);
         }
         return ExitCode.AS_EXPECTED;

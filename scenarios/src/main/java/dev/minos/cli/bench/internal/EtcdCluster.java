@@ -2,6 +2,7 @@ package dev.minos.cli.bench.internal;
 
 import dev.minos.fault.Tools;
 import dev.minos.fault.internal.support.Commands;
+import dev.minos.system.internal.minos.NodeCommandLine;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -63,15 +64,15 @@ final class EtcdCluster extends BenchCluster {
 
     @Override
     List<String> command(String node, Path data) {
-        String client = "http://" + text(httpOf(node));
-        String peer = "http://" + text(peerOf(node));
+        String client = "http://" + NodeCommandLine.text(httpOf(node));
+        String peer = "http://" + NodeCommandLine.text(peerOf(node));
         List<String> words =
                 new ArrayList<>(List.of(program.toString(), "--name", node, "--data-dir", data.toString()));
         words.addAll(List.of("--listen-client-urls", client, "--advertise-client-urls", client));
         words.addAll(List.of("--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer));
         words.addAll(List.of("--initial-cluster-state", "new", "--log-level", "error", "--initial-cluster"));
         words.add(nodes().stream()
-                .map(other -> other + "=http://" + text(peerOf(other)))
+                .map(other -> other + "=http://" + NodeCommandLine.text(peerOf(other)))
                 .collect(Collectors.joining(",")));
         return words;
     }
@@ -106,7 +107,7 @@ final class EtcdCluster extends BenchCluster {
         if (protocol.equals(GRPC)) {
             return new EtcdGrpc(address, operation, value);
         }
-        return session(new Wire(address, answer()), key -> request(operation, key, address), status -> status == 200);
+        return session(new Wire(address, ANSWER), key -> request(operation, key, address), status -> status == 200);
     }
 
     private byte[] request(Operation operation, int key, InetSocketAddress address) {

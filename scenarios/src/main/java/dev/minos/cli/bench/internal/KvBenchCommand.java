@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.support.OptionValues;
+import dev.minos.cli.internal.support.Subcommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -14,21 +15,17 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code minos bench kv}. */
 @Command(
         name = "kv",
-        mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Measure throughput, latency, failover and startup of a cluster of Minos nodes," + " with fsync.")
-public final class KvBenchCommand implements Callable<Integer> {
+public final class KvBenchCommand extends Subcommand {
     private static final int VALUE_BYTES = 128;
     private static final int MOST_CLIENTS = 1000;
 
@@ -106,9 +103,6 @@ public final class KvBenchCommand implements Callable<Integer> {
 
     @Option(names = "--json", description = "Print the results as JSON.")
     private boolean json;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Override
     public Integer call() throws IOException, InterruptedException {

@@ -12,14 +12,12 @@ import java.util.Arrays;
 /**
  * What one connection over a link can do: messages of a hundred bytes that are echoed, one at a time, and a stream in one
  * direction. Belongs to one thread, beside that of the other end.
+ *
+ * @param rounds of which the first third is warm-up
  */
-final class LinkLoad {
+record LinkLoad(Ends ends, int rounds, long streamBytes) {
     private static final int MESSAGE_BYTES = 100;
     private static final int CHUNK_BYTES = 1 << 16;
-
-    private final Ends ends;
-    private final int rounds;
-    private final long streamBytes;
 
     /** Where the link's ends are. */
     interface Ends {
@@ -32,13 +30,6 @@ final class LinkLoad {
 
     /** Round trips in microseconds, and what a stream carries. */
     record Figures(double p50Micros, double p99Micros, double megabytesPerSecond) {}
-
-    /** @param rounds of which the first third is warm-up */
-    LinkLoad(Ends ends, int rounds, long streamBytes) {
-        this.ends = ends;
-        this.rounds = rounds;
-        this.streamBytes = streamBytes;
-    }
 
     Figures measure() throws IOException {
         long[] nanos = roundTrips();

@@ -3,6 +3,7 @@ package dev.minos.cli.bench.internal;
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.Main;
 import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.support.Subcommand;
 import dev.minos.fault.ProxyNetwork;
 import dev.minos.fault.linux.Interface;
 import dev.minos.fault.namespace.Carrier;
@@ -17,19 +18,15 @@ import java.net.Socket;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code minos bench network}. */
 @Command(
         name = "network",
-        mixinStandardHelpOptions = true,
         description = "Measure the overhead of network fault injection: latency and throughput between"
                 + " two nodes, over loopback, through a proxy, and in network namespaces.")
-public final class NetworkBenchCommand implements Callable<Integer> {
+public final class NetworkBenchCommand extends Subcommand {
     private static final long SEED = 1;
     private static final int RAFT_PORT = 7000;
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
@@ -47,9 +44,6 @@ public final class NetworkBenchCommand implements Callable<Integer> {
             defaultValue = "200",
             description = "Megabytes to send in the stream. Default: ${DEFAULT-VALUE}.")
     private int megabytes;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Override
     public Integer call() throws IOException {

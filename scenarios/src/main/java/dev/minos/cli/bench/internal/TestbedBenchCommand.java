@@ -5,6 +5,7 @@ import dev.minos.cli.UsageException;
 import dev.minos.cli.bench.internal.targets.Launcher;
 import dev.minos.cli.bench.internal.targets.RunComparison;
 import dev.minos.cli.internal.support.OptionValues;
+import dev.minos.cli.internal.support.Subcommand;
 import dev.minos.scenario.RecordedLoad;
 import dev.minos.system.Build;
 import dev.minos.system.internal.minos.NodeCommandLine;
@@ -13,21 +14,17 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code minos bench testbed}. */
 @Command(
         name = "testbed",
-        mixinStandardHelpOptions = true,
         description = "Measure the testbed itself. Compares the scenario 'healthy' with etcd, the"
                 + " suite 'quick' with another build, a restart with the start of a single node,"
                 + " and recording with a bare load generator.")
-public final class TestbedBenchCommand implements Callable<Integer> {
+public final class TestbedBenchCommand extends Subcommand {
     private static final List<String> PARTS = List.of("healthy", "quick", "restart", "recording");
     private static final List<String> RECORDING_OPTIONS = List.of("--clients", "--time", "--warm-up");
     private static final int LONE_STARTS = 3;
@@ -79,9 +76,6 @@ public final class TestbedBenchCommand implements Callable<Integer> {
             paramLabel = "DIR",
             description = "Directory for the nodes' temporary data. Default: the current one.")
     private Path below = Path.of(".");
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Override
     public Integer call() throws IOException, InterruptedException {

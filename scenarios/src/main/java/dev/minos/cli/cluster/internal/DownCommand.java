@@ -2,20 +2,15 @@ package dev.minos.cli.cluster.internal;
 
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.support.Subcommand;
 import dev.minos.system.local.Control;
 import dev.minos.system.local.StateFile;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code minos cluster down}. */
-@Command(name = "down", mixinStandardHelpOptions = true, description = "Stop the cluster and all its processes.")
-public final class DownCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+@Command(name = "down", description = "Stop the cluster and all its processes.")
+public final class DownCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         StateFile file = StateFile.ofUser();

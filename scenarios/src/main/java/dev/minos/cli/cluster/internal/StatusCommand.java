@@ -3,27 +3,19 @@ package dev.minos.cli.cluster.internal;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.support.Subcommand;
 import dev.minos.system.local.Control;
 import dev.minos.system.local.StateFile;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code minos cluster status}. */
-@Command(
-        name = "status",
-        mixinStandardHelpOptions = true,
-        description = "Show the status of each node and the active faults.")
-public final class StatusCommand implements Callable<Integer> {
+@Command(name = "status", description = "Show the status of each node and the active faults.")
+public final class StatusCommand extends Subcommand {
     @Option(names = "--json", description = "Print the status as JSON.")
     private boolean json;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Override
     public Integer call() throws IOException, InterruptedException {

@@ -4,12 +4,12 @@ import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.run.ComposeOptions;
 import dev.minos.cli.internal.support.OptionValues;
+import dev.minos.cli.internal.support.Subcommand;
 import dev.minos.fault.Need;
 import dev.minos.fault.internal.support.Commands;
 import dev.minos.system.Means;
 import dev.minos.system.local.LocalCluster;
 import dev.minos.system.local.StateFile;
-import dev.minos.testbed.internal.ComposeProject;
 import dev.minos.testbed.internal.Places;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -21,23 +21,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code minos cluster up}. */
 @Command(
         name = "up",
-        mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Start a cluster. It stops on Ctrl-C, on 'minos cluster down', or when its" + " terminal closes.")
-public final class UpCommand implements Callable<Integer> {
+public final class UpCommand extends Subcommand {
     private static final int MOST_NODES = 9;
     /** Long enough to type a command between a leader's fall and its noticing. */
     private static final String SLOW_ELECTIONS = "2s..12s";
@@ -90,9 +86,6 @@ public final class UpCommand implements Callable<Integer> {
     @Mixin
     private ComposeOptions compose = new ComposeOptions();
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
     @Override
     public Integer call() throws IOException, InterruptedException {
         OptionValues.within("--nodes", nodes, 1, MOST_NODES);
@@ -125,11 +118,7 @@ public final class UpCommand implements Callable<Integer> {
         };
         try (LocalCluster cluster = compose.isGiven()
                 ? LocalCluster.start(
-                        ComposeProject.of(Places.of(compose.systemOrOwn(system)), compose.files(), compose.nodes())
-                                ::make,
-                        null,
-                        StateFile.ofUser(),
-                        tell)
+                        compose.project(Places.of(compose.systemOrOwn(system)))::make, null, StateFile.ofUser(), tell)
                 : LocalCluster.start(new LocalCluster.Plan(nodes, data, options, needs), StateFile.ofUser(), tell)) {
             Thread hook = new Thread(() -> closeQuietly(cluster), "cluster-down");
             Runtime.getRuntime().addShutdownHook(hook);

@@ -3,6 +3,7 @@ package dev.minos.cli.internal.command;
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UnreadableInputException;
 import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.support.Subcommand;
 import dev.minos.report.ComparisonPage;
 import dev.minos.report.ReportPage;
 import dev.minos.search.internal.Entry;
@@ -15,22 +16,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code minos report}. */
 @Command(
         name = "report",
-        mixinStandardHelpOptions = true,
         description = "Regenerate the report of a run from its files, compare two runs, or merge searches.")
-final class ReportCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+final class ReportCommand extends Subcommand {
     @Parameters(
             index = "0",
             paramLabel = "RUN",

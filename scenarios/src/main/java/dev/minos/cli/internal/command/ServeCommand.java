@@ -3,26 +3,18 @@ package dev.minos.cli.internal.command;
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.support.OptionValues;
+import dev.minos.cli.internal.support.Subcommand;
 import dev.minos.report.RunsServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code minos serve}. */
-@Command(
-        name = "serve",
-        mixinStandardHelpOptions = true,
-        description = "Serve the reports of all runs on localhost, until stopped.")
-final class ServeCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+@Command(name = "serve", description = "Serve the reports of all runs on localhost, until stopped.")
+final class ServeCommand extends Subcommand {
     @Option(names = "--port", paramLabel = "PORT", description = "Port. Default: ${DEFAULT-VALUE}.")
     private int port = 8420;
 

@@ -36,7 +36,7 @@ public final class ComposeDraft {
         Roles roles = Roles.of(Engine.find(), files);
         SystemDescription known = ShippedSystems.named(roles.system(nodes)).orElse(null);
         if (known != null) {
-            ComposeProject project = ComposeProject.of(Places.of(known.name()), files, nodes);
+            ComposeProject project = ComposeProject.of(Places.of(known.name()), files, nodes, roles);
             out.println("found " + known.name() + ": " + project.layout());
             return fromShipped(known, names(project.layout()));
         }

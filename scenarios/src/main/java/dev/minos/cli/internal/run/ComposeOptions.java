@@ -4,6 +4,7 @@ import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.init.ComposeDraft;
 import dev.minos.system.internal.compose.Engine;
 import dev.minos.system.internal.compose.Roles;
+import dev.minos.testbed.internal.ComposeProject;
 import dev.minos.testbed.internal.Place;
 import dev.minos.testbed.internal.Places;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -37,6 +39,8 @@ public final class ComposeOptions {
             description = "Services that are the nodes, and their client ports. Default: found in the project.")
     private List<String> nodes = new ArrayList<>();
 
+    private @Nullable Roles roles;
+
     /** Whether the options name a project. Throws if they are unusable. */
     public boolean isGiven() {
         return Places.namesProject(files, nodes);
@@ -52,9 +56,11 @@ public final class ComposeOptions {
 
     /** The value of {@code --system}, or without it the project's system; empty for an unknown store. */
     private String recognized(String given) throws IOException {
-        return !isGiven() || command.commandLine().getParseResult().hasMatchedOption("--system")
-                ? given
-                : Roles.of(Engine.find(), files).system(nodes);
+        if (!isGiven() || command.commandLine().getParseResult().hasMatchedOption("--system")) {
+            return given;
+        }
+        roles = Roles.of(Engine.find(), files);
+        return roles.system(nodes);
     }
 
     /** An image can hide that it runs Minos' own nodes, so an unknown store is taken for those. */
@@ -85,6 +91,10 @@ public final class ComposeOptions {
 
     /** The same store in containers if the options ask for that. */
     public Place around(Place place) throws IOException {
-        return Places.in(place, files, nodes);
+        return isGiven() ? project(place) : Places.in(place, files, nodes);
+    }
+
+    public ComposeProject project(Place place) throws IOException {
+        return ComposeProject.of(place, files, nodes, roles);
     }
 }

@@ -4,6 +4,7 @@ import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.cli.internal.support.OutOption;
+import dev.minos.cli.internal.support.Subcommand;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Suite;
 import dev.minos.scenario.internal.maelstrom.MaelstromOptions;
@@ -19,20 +20,16 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code minos maelstrom}. */
 @Command(
         name = "maelstrom",
-        mixinStandardHelpOptions = true,
         description = "Test an unchanged Maelstrom node program, such as your own Raft, with Maelstrom's options.",
         footer = {
             "",
@@ -42,10 +39,7 @@ import picocli.CommandLine.Spec;
             "2 unknown; 3 the testbed itself failed; 64 wrong usage; 65 the program",
             "does not start or does not respond to init."
         })
-public final class MaelstromCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+public final class MaelstromCommand extends Subcommand {
     @Parameters(
             paramLabel = "ARGUMENT",
             description = "Arguments for the program; put -- before any that starts with a dash. A leading 'test' is"

@@ -3,6 +3,7 @@ package dev.minos.cli.internal.run;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.cli.internal.support.OutOption;
+import dev.minos.cli.internal.support.Subcommand;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Replay;
 import dev.minos.scenario.RunDirectory;
@@ -13,25 +14,18 @@ import dev.minos.testbed.internal.Places;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code minos replay}. */
 @Command(
         name = "replay",
-        mixinStandardHelpOptions = true,
         description = "Replay a recorded run with the same clients, and the same faults at the same times.")
-public final class ReplayCommand implements Callable<Integer> {
+public final class ReplayCommand extends Subcommand {
     private static final int MOST_TIMES = 1000;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(paramLabel = "RUN", description = "Directory of a single run.")
     private Path run = Path.of("");

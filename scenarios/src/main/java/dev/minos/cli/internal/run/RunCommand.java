@@ -3,6 +3,7 @@ package dev.minos.cli.internal.run;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.cli.internal.support.OutOption;
+import dev.minos.cli.internal.support.Subcommand;
 import dev.minos.fault.namespace.NamespaceTestbed;
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Fitting;
@@ -23,22 +24,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code minos run}. */
 @Command(
         name = "run",
-        mixinStandardHelpOptions = true,
         description = "Run scenarios against a real cluster and check what the clients observed.",
         footer = {
             "",
@@ -46,13 +43,10 @@ import picocli.CommandLine.Spec;
             "2 unknown; 3 the testbed itself failed; 64 wrong usage; 65 unreadable input,",
             "or a system file that does not match its store."
         })
-public final class RunCommand implements Callable<Integer> {
+public final class RunCommand extends Subcommand {
     private static final String DEFAULT_SUITE = "quick";
     static final int MOST_NODES = 15;
     private static final List<String> NETWORKS = List.of("auto", "proxy", "namespace");
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             paramLabel = "SCENARIO|SUITE|FILE.yaml",

@@ -5,6 +5,7 @@ import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.support.Interruption;
 import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.cli.internal.support.OutOption;
+import dev.minos.cli.internal.support.Subcommand;
 import dev.minos.cli.internal.support.Terminal;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Progress;
@@ -27,26 +28,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code minos shrink}. */
 @Command(
         name = "shrink",
-        mixinStandardHelpOptions = true,
         description = "Find the smallest set of faults that reproduces a failed run, and print it as a" + " scenario.")
-public final class ShrinkCommand implements Callable<Integer> {
+public final class ShrinkCommand extends Subcommand {
     private static final int MOST = 1000;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(paramLabel = "RUN", description = "Directory of a single failed run.")
     private Path run = Path.of("");

@@ -3,6 +3,7 @@ package dev.minos.cli.kv.internal;
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UnreadableInputException;
 import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.support.Subcommand;
 import dev.minos.kv.Restore;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -17,26 +18,22 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code minos kv restore}. It contacts no cluster. */
 @Command(
         name = "restore",
-        mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
             "Create a node's data directory from a backup, for a new cluster.",
             "Start one restored node alone and join others to it, or restore the same backup on every node and start"
                     + " them with the same --peers. A truncated or damaged backup is refused with exit code 65."
         })
-public final class RestoreCommand implements Callable<Integer> {
+public final class RestoreCommand extends Subcommand {
     @Parameters(paramLabel = "FILE", description = "Backup from 'minos kv backup'; - for standard input.")
     private String file = "";
 
@@ -48,9 +45,6 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Override
     public Integer call() {

@@ -60,7 +60,7 @@ public record NodeCommandLine(
         return words;
     }
 
-    private static String text(InetSocketAddress address) {
+    public static String text(InetSocketAddress address) {
         return address.getAddress().getHostAddress() + ":" + address.getPort();
     }
 }

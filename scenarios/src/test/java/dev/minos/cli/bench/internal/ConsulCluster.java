@@ -1,6 +1,7 @@
 package dev.minos.cli.bench.internal;
 
 import dev.minos.system.Ports;
+import dev.minos.system.internal.minos.NodeCommandLine;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -41,7 +42,7 @@ final class ConsulCluster extends BenchCluster {
                 "-serf-wan-port=-1",
                 "-dns-port=-1",
                 "-bootstrap-expect=" + nodes().size(),
-                "-retry-join=" + text(gossip.get(0)),
+                "-retry-join=" + NodeCommandLine.text(gossip.get(0)),
                 "-retry-interval=1s",
                 "-log-level=err",
                 "-hcl=disable_update_check = true",
@@ -63,14 +64,14 @@ final class ConsulCluster extends BenchCluster {
     String leader() {
         String leader = leaderAccordingTo(httpOf("n1"));
         return nodes().stream()
-                .filter(node -> leader.contains(text(peerOf(node)) + '"'))
+                .filter(node -> leader.contains(NodeCommandLine.text(peerOf(node)) + '"'))
                 .findFirst()
                 .orElse(null);
     }
 
     /** Empty if the node does not serve Consul's API. */
     static String leaderAccordingTo(InetSocketAddress node) {
-        try (Wire wire = new Wire(node, answer())) {
+        try (Wire wire = new Wire(node, ANSWER)) {
             return wire.exchange(Wire.request("GET", "/v1/status/leader", node, "", new byte[0])) == 200
                     ? wire.body()
                     : "";
@@ -91,7 +92,7 @@ final class ConsulCluster extends BenchCluster {
 
     @Override
     Session session(String protocol, Operation operation, String node) throws IOException {
-        return writer(httpOf(node), answer());
+        return writer(httpOf(node), ANSWER);
     }
 
     /** Each value is new, because this API does not store a put that changes nothing. */

@@ -117,7 +117,7 @@ public final class WarmWritesBench {
         @Override
         Session session(String protocol, Operation operation, String node) throws IOException {
             return protocol.equals(ConsulCluster.API)
-                    ? ConsulCluster.writer(httpOf(node), answer())
+                    ? ConsulCluster.writer(httpOf(node), ANSWER)
                     : super.session(protocol, operation, node);
         }
     }
