@@ -1,14 +1,10 @@
 package dev.minos.kv.identity;
 
+import dev.minos.kv.internal.support.DurableFiles;
 import java.io.IOException;
 import java.io.StringReader;
-import java.io.StringWriter;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -77,17 +73,6 @@ public final class Identities {
     private void write(Map<String, String> identities) throws IOException {
         Properties properties = new Properties();
         properties.putAll(identities);
-        StringWriter text = new StringWriter();
-        properties.store(text, null);
-        Path unfinished = file.resolveSibling(file.getFileName() + ".unfinished");
-        Files.writeString(unfinished, text.toString(), StandardCharsets.UTF_8);
-        try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
-        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel directory =
-                FileChannel.open(file.toAbsolutePath().resolveSibling("."), StandardOpenOption.READ)) {
-            directory.force(true);
-        }
+        DurableFiles.replace(file, file.getFileName() + ".unfinished", properties);
     }
 }

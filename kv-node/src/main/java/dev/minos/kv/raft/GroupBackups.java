@@ -2,6 +2,7 @@ package dev.minos.kv.raft;
 
 import dev.minos.kv.internal.backup.BackupReader;
 import dev.minos.kv.internal.backup.BackupWriter;
+import dev.minos.kv.internal.support.DurableFiles;
 import dev.minos.kv.raft.internal.storage.SnapshotDirectory;
 import dev.minos.kv.store.Position;
 import dev.minos.kv.store.StoreDump;
@@ -89,7 +90,7 @@ public final class GroupBackups implements AutoCloseable {
             Path current = Files.createDirectories(group.resolve("current"));
             Path vote = Files.writeString(current.resolve("raft-meta"), "term=" + position.term() + "\nvotedFor=\n");
             for (Path written : List.of(vote, current, snapshots, group, raft)) {
-                SnapshotDirectory.sync(written);
+                DurableFiles.sync(written);
             }
         }
     }

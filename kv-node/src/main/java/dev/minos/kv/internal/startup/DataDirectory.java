@@ -2,17 +2,16 @@ package dev.minos.kv.internal.startup;
 
 import dev.minos.kv.internal.cluster.BuildVersion;
 import dev.minos.kv.internal.cluster.ClusterRecord;
+import dev.minos.kv.internal.support.DurableFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.List;
@@ -324,20 +323,9 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
         return properties;
     }
 
+    /** Without a durable mark, this node would take itself for a new one after a power failure. */
     private static void write(Path mark, Properties properties) throws IOException {
-        StringWriter text = new StringWriter();
-        properties.store(text, null);
-        Path unfinished = mark.resolveSibling("lock.mark");
-        Files.writeString(unfinished, text.toString(), StandardCharsets.UTF_8);
-        try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
-        Files.move(unfinished, mark, StandardCopyOption.ATOMIC_MOVE);
-        // Or the name is lost with the power, and this node would take itself for a new one.
-        try (FileChannel directory =
-                FileChannel.open(mark.toAbsolutePath().resolveSibling("."), StandardOpenOption.READ)) {
-            directory.force(true);
-        }
+        DurableFiles.replace(mark, "lock.mark", properties);
     }
 
     @Override

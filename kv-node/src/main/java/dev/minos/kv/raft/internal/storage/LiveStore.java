@@ -1,5 +1,6 @@
 package dev.minos.kv.raft.internal.storage;
 
+import dev.minos.kv.internal.support.DurableFiles;
 import dev.minos.kv.raft.GroupClosedException;
 import dev.minos.kv.store.Position;
 import dev.minos.kv.store.Store;
@@ -151,18 +152,18 @@ public final class LiveStore {
                 copyFile(file, unfinished.resolve(Objects.requireNonNull(file.getFileName())));
             }
         }
-        SnapshotDirectory.sync(unfinished);
+        DurableFiles.sync(unfinished);
         return unfinished;
     }
 
     private static void copyFile(Path from, Path to) throws IOException {
         // RocksDB never changes a table file, so a hard link will do; the small files are changed in place.
         if (from.toString().endsWith(".sst")) {
-            SnapshotDirectory.sync(from);
+            DurableFiles.sync(from);
             Files.createLink(to, from);
         } else {
             Files.copy(from, to);
-            SnapshotDirectory.sync(to);
+            DurableFiles.sync(to);
         }
     }
 }

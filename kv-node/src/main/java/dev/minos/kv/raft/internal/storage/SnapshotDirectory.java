@@ -1,12 +1,11 @@
 package dev.minos.kv.raft.internal.storage;
 
+import dev.minos.kv.internal.support.DurableFiles;
 import dev.minos.kv.store.Position;
 import dev.minos.kv.store.StoreDump;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -145,14 +144,14 @@ public final class SnapshotDirectory implements StateMachineStorage {
             FileUtils.deleteFully(unfinished);
             StoreDump.move(found.get(0), position, unfinished);
             Files.move(unfinished, moved);
-            sync(home);
+            DurableFiles.sync(home);
         }
         for (Path old : found) {
             if (!old.equals(moved)) {
                 FileUtils.deleteFully(old);
             }
         }
-        sync(home);
+        DurableFiles.sync(home);
     }
 
     public static String nameOf(Position position) {
@@ -167,7 +166,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
         writer.writeTo(unfinished);
         Path finished = home.resolve(nameOf(position));
         Files.move(unfinished, finished);
-        sync(home);
+        DurableFiles.sync(home);
         latest = info(finished);
         List<Path> snapshots = snapshots();
         for (Path old : snapshots.subList(0, Math.max(0, snapshots.size() - KEPT))) {
@@ -226,11 +225,5 @@ public final class SnapshotDirectory implements StateMachineStorage {
 
     private static String name(Path path) {
         return Objects.requireNonNull(path.getFileName()).toString();
-    }
-
-    public static void sync(Path fileOrDirectory) throws IOException {
-        try (FileChannel channel = FileChannel.open(fileOrDirectory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
     }
 }

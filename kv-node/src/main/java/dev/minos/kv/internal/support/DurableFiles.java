@@ -1,0 +1,32 @@
+package dev.minos.kv.internal.support;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Properties;
+
+/** Makes files survive a power failure. */
+public final class DurableFiles {
+    private DurableFiles() {}
+
+    /** Replaces the file in one step, by way of its sibling {@code unfinished}. */
+    public static void replace(Path file, String unfinished, Properties properties) throws IOException {
+        StringWriter text = new StringWriter();
+        properties.store(text, null);
+        Path draft = Files.writeString(file.resolveSibling(unfinished), text.toString());
+        sync(draft);
+        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        // Or the new name is lost with the power.
+        sync(file.toAbsolutePath().resolveSibling("."));
+    }
+
+    public static void sync(Path fileOrDirectory) throws IOException {
+        try (FileChannel channel = FileChannel.open(fileOrDirectory, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+}
