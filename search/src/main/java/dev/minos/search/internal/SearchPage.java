@@ -18,16 +18,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The findings of one or several searches, what they tried, and what they never reached. */
-public final class SearchPage {
+public record SearchPage(SearchRecord search, Path home) {
     private static final int MAX_COMMANDS = 20;
-
-    private final SearchRecord search;
-    private final Path home;
-
-    private SearchPage(SearchRecord search, Path home) {
-        this.search = search;
-        this.home = home;
-    }
 
     public static Path write(SearchRecord search, Path file) throws IOException {
         return Page.write(

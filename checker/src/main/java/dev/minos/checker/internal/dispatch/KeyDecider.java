@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * Decides one key of a register model: the cheapest engine first, each later one only if those before did not know.
  * What an engine says is checked by something simpler before anybody hears of it.
  */
-public final class KeyDecider {
+public record KeyDecider(KeyHistory history, SearchBudget budget) {
     private static final long STEPS = 20_000;
     private static final long STEPS_PER_OPERATION = 4;
     private static final int CONFIGURATIONS = 50_000;
@@ -50,14 +50,6 @@ public final class KeyDecider {
 
     /** A finding and the engine it is from. */
     public record Decided(Finding finding, String engine) {}
-
-    private final KeyHistory history;
-    private final SearchBudget budget;
-
-    public KeyDecider(KeyHistory history, SearchBudget budget) {
-        this.history = history;
-        this.budget = budget;
-    }
 
     /**
      * Decides with the cheapest engine that can, and with all of the budget.

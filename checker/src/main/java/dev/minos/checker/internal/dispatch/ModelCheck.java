@@ -37,24 +37,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Decides the keys of a history of a model given by steps. One thread. */
-public final class ModelCheck<S> implements PartCheck.Decider {
+public record ModelCheck<S>(History history, Partition partition, Model<S> model, Engine engine)
+        implements PartCheck.Decider {
     private static final String ENGINE = "search";
     private static final String MONITOR = "monitor";
     private static final long STEPS = 200_000;
     /** The search explains a shorter counter history better than the bounds do. */
     private static final int LONG_COUNTER = 64;
-
-    private final History history;
-    private final Partition partition;
-    private final Model<S> model;
-    private final Engine engine;
-
-    private ModelCheck(History history, Partition partition, Model<S> model, Engine engine) {
-        this.engine = engine;
-        this.history = history;
-        this.partition = partition;
-        this.model = model;
-    }
 
     public static <S> List<KeyResult> check(Model<S> model, History history, CheckRun run) {
         refuseUnnumberedClients(history);

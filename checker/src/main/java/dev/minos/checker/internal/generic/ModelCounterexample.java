@@ -21,8 +21,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A small violated part of a history of a model given by steps. Of a long history it begins, where it can, at one of the
  * last moments whose state is certain and from which on it is violated: the {@link CutPoints} is replaced by that state.
+ *
+ * @param start what was said of the state it begins with; null for the initial one
  */
-public final class ModelCounterexample<S> {
+public record ModelCounterexample<S>(
+        Model<S> model, @Nullable String start, ModelMinimizer.Minimal minimal) {
     /** For one part of a violated history. */
     private static final long STEPS_TO_TRY = 20_000;
 
@@ -45,18 +48,6 @@ public final class ModelCounterexample<S> {
 
     /** So few operations are not worth looking for fewer. */
     private static final int FEW = 4;
-
-    /** What was said of the state it begins with; null for the initial one. */
-    private final @Nullable String start;
-
-    private final Model<S> model;
-    private final ModelMinimizer.Minimal minimal;
-
-    private ModelCounterexample(Model<S> model, @Nullable String start, ModelMinimizer.Minimal minimal) {
-        this.model = model;
-        this.start = start;
-        this.minimal = minimal;
-    }
 
     /** {@code blame} is the operation that nothing could complete, if one is known. */
     public static <S> ModelCounterexample<S> of(Model<S> model, ModelHistory whole, int[] blame, SearchBudget little) {
@@ -153,15 +144,6 @@ public final class ModelCounterexample<S> {
 
     private static boolean violated(Model<?> model, ModelHistory part, SearchBudget little) {
         return judge(model, little).apply(part) == Answer.NO;
-    }
-
-    /** The model, from the state on in which the counterexample begins. */
-    Model<S> model() {
-        return model;
-    }
-
-    ModelMinimizer.Minimal minimal() {
-        return minimal;
     }
 
     /** True if the definition says that it is linearizable. */

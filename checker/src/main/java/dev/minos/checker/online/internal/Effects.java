@@ -7,15 +7,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What becomes of a configuration when something takes effect in it, or when it is told which of two cases it is (rules 1 and 2). */
-final class Effects {
-    private final PendingCalls open;
-    private final Crashed crashed;
-
-    Effects(PendingCalls open, Crashed crashed) {
-        this.open = open;
-        this.crashed = crashed;
-    }
-
+record Effects(PendingCalls open, Crashed crashed) {
     /**
      * Observations of {@code value} that are free owing to writes under way are not so owing to a crashed write that is
      * invoked only now: both cases by themselves.

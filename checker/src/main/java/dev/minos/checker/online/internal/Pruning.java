@@ -9,20 +9,13 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Leaves out configurations that lead nowhere (rule 6) or that others cover. */
-final class Pruning {
+/**
+ * Leaves out configurations that lead nowhere (rule 6) or that others cover.
+ *
+ * @param upcoming whether something sets this value of which the invocation has not been taken yet
+ */
+record Pruning(PendingCalls open, Crashed crashed, Predicate<@Nullable Object> upcoming) {
     private static final int MOST_COMPARED = 512;
-
-    private final PendingCalls open;
-    private final Crashed crashed;
-    private final Predicate<@Nullable Object> upcoming;
-
-    /** @param upcoming whether something sets this value of which the invocation has not been taken yet */
-    Pruning(PendingCalls open, Crashed crashed, Predicate<@Nullable Object> upcoming) {
-        this.open = open;
-        this.crashed = crashed;
-        this.upcoming = upcoming;
-    }
 
     /** Leaves out those in which something demands what nobody can set any more, unless that is all of them. */
     Collection<Configuration> hopeful(Collection<Configuration> found) {

@@ -10,17 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What may take effect next, before an operation completes, and is worth trying (rules 3 to 5). */
-final class Successors {
-    private final PendingCalls open;
-    private final Crashed crashed;
-    private final Effects effects;
-
-    Successors(PendingCalls open, Crashed crashed, Effects effects) {
-        this.open = open;
-        this.crashed = crashed;
-        this.effects = effects;
-    }
-
+record Successors(PendingCalls open, Crashed crashed, Effects effects) {
     /** After one more operation, on the way to {@code target}. */
     List<Configuration> of(Configuration c, Call target) {
         List<Configuration> out = new ArrayList<>();

@@ -6,9 +6,7 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /** Goes through a history event by event, in the order of the file it came from. */
-final class EventOrder {
-    private final History history;
-
+record EventOrder(History history) {
     /** What to do with each event. */
     interface Visitor {
         /** Operation {@code i} is invoked. */
@@ -18,10 +16,6 @@ final class EventOrder {
         void completion(int i) throws IOException;
 
         void event(Event event) throws IOException;
-    }
-
-    EventOrder(History history) {
-        this.history = history;
     }
 
     void forEach(Visitor visitor) throws IOException {

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** A control group for one process and what it has started. One thread at a time uses it. */
-public final class Cgroup {
+public record Cgroup(Place place, Path directory) {
     /**
      * A directory in which groups with the controller may be made.
      *
@@ -18,14 +18,6 @@ public final class Cgroup {
     public record Place(Path parent, Path home, int version) {}
 
     private static final Duration PATIENCE = Duration.ofSeconds(5);
-
-    private final Place place;
-    private final Path directory;
-
-    public Cgroup(Place place, Path directory) {
-        this.place = place;
-        this.directory = directory;
-    }
 
     /** The file that sets the limit of a controller in that version of control groups. */
     public static String limitFile(Cgroups.Controller controller, int version) {

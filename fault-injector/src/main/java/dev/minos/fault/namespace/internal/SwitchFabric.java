@@ -24,20 +24,12 @@ import java.util.Map;
  * passes on, or does not. With TUN devices it needs no tool of the system and no kernel module but tun; where none may be
  * opened, it reads and writes the far ends of virtual Ethernet pairs, which stand in a namespace of their own.
  */
-public final class SwitchFabric implements Fabric {
+public record SwitchFabric(PacketSwitch packetSwitch, NetworkNamespace farEnds) implements Fabric {
     private static final String NEAR = "eth0";
 
     /** Makes an interface of this name and address in the namespace, and what carries its packets. */
     private interface Cable {
         PacketDevice lay(NetworkNamespace namespace, String name, Inet4Address address) throws IOException;
-    }
-
-    private final PacketSwitch packetSwitch;
-    private final NetworkNamespace farEnds;
-
-    private SwitchFabric(PacketSwitch packetSwitch, NetworkNamespace farEnds) {
-        this.packetSwitch = packetSwitch;
-        this.farEnds = farEnds;
     }
 
     public static SwitchFabric open(

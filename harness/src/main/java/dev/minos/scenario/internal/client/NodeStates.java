@@ -13,15 +13,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What each node has itself, page by page; once nobody writes any more all must come to hold the same. One thread. */
-public final class NodeStates {
+public record NodeStates(ClientContext shift) {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final int PAGE = 500;
-
-    private final ClientContext shift;
-
-    public NodeStates(ClientContext shift) {
-        this.shift = shift;
-    }
 
     /** Where two nodes differ, in a sentence; null when none do. */
     public @Nullable String difference() {

@@ -26,18 +26,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the {@code workload} of a scenario file. */
-public final class WorkloadReader {
+public record WorkloadReader(WorkloadKind kind, @Nullable List<ReadMode> modes) {
     public static final List<String> GROUP_KEYS = List.of("count", "rate", "mix");
 
     private static final Pattern MODE = Pattern.compile("[a-z0-9][a-z0-9_-]*");
-
-    private final WorkloadKind kind;
-    private final @Nullable List<ReadMode> modes;
-
-    private WorkloadReader(WorkloadKind kind, @Nullable List<ReadMode> modes) {
-        this.kind = kind;
-        this.modes = modes;
-    }
 
     /** @param modes the read modes of the system; null accepts any name */
     public static Workload read(YamlMap yaml, @Nullable List<ReadMode> modes) {

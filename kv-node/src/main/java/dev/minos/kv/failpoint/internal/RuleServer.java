@@ -25,18 +25,10 @@ import org.jspecify.annotations.Nullable;
  * DELETE /failpoints/NAME      the rule's last counts; without a name all rules
  * </pre>
  */
-public final class RuleServer implements AutoCloseable {
+public record RuleServer(Failpoints rules, HttpServer server) implements AutoCloseable {
     private static final String PATH = "/failpoints";
     private static final int MOST_BYTES = 64 << 10;
     private static final JsonFactory JSON = new JsonFactory();
-
-    private final Failpoints rules;
-    private final HttpServer server;
-
-    private RuleServer(Failpoints rules, HttpServer server) {
-        this.rules = rules;
-        this.server = server;
-    }
 
     public static RuleServer start(Failpoints rules, InetSocketAddress address) throws IOException {
         HttpServer http = HttpServer.create(address, 16);

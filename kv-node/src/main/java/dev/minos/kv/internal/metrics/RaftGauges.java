@@ -9,14 +9,8 @@ import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToLongFunction;
 
 /** The gauges of one scrape. All come from the same status of each group, so that they agree with each other. */
-public final class RaftGauges {
+public record RaftGauges(List<NodeStatus> groups) {
     private static final List<String> ROLES = List.of("leader", "follower", "candidate", "listener", "closed");
-
-    private final List<NodeStatus> groups;
-
-    private RaftGauges(List<NodeStatus> groups) {
-        this.groups = groups;
-    }
 
     /** @param groups in the order of their numbers; with several, each sample has the label {@code group} */
     public static List<GaugeSnapshot> of(List<NodeStatus> groups) {

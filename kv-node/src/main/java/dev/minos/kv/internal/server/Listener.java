@@ -25,7 +25,8 @@ import org.xnio.channels.AcceptingChannel;
  * Undertow's HTTP/1.1 on one address. It is assembled from Undertow's parts, because its builder offers no access to a new
  * connection, which {@link ParseErrors} needs.
  */
-public final class Listener implements AutoCloseable {
+public record Listener(XnioWorker worker, AcceptingChannel<? extends StreamConnection> server)
+        implements AutoCloseable {
     private static final int IO_THREADS = 2;
     private static final int WORKERS = 16;
     private static final int MOST_HEADERS = 64;
@@ -60,14 +61,6 @@ public final class Listener implements AutoCloseable {
             .set(Options.CONNECTION_LOW_WATER, MOST_CONNECTIONS - 1)
             .set(Options.SSL_ENABLED_PROTOCOLS, Sequence.of("TLSv1.3", "TLSv1.2"))
             .getMap();
-
-    private final XnioWorker worker;
-    private final AcceptingChannel<? extends StreamConnection> server;
-
-    private Listener(XnioWorker worker, AcceptingChannel<? extends StreamConnection> server) {
-        this.worker = worker;
-        this.server = server;
-    }
 
     /**
      * @param tls null for plain HTTP

@@ -12,16 +12,8 @@ import java.util.List;
 import org.rocksdb.RocksDBException;
 
 /** Estimates the work of a command in the present state, in units of one small key. Any thread. */
-public final class Costs {
+public record Costs(Heads heads, Leases leases) {
     private static final int BYTES_PER_UNIT = 1 << 10;
-
-    private final Heads heads;
-    private final Leases leases;
-
-    public Costs(Heads heads, Leases leases) {
-        this.heads = heads;
-        this.leases = leases;
-    }
 
     /** Stops counting at {@code limit}. */
     public int of(Command command, int limit) throws RocksDBException {

@@ -16,13 +16,7 @@ import org.rocksdb.WriteOptions;
  * <p>The index is derived from the records and is no part of the format: builds that do not know it ignore it, backups
  * omit it, and the store rebuilds it when it opens such data. The applying thread changes it, any thread reads.
  */
-public final class Heads {
-    private final RocksDB db;
-
-    public Heads(RocksDB db) {
-        this.db = db;
-    }
-
+public record Heads(RocksDB db) {
     @Nullable
     Head get(byte[] key) {
         try {

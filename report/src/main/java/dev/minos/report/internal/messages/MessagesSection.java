@@ -17,21 +17,11 @@ import java.util.List;
 import java.util.Map;
 
 /** The message diagram of a run. If its messages do not fit into the report, a second page has the same diagram with more. */
-public final class MessagesSection {
+public record MessagesSection(Run run, MessageLog log, JsonNode summary) {
     public static final String FILE = "messages.html";
     public static final String SCRIPT = "messages.js";
 
     private static final ObjectMapper JSON = new ObjectMapper();
-
-    private final Run run;
-    private final MessageLog log;
-    private final JsonNode summary;
-
-    private MessagesSection(Run run, MessageLog log, JsonNode summary) {
-        this.run = run;
-        this.log = log;
-        this.summary = summary;
-    }
 
     /**
      * Empty if the run recorded no messages. Writes the second page if it is needed.

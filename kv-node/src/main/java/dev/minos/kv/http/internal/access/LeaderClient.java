@@ -17,22 +17,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the leaders of groups what only they can say or do, in this node's own name. Any thread. */
-public final class LeaderClient {
+public record LeaderClient(RaftNode raft, PeerHttp peers, PeerCalls calls) {
     /** The header in which a follower names itself, so that the leader sends it the commit index. */
     static final String FOLLOWER = "Minos-Node";
 
     private static final Pattern INDEX = Pattern.compile("\"index\":(\\d+)");
     private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(12);
-
-    private final RaftNode raft;
-    private final PeerHttp peers;
-    private final PeerCalls calls;
-
-    public LeaderClient(RaftNode raft, PeerHttp peers, PeerCalls calls) {
-        this.raft = raft;
-        this.peers = peers;
-        this.calls = calls;
-    }
 
     /** An index of the group's log that a read must have seen. */
     CompletableFuture<Long> readIndex(KvGroup group) {

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * The way of every write into the log, and the responses that all writes share. Called on worker threads, which may block
  * for a moment.
  */
-public final class Writes {
+public record Writes(RaftNode raft, Replies replies, Limits limits) {
     public static final String LEASE_ENDED = "the lease has expired, was revoked, or never existed";
 
     public static final String CONSUL_TOO_LARGE = "a transaction may read at most " + Evaluation.MAX_BYTES
@@ -43,16 +43,6 @@ public final class Writes {
 
     private static final HttpString IDEMPOTENCY_KEY = new HttpString("Idempotency-Key");
     private static final HttpString REPEATED = new HttpString("Minos-Repeated");
-
-    private final RaftNode raft;
-    private final Replies replies;
-    private final Limits limits;
-
-    public Writes(RaftNode raft, Replies replies, Limits limits) {
-        this.raft = raft;
-        this.replies = replies;
-        this.limits = limits;
-    }
 
     /** An authorized command with its group. Only {@link #admit} makes one, so no write bypasses the {@link Guard}. */
     public static final class Admitted {

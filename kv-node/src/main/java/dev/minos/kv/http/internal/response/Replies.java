@@ -22,8 +22,16 @@ import java.util.Map;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** Writes answers. Every error body says whether the request certainly had no effect. Any thread, once per request. */
-public final class Replies {
+/**
+ * Writes answers. Every error body says whether the request certainly had no effect. Any thread, once per request.
+ *
+ * @param forwarder null where clients are sent to the leader themselves
+ */
+public record Replies(
+        RaftNode raft,
+        PeerHttp peers,
+        Limits limits,
+        @Nullable Forwarder forwarder) {
     public static final String PLAIN_TEXT = "text/plain; charset=utf-8";
 
     /** A message may quote the request. At this length an error is always small enough to be sent at once. */
@@ -37,24 +45,6 @@ public final class Replies {
 
     static final HttpString ERROR = new HttpString("Minos-Error");
     static final HttpString DEFINITE = new HttpString("Minos-Definite");
-
-    private final RaftNode raft;
-    private final PeerHttp peers;
-    private final Limits limits;
-    private final @Nullable Forwarder forwarder;
-
-    /** @param forwarder null where clients are sent to the leader themselves */
-    public Replies(RaftNode raft, PeerHttp peers, Limits limits, @Nullable Forwarder forwarder) {
-        this.raft = raft;
-        this.peers = peers;
-        this.limits = limits;
-        this.forwarder = forwarder;
-    }
-
-    /** The limits of stored values, which bound what a read can load. */
-    public Limits limits() {
-        return limits;
-    }
 
     /** As {@link Responses#send}. Values that were added with {@code ServerJson.put} are encoded while they are sent. */
     public static void sendJson(HttpServerExchange exchange, int status, Map<String, ?> body) {
