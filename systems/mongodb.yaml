@@ -43,7 +43,8 @@ client:
 
       FIXED = {1: 'd', 7: '12s', 8: '?', 9: 'q', 10: '0s', 16: 'i', 17: 'Q', 18: 'q'}
       NOT_WRITABLE_PRIMARY, ALREADY_INITIALIZED, WRITE_CONFLICT = 10107, 23, 112
-      W = int(os.environ['W']) if os.environ['W'].isdigit() else os.environ['W']
+      W = os.environ.get('W', 'majority')
+      W = int(W) if W.isdigit() else W
       # Each client has a thread, with its own connection and session.
       own, printing = threading.local(), threading.Lock()
 
@@ -185,12 +186,22 @@ client:
               with printing:
                   print(line, flush=True)
 
+      def administer(task, *words):
+          settings = dict(electionTimeoutMillis=2000, heartbeatIntervalMillis=500)
+          if task == 'run':
+              return call(words[0], **json.loads(words[1]))
+          if task == 'initiate':
+              members = [dict(_id=i, host=host) for i, host in enumerate(words[0].split(','))]
+              return call('admin', replSetInitiate=dict(_id='minos', members=members, settings=settings))
+          old = call('admin', replSetGetConfig=1)['config']
+          members = [dict(_id=it['_id'], host=it['host']) for it in old['members'] if it['host'] != words[0]]
+          members += [dict(_id=int(words[1]) - 1, host=words[0])] if task == 'add' else []
+          return call('admin', replSetReconfig=dict(_id='minos', version=old['version'] + 1, members=members, settings=settings))
+
       if len(sys.argv) > 3:
           own.address, own.stream = (sys.argv[1], int(sys.argv[2])), None
           connect()
-          members = [dict(_id=i, host=host) for i, host in enumerate(sys.argv[3].split(','))]
-          settings = dict(electionTimeoutMillis=2000, heartbeatIntervalMillis=500)
-          reply = call('admin', replSetInitiate=dict(_id='minos', members=members, settings=settings))
+          reply = administer(*sys.argv[3:])
           sys.exit(0 if reply['ok'] or reply['code'] == ALREADY_INITIALIZED else reply['errmsg'])
       clients = dict()
       for request in map(json.loads, sys.stdin):
@@ -202,7 +213,24 @@ client:
               clients.pop(client).put(None)
           else:
               clients[client].put(request)
-setup: [python3, -Ic, *client, '{host}', '{mongo-port}', '{endpoints}']
+setup: [python3, -Ic, *client, '{host}', '{mongo-port}', initiate, '{endpoints}']
+
+operations:
+  step-down:
+    at: leader
+    command: [python3, -Ic, *client, '{host}', '{mongo-port}', run, admin, '{"replSetStepDown": 5, "secondaryCatchUpPeriodSecs": 2}']
+    new-leader: true
+  compact:
+    command: [python3, -Ic, *client, '{host}', '{mongo-port}', run, minos, '{"compact": "keys", "force": true}']
+  checkpoint:
+    command: [python3, -Ic, *client, '{host}', '{mongo-port}', run, admin, '{"fsync": 1}']
+  # The member keeps its data. The new configuration has the settings of 'setup', which a Compose project may not have.
+  remove-member:
+    at: follower
+    compose: false
+    command: [python3, -Ic, *client, '{leader-host}', '{leader-mongo-port}', remove, '{mongo}']
+    undo:
+      command: [python3, -Ic, *client, '{leader-host}', '{leader-mongo-port}', add, '{mongo}', '{number}']
 
 write-modes:
   majority: {guarantee: durable}

@@ -108,5 +108,22 @@ requests:
   # A DELETE that finds no row waits for no standby, so a deposed primary could acknowledge it even in synchronous mode.
   delete: INSERT INTO minos VALUES ({key}, NULL) ON CONFLICT (k) DO UPDATE SET v = NULL
 
+# A Compose project has its own credentials for these.
+operations:
+  switchover:
+    at: leader
+    compose: false
+    port: rest
+    post: /switchover
+    body: '{"leader":"{id}"}'
+    new-leader: true
+    timeout: 60s
+  # Of PostgreSQL, while Patroni keeps running.
+  restart: {compose: false, port: rest, post: /restart, body: '{}', timeout: 60s}
+  checkpoint:
+    compose: false
+    command: [psql, -X, -h, '{host}', -p, '{sql-port}', -U, postgres, -c, CHECKPOINT]
+    timeout: 60s
+
 log:
   crash: ['\bPANIC: ', 'was terminated by signal (6|7|11)\b']
