@@ -1,0 +1,111 @@
+"""Reads what a search found, tells a row's bug from other findings, and makes the table."""
+
+import json
+import re
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+from stores import Row, Store
+
+Result = dict[str, Any]
+
+# A published bug counts only if it is found within this time.
+LIMIT_SECONDS = 600
+
+
+def read_search(store: Store, out: Path) -> Result:
+    """What the journal of a search says so far; docs/reference/run-files.md has its format."""
+    result: Result = {"seed": None, "episodes": 0, "passed": 0}
+    findings: dict[str, Result] = {}
+    for journal in out.glob("search-*/journals/*.jsonl"):
+        # The last line is empty, or is still being written.
+        for entry in map(json.loads, journal.read_bytes().split(b"\n")[:-1]):
+            if "start" in entry:
+                result["seed"] = entry["start"]["seed"]
+            elif "episode" in entry:
+                result["episodes"] += 1
+                result["passed"] += entry["episode"]["conclusion"] == "expected"
+            elif "finding" in entry:
+                findings[entry["finding"]["key"]] = _finding(store, entry["finding"], journal.parent.parent)
+    return result | {"findings": list(findings.values())}
+
+
+def _finding(store: Store, finding: Result, search: Path) -> Result:
+    nodes = search / finding["run"] / "nodes"
+    pattern = store.keys.get("shows", {}).get("log")
+    logs = (log.read_text(errors="replace") for log in nodes.glob("*/*.log"))
+    reproduction = finding["reproduction"]
+    return {
+        "key": finding["key"],
+        "description": finding["description"],
+        "seconds": round(finding["afterMillis"] / 1000),
+        "faults": [] if reproduction["withoutFaults"] else reproduction["plan"],
+        "nodes": sum(node.is_dir() for node in nodes.glob("*")),
+        "logged": pattern is not None and any(re.search(pattern, log) for log in logs),
+    }
+
+
+def is_the_bug(store: Store, finding: Result) -> bool:
+    shows = store.keys.get("shows")
+    plan = "\n".join(finding["faults"])
+    return (shows is not None
+            and re.search(shows["symptom"], finding["key"]) is not None
+            and re.search(shows.get("faults", ""), plan) is not None
+            and not ("without" in shows and re.search(shows["without"], plan))
+            and shows.get("nodes", finding["nodes"]) == finding["nodes"]
+            and ("log" not in shows or finding["logged"]))
+
+
+@dataclass(frozen=True)
+class Outcome:
+    """The searches of one store, added up."""
+
+    text: str
+    found_after: list[int]
+    longest_test_seconds: int
+
+
+def outcome(store: Store, results: list[Result]) -> Outcome:
+    own = [r for r in results if (r["row"], r["side"], r["version"]) == (store.row, store.side, store.label())]
+    if not own:
+        return Outcome("not searched", [], 0)
+    times, tested = [], []
+    others: dict[str, str] = {}
+    for result in own:
+        hits = [finding["seconds"] for finding in result["findings"] if is_the_bug(store, finding)]
+        others |= {f["key"]: f["description"] for f in result["findings"] if not is_the_bug(store, f)}
+        if hits:
+            times.append(min(hits))
+        # A finding gives exit code 1 however little else was tested, so the search's own minimum is applied here.
+        elif result["exit"] == 0 or result["exit"] == 1 and result["passed"] >= max(3, result["episodes"] / 3):
+            tested.append(result["seconds"])
+    if times:
+        text = f"found after {', '.join(map(str, sorted(times)))} s, in {len(times)} of {len(own)} searches"
+    else:
+        passed, episodes, seconds = (sum(r[field] for r in own) for field in ("passed", "episodes", "seconds"))
+        failed = all(result["exit"] > 2 for result in own)
+        verdict = "not found" if "shows" in store.keys else "searched"
+        text = (f"{verdict if tested else 'the testbed failed' if failed else 'too little was tested'}: "
+                f"{passed} of {episodes} episodes passed in {seconds} s")
+    return Outcome(text + "".join(f"; other finding: {other}" for other in others.values()),
+                   times, max(tested, default=0))
+
+
+def table(rows: list[Row], results: list[Result]) -> str:
+    lines = ["| system | version | bug | time to find | command | result of the control |", "|---" * 6 + "|"]
+    score = 0
+    for row in rows:
+        subject, control_text = outcome(row.subject, results), "none"
+        if row.control:
+            control = outcome(row.control, results)
+            control_text = f"{row.control.label()}: {control.text}"
+            soonest = min(subject.found_after, default=LIMIT_SECONDS + 1)
+            score += (row.published and not control.found_after
+                      and max(soonest, 1) <= min(LIMIT_SECONDS, control.longest_test_seconds))
+        keys = row.subject.keys
+        cells = [keys["system"], row.subject.label(), keys.get("bug", "any"), subject.text,
+                 f"`track-record/run.py search {row.name}`", control_text]
+        lines.append("| " + " | ".join(cell.replace("|", "\\|") for cell in cells) + " |")
+    published = sum(row.published for row in rows)
+    return "\n".join(lines) + f"\n\n{score} of {published} published bugs were found, and not in their controls."

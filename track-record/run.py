@@ -1,0 +1,118 @@
+#!/usr/bin/env python3
+"""Runs `minos search` on published releases of real stores, and makes a table of the results. See README.md."""
+
+import argparse
+import json
+import os
+import subprocess
+import sys
+import tempfile
+import time
+from pathlib import Path
+
+import results
+from stores import ROOT, Problem, Row, Store, install, read_rows
+
+
+def search(store: Store, arguments: argparse.Namespace) -> results.Result:
+    directory, environment = install(store, arguments.work)
+    out = Path(tempfile.mkdtemp(prefix=time.strftime("%Y%m%d-%H%M%S-"), dir=directory))
+    options = ["--time", arguments.time, *store.keys.get("options", [])]
+    options += ["--seed", str(arguments.seed)] if arguments.seed is not None else []
+    # A known bug needs no rate, and the replays of other findings would use up its time.
+    options += ["--replays", "0"] if "shows" in store.keys else []
+    print(f"{store.row}, {store.side} ({store.label()}): {out}", flush=True)
+    started = time.monotonic()
+    command = [str(ROOT / "minos"), "search", "--system", "system.yaml", "--out", str(out), *options]
+    with (out / "output").open("w") as output, \
+            subprocess.Popen(command, cwd=directory, env=environment, stdout=output, stderr=output) as minos:
+        try:
+            while minos.poll() is None and not any(
+                    results.is_the_bug(store, finding) for finding in results.read_search(store, out)["findings"]):
+                time.sleep(2)
+        finally:
+            minos.terminate()
+            minos.wait()
+    result = results.read_search(store, out)
+    if minos.returncode not in (0, 1, 2, 3) and not any(results.is_the_bug(store, f) for f in result["findings"]):
+        raise Problem(f"Minos ended with exit code {minos.returncode}, so nothing is recorded. See {out / 'output'}")
+    commit = subprocess.run(["git", "describe", "--always", "--dirty"], cwd=ROOT, capture_output=True, text=True)
+    return {"row": store.row, "side": store.side, "version": store.label(), "minos": commit.stdout.strip(),
+            "options": options, "exit": minos.returncode, "seconds": round(time.monotonic() - started),
+            "load": round(os.getloadavg()[0], 1)} | result
+
+
+def parser(names: list[str]) -> argparse.ArgumentParser:
+    top = argparse.ArgumentParser(description=__doc__)
+    top.add_argument("--work", type=lambda path: Path(path).resolve(), default=ROOT / "runs" / "track-record",
+                     help="directory for the stores and their searches; default: runs/track-record")
+    top.add_argument("--results", type=Path, default=Path(__file__).with_name("results.jsonl"),
+                     help="file to which each search adds a line; default: track-record/results.jsonl")
+    commands = top.add_subparsers(dest="command", required=True)
+    commands.add_parser("list", help="list the rows, and check that their edits still apply")
+    commands.add_parser("table", help="print the table of all results")
+    installing = commands.add_parser("install", help="install the subject and the control of each row")
+    searching = commands.add_parser("search", help="search the subject of each row, and then its control")
+    for command in installing, searching:
+        command.add_argument("rows", nargs="+", choices=names, metavar="ROW")
+        command.add_argument("--only", choices=["subject", "control"], help="omit the other one")
+    searching.add_argument("--time", default="10m", help="limit of each search; default: 10m")
+    searching.add_argument("--seed", type=int, help="default: a random one for each search")
+    other = commands.add_parser("minos", help="run another command of Minos on a row, such as probe, or run healthy")
+    other.add_argument("--control", action="store_true", help="on the control instead of the subject")
+    other.add_argument("row", choices=names, metavar="ROW")
+    other.add_argument("words", nargs=argparse.REMAINDER, metavar="COMMAND ...")
+    return top
+
+
+def sides(row: Row, only: str | None) -> list[Store]:
+    chosen = [store for store in (row.subject, row.control) if store and only in (None, store.side)]
+    if not chosen:
+        raise Problem(f"{row.name} has no control.")
+    return chosen
+
+
+def main() -> int:
+    rows = read_rows()
+    arguments = parser(list(rows)).parse_args()
+    if arguments.command == "list":
+        for store in (store for row in rows.values() for store in sides(row, None)):
+            store.system_file()
+            print(f"{store.row:20}{store.side:9}{store.keys['system']} {store.label()}")
+    elif arguments.command == "table":
+        lines = arguments.results.read_text().splitlines() if arguments.results.exists() else []
+        print(results.table(list(rows.values()), [json.loads(line) for line in lines]))
+    elif arguments.command == "minos":
+        [store] = sides(rows[arguments.row], "control" if arguments.control else "subject")
+        directory, environment = install(store, arguments.work)
+        os.chdir(directory)
+        os.execve(ROOT / "minos", [ROOT / "minos", *arguments.words, "--system", "system.yaml"], environment)
+    else:
+        return max([each(store, arguments) for name in arguments.rows for store in sides(rows[name], arguments.only)])
+    return 0
+
+
+def each(store: Store, arguments: argparse.Namespace) -> int:
+    """Installs or searches one store. Its failure does not end a long series."""
+    try:
+        if arguments.command == "install":
+            print(install(store, arguments.work)[0], flush=True)
+            return 0
+        result = search(store, arguments)
+    except (Problem, OSError) as problem:
+        print(problem, file=sys.stderr)
+        return 3
+    with arguments.results.open("a") as file:
+        print(json.dumps(result), file=file)
+    print("  " + results.outcome(store, [result]).text, flush=True)
+    return 3 if result["exit"] == 3 else 0
+
+
+if __name__ == "__main__":
+    try:
+        sys.exit(main())
+    except (Problem, OSError) as error:
+        print(error, file=sys.stderr)
+        sys.exit(3)
+    except KeyboardInterrupt:
+        sys.exit(130)

@@ -1,0 +1,50 @@
+import java.util.Objects;
+import org.jgroups.JChannel;
+import org.jgroups.protocols.raft.RAFT;
+import org.jgroups.raft.blocks.ReplicatedStateMachine;
+
+/** One node of the replicated map of jgroups-raft. Arguments: name, host, HTTP port, and NAME@HOST[PORT],... */
+final class JGroupsNode extends KeyValue {
+    private final ReplicatedStateMachine<String, String> map;
+    private final RAFT raft;
+
+    private JGroupsNode(JChannel channel) {
+        map = new ReplicatedStateMachine<>(channel);
+        map.timeout(5000).allowDirtyReads(Boolean.getBoolean("dirtyReads"));
+        raft = channel.getProtocolStack().findProtocol(RAFT.class);
+    }
+
+    public static void main(String[] args) {
+        System.setProperty("members", args[3].replaceAll("@[^,]*", ""));
+        System.setProperty("hosts", args[3].replaceAll("[^,]*@", ""));
+        try {
+            JChannel channel = new JChannel("stack.xml").name(args[0]);
+            JGroupsNode node = new JGroupsNode(channel);
+            channel.connect("minos");
+            node.serve(args[1], args[2]);
+        } catch (Exception e) {
+            e.printStackTrace();
+            Runtime.getRuntime().halt(1);
+        }
+    }
+
+    @Override
+    String read(String key, String mode) throws Exception {
+        return map.get(key);
+    }
+
+    @Override
+    void write(String key, String value) throws Exception {
+        map.put(key, value);
+    }
+
+    @Override
+    void delete(String key) throws Exception {
+        map.remove(key);
+    }
+
+    @Override
+    String leader() {
+        return Objects.toString(raft.leader(), "");
+    }
+}

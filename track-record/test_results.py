@@ -1,0 +1,65 @@
+"""Run with: python3 -m unittest discover track-record"""
+
+import unittest
+
+from results import Result, is_the_bug, outcome, table
+from stores import Problem, Store, read_rows
+
+ROWS = read_rows()
+ETCD = ROWS["etcd-14370"]
+assert ETCD.control is not None
+CONTROL = ETCD.control
+LOSS: Result = {"key": "lost-writes", "description": "writes are lost", "seconds": 40, "nodes": 1, "logged": False,
+                "faults": ["1s +1s unsync-drop all"]}
+CRASH = LOSS | {"key": "exit/2", "description": "a node exits"}
+
+
+def searched(store: Store, *findings: Result, **changes: int) -> Result:
+    return {"row": store.row, "side": store.side, "version": store.label(), "exit": 1 if findings else 0,
+            "seconds": 600, "episodes": 30, "passed": 25, "findings": list(findings)} | changes
+
+
+class ResultsTest(unittest.TestCase):
+    def score(self, *results: Result) -> str:
+        return table([ETCD], list(results)).splitlines()[-1].split(" published")[0]
+
+    def test_every_control_differs_from_its_subject(self) -> None:
+        for row in ROWS.values():
+            if row.control:
+                self.assertNotEqual((row.subject.keys["version"], row.subject.system_file()),
+                                    (row.control.keys["version"], row.control.system_file()), row.name)
+
+    def test_an_edit_that_no_longer_applies_is_refused(self) -> None:
+        with self.assertRaises(Problem):
+            Store("row", "control", ETCD.subject.keys | {"edits": {"no such text": ""}}).system_file()
+
+    def test_a_finding_is_the_bug_only_if_every_condition_holds(self) -> None:
+        self.assertTrue(is_the_bug(ETCD.subject, LOSS))
+        changes: list[Result] = [CRASH, {"nodes": 3}, {"faults": ["1s +1s pause n1"]}, {"faults": []}]
+        for change in changes:
+            self.assertFalse(is_the_bug(ETCD.subject, LOSS | change), change)
+        self.assertFalse(is_the_bug(ROWS["etcd-11888"].subject, CRASH))
+        self.assertTrue(is_the_bug(ROWS["etcd-11888"].subject, CRASH | {"logged": True}))
+        stale = LOSS | {"key": "consistent/order"}
+        self.assertFalse(is_the_bug(ROWS["jgroups-raft-208"].subject, stale))
+        self.assertTrue(is_the_bug(ROWS["jgroups-raft-208"].subject, stale | {"faults": []}))
+
+    def test_searches_add_up_and_other_findings_are_named(self) -> None:
+        results = [searched(ETCD.subject, LOSS), searched(ETCD.subject, CRASH), searched(CONTROL, LOSS)]
+        self.assertEqual("found after 40 s, in 1 of 2 searches; other finding: a node exits",
+                         outcome(ETCD.subject, results).text)
+
+    def test_a_bug_counts_only_beside_a_control_that_was_tested(self) -> None:
+        found = searched(ETCD.subject, LOSS)
+        self.assertEqual("1 of 1", self.score(found, searched(CONTROL)))
+        self.assertEqual("1 of 1", self.score(found, searched(CONTROL, CRASH)))
+        self.assertEqual("0 of 1", self.score(found))
+        self.assertEqual("0 of 1", self.score(found, searched(CONTROL), searched(CONTROL, LOSS)))
+        self.assertEqual("0 of 1", self.score(found, searched(CONTROL, exit=2)))
+        self.assertEqual("0 of 1", self.score(found, searched(CONTROL, exit=3)))
+        self.assertEqual("0 of 1", self.score(found, searched(CONTROL, CRASH, passed=2)))
+        self.assertEqual("0 of 1", self.score(found, searched(CONTROL, seconds=39)))
+
+    def test_a_late_finding_does_not_count(self) -> None:
+        late = searched(ETCD.subject, LOSS | {"seconds": 601})
+        self.assertEqual("0 of 1", self.score(late, searched(CONTROL, seconds=900)))
