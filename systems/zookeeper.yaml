@@ -41,6 +41,8 @@ files:
     maxSessionTimeout=20000
     maxClientCnxns=0
     preAllocSize=1024
+    reconfigEnabled=true
+    skipACL=yes
     admin.enableServer=false
     metricsProvider.className=org.apache.zookeeper.metrics.impl.NullMetricsProvider
     {peers}
@@ -51,6 +53,18 @@ requests:
     quorum: {before: write, guarantee: strict-serializable}
     sync: {before: sync, guarantee: sequential, role: leader-local}
     plain: {before: nothing, guarantee: sequential, role: node-local}
+
+# A dynamic reconfiguration takes a server's vote and gives it back. A server that is removed altogether refuses to restart.
+operations:
+  demote-follower:
+    at: follower
+    compose: false
+    command: &demote [java, -XX:TieredStopAtLevel=1, -cp, /usr/share/java/zookeeper.jar, org.apache.zookeeper.ZooKeeperMain,
+      -server, '{leader-client}', reconfig, -add, 'server.{number}={host}:{quorum-port}:{election-port}:observer;{client}']
+    undo: &promote
+      command: [java, -XX:TieredStopAtLevel=1, -cp, /usr/share/java/zookeeper.jar, org.apache.zookeeper.ZooKeeperMain,
+        -server, '{leader-client}', reconfig, -add, 'server.{number}={host}:{quorum-port}:{election-port}:participant;{client}']
+  demote-leader: {at: leader, compose: false, command: *demote, new-leader: true, undo: *promote}
 
 log:
   snapshot: ['Snapshotting: 0x', 'Sending snapshot', '(?<received>Getting a snapshot from leader)']
