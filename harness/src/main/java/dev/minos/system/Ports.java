@@ -32,7 +32,7 @@ public final class Ports {
 
     /**
      * How many marks are kept: more than what is in use at once, since a node that is down holds no port itself. A search
-     * may run a cluster for every two cores. But each mark takes a file descriptor, and a port from other testbeds.
+     * runs more clusters on more cores. But each mark takes a file descriptor, and a port from other testbeds.
      */
     static int mostGiven(int cores) {
         return Math.min((TO - FROM) / 12, Math.max(200, 25 * cores));

@@ -265,19 +265,40 @@ final class LossCheckTest {
                 afterAnIndeterminateWrite(absent, present));
     }
 
+    @Test
+    void aReplicaThatDiffersIsNotExcusedByItsLaterSilence() throws Exception {
+        AtomicBoolean hasResponded = new AtomicBoolean();
+        FakeSystem system = new FakeSystem(
+                request -> Reply.ok(null, -1, "n1"),
+                request -> hasResponded.getAndSet(true) ? Reply.fail("timeout", null) : Reply.ok("1", -1, "n3"));
+
+        assertEquals(
+                List.of("the replicas still differ 0 s after the last write: the indeterminate write to once-1 has"
+                        + " taken effect only on n3"),
+                afterAnIndeterminateWrite(system, Duration.ofMillis(200)));
+    }
+
     private List<String> afterAnIndeterminateWrite(Reply firstTwo, Reply third) throws Exception {
+        return afterAnIndeterminateWrite(new FakeSystem(request -> firstTwo, request -> third), Duration.ZERO);
+    }
+
+    private List<String> afterAnIndeterminateWrite(FakeSystem system, Duration settleWithin) throws Exception {
         Path file = directory.resolve("history-" + clock.incrementAndGet() + ".jsonl");
         try (Recorder recorder = Recorder.create(file, clock::incrementAndGet)) {
-            ClientContext shift = shift(new FakeSystem(request -> firstTwo, request -> third), recorder);
+            ClientContext shift = shift(system, recorder, settleWithin);
             shift.log(0).record(new Request.Write("once-1", "1"), "n1", () -> Reply.info("timeout", null));
             return ReplicaAgreement.check(shift);
         }
     }
 
     private static ClientContext shift(FakeSystem system, Recorder recorder) {
+        return shift(system, recorder, Duration.ZERO);
+    }
+
+    private static ClientContext shift(FakeSystem system, Recorder recorder, Duration settleWithin) {
         OperationKind read = new OperationKind(OperationKind.Verb.READ, "stale");
         Workload workload = new Workload(1, Duration.ofSeconds(1), List.of(new ClientGroup(1, 0, Map.of(read, 1))));
-        return new ClientContext(workload, system, recorder, new RunState(), Set.of(), Duration.ZERO);
+        return new ClientContext(workload, system, recorder, new RunState(), Set.of(), settleWithin);
     }
 
     private LostWrites whenTheThirdNodeSays(Reply third) throws IOException, InterruptedException {
