@@ -11,6 +11,7 @@ public final class ShippedSystems {
             "consul",
             "etcd",
             "galera",
+            "kafka",
             "mariadb",
             "mongodb",
             "nats",

@@ -73,7 +73,7 @@ public final class Distribution {
                 "CONTRIBUTING.md")) {
             copy(name, name);
         }
-        List<Path> documents = new ArrayList<>(files(source.resolve("systems"), "[^/]*\\.(md|yaml|json)"));
+        List<Path> documents = new ArrayList<>(files(source.resolve("systems"), "[^/]*\\.(md|yaml|json|xml)"));
         documents.addAll(moduleReadmes());
         documents.addAll(files(
                 source.resolve("docs"),
