@@ -16,7 +16,7 @@ program: java
 requires:
   - sh
   - -c
-  - 'ls "${KAFKA_HOME:-$HOME/.cache/minos/kafka}"/libs/kafka_2*.jar && command -v javac'
+  - 'ls "${KAFKA_HOME:-$HOME/.cache/minos/kafka}"/libs/kafka_2*.jar && command -v javac # see docs/reference/system.md'
 environment:
   # Several small JVMs share a few cores. An installation logs with Log4j, the download with slf4j-simple.
   FLAGS: >-
