@@ -106,6 +106,7 @@ client:
           static final Map<Integer, InetSocketAddress> NODES = new ConcurrentHashMap<>();
           static final Deque<Consumer<String, Long>> IDLE = new ConcurrentLinkedDeque<>();
           static String endpoints;
+          static int producers;
           static Producer<String, Long> producer;
 
           static Map<String, Object> config(Map<String, Object> own) {
@@ -115,12 +116,18 @@ client:
               return all;
           }
 
-          /** Not created before the setup has checked the brokers' addresses. */
-          static synchronized Producer<String, Long> producer() {
-              if (producer == null) {
-                  producer = new KafkaProducer<>(config(Map.of("acks", System.getenv("ACKS"), "retries", 0, "linger.ms", 0,
-                          "enable.idempotence", false, "max.block.ms", 2000, "delivery.timeout.ms", 2500)),
-                          new StringSerializer(), new LongSerializer());
+          /**
+           * A producer can keep getting its metadata from an isolated leader, which would look like an outage of the
+           * cluster. One that has failed is therefore replaced by one that asks the next broker first.
+           */
+          static synchronized Producer<String, Long> producer(Producer<String, Long> failed) {
+              if (producer == failed) {
+                  if (failed != null) new Thread(() -> failed.close(WAIT)).start();
+                  String[] brokers = endpoints.split(",");
+                  var config = config(Map.of("acks", System.getenv("ACKS"), "retries", 0, "linger.ms", 0,
+                          "enable.idempotence", false, "max.block.ms", 2000, "delivery.timeout.ms", 2000));
+                  config.put("bootstrap.servers", brokers[producers++ % brokers.length]);
+                  producer = new KafkaProducer<>(config, new StringSerializer(), new LongSerializer());
               }
               return producer;
           }
@@ -133,9 +140,11 @@ client:
           static ObjectNode send(String key, long message) throws Exception {
               Thread caller = Thread.currentThread();
               var response = new CompletableFuture<ObjectNode>();
-              producer().send(new ProducerRecord<>(PARTITION.topic(), 0, key, message), (stored, e) -> response.complete(
+              Producer<String, Long> used = producer(null);
+              used.send(new ProducerRecord<>(PARTITION.topic(), 0, key, message), (stored, e) -> response.complete(
                       e == null ? ok("send").put("offset", stored.offset())
                               : error(Thread.currentThread() == caller || e instanceof NotEnoughReplicasException ? 11 : 13, e)));
+              if (!response.get().has("offset")) producer(used);
               return response.get();
           }
 
