@@ -22,6 +22,9 @@ command:
   - --setParameter=diagnosticDataCollectionEnabled=false
   # The default delays every shutdown by 15 s.
   - --setParameter=shutdownTimeoutMillisForSignaledShutdown=500
+  # With the defaults, a secondary waits for a primary that was cut off for about 14 s, and no write reaches a majority.
+  - --setParameter=oplogNetworkTimeoutBufferSeconds=1
+  - --setParameter=oplogFetcherSteadyStateMaxFetcherRestarts=0
 
 client:
   shared: true
