@@ -153,7 +153,8 @@ enum ShortChain {
         boolean restarts = steps.stream().anyMatch(step -> step.contains("kill"));
         // A restart may take as long as many elections.
         double cost = restarts ? Math.max(1, times.restart() / (4.0 * times.election())) : 1;
-        long missing = aids.stream().filter(aid -> !given.contains(aid)).count();
+        double missing =
+                (double) aids.stream().filter(aid -> !given.contains(aid)).count();
         return isPossible ? weight / cost / Math.pow(WITHOUT_AID, missing) : 0;
     }
 
