@@ -51,6 +51,7 @@ setup:
   - -c
   - &client |
     set -e
+    SOURCE=${SOURCE:-$0}
     libs=${KAFKA_HOME:-$HOME/.cache/minos/kafka}/libs
     classes=$HOME/.cache/minos/kafka-client-$( (ls "$libs"; printf %s "$SOURCE") | cksum | cut -d' ' -f1)
     if [ ! -d "$classes" ]; then
@@ -78,7 +79,7 @@ client:
     committed: {guarantee: none, role: strongest}
   environment:
     ACKS: all
-    SOURCE: |
+    SOURCE: &source |
       import com.fasterxml.jackson.databind.*;
       import com.fasterxml.jackson.databind.node.*;
       import java.io.*;
@@ -253,10 +254,26 @@ client:
               }
           }
 
+          /** Takes the broker out of the replicas, puts it back, or makes it the preferred leader and elects it. */
+          static void reassign(String task, int broker) throws Exception {
+              try (Admin admin = Admin.create(config(Map.of("default.api.timeout.ms", 5000)))) {
+                  List<Integer> replicas = new ArrayList<>(List.of(1, 2, 3));
+                  replicas.remove((Integer) broker);
+                  if (!task.equals("remove")) replicas.add(task.equals("lead") ? 0 : 2, broker);
+                  admin.alterPartitionReassignments(Map.of(PARTITION, Optional.of(new NewPartitionReassignment(replicas)))).all().get();
+                  while (!admin.listPartitionReassignments().reassignments().get().isEmpty()) Thread.sleep(100);
+                  if (task.equals("lead")) admin.electLeaders(org.apache.kafka.common.ElectionType.PREFERRED, Set.of(PARTITION)).all().get();
+              }
+          }
+
           public static void main(String[] arguments) throws Exception {
               PrintStream out = System.out;
               System.setOut(System.err); // Log4j writes to stdout.
               endpoints = arguments[0];
+              if (arguments.length > 2) {
+                  reassign(arguments[1], Integer.parseInt(arguments[2]));
+                  return;
+              }
               if (arguments.length > 1) {
                   setUp();
                   return;
@@ -270,3 +287,20 @@ client:
               System.exit(0);
           }
       }
+
+# These lack the client's environment, so the script gets its source as $0. A Compose project has its own broker ids.
+operations:
+  move-leader:
+    at: follower
+    compose: false
+    command: [sh, -c, *client, *source, '{leader-client}', lead, '{number}']
+    new-leader: true
+    timeout: 60s
+  # The broker deletes its replica, and later copies the partition again.
+  remove-replica:
+    at: follower
+    compose: false
+    command: [sh, -c, *client, *source, '{leader-client}', remove, '{number}']
+    undo:
+      command: [sh, -c, *client, *source, '{leader-client}', add, '{number}']
+    timeout: 60s
