@@ -3,6 +3,7 @@ package dev.minos.kv;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.testing.TakesLong;
 import dev.minos.kv.fixture.TestCluster;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -39,6 +40,7 @@ final class RollingRestartIT {
     private final List<Future<Integer>> counts = new ArrayList<>();
 
     @Test
+    @TakesLong
     void noWriteFailsWhileEveryNodeIsRestarted() throws Exception {
         ExecutorService clients = Executors.newFixedThreadPool(COUNTERS);
         try (TestCluster cluster = TestCluster.embedded(directory, 3)) {

@@ -91,6 +91,7 @@ final class ExternalClusterIT {
     }
 
     @Test
+    @TakesLong
     void aFaultIsHealedAfterMinosIsKilled() throws Exception {
         try (CommandProcess run = run(KILL, SCENARIO.formatted("100s"))) {
             awaitDuring(run, () -> isDown("n1"));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.testing.TakesLong;
 import dev.minos.JvmUnderTest;
 import dev.minos.testing.Await;
 import java.io.IOException;
@@ -61,6 +62,7 @@ final class LiveRunIT {
     }
 
     @Test
+    @TakesLong
     void isHealedAndStoppedFromItsPageAndEndsWithOneJsonDocument() throws Exception {
         Process process = start();
         Matcher live = await(() -> {

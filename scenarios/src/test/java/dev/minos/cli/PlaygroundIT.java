@@ -124,6 +124,7 @@ final class PlaygroundIT {
 
     /** {@link KvCommandIT} has the rest of {@code minos kv}. */
     @Test
+    @TakesLong
     void commandsFindTheClusterByThemselves() throws Exception {
         Shell.Said up = shell.run("./minos cluster up --background --nodes 1");
         assertEquals("", failure(up));

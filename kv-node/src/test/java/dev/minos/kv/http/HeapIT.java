@@ -96,6 +96,7 @@ final class HeapIT {
     }
 
     @Test
+    @TakesLong
     void everyReaderGetsItsValueAsJson() throws Exception {
         assertAll(AS_JSON, CLIENTS, i -> () -> ask(leader, "GET /key/zeros", NONE));
     }
