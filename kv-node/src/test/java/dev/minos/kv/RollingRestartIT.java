@@ -3,8 +3,8 @@ package dev.minos.kv;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.testing.TakesLong;
 import dev.minos.kv.fixture.TestCluster;
+import dev.minos.testing.TakesLong;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.minos.testing.TakesLong;
 import dev.minos.JvmUnderTest;
 import dev.minos.testing.Await;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -1,7 +1,5 @@
 package dev.minos.scenario.internal.log;
 
-import java.util.concurrent.ConcurrentHashMap;
-import dev.minos.testing.Await;
 import dev.minos.system.Capability;
 import dev.minos.system.InProcessSystem;
 import dev.minos.system.Reply;
@@ -10,6 +8,7 @@ import dev.minos.system.SystemClient;
 import dev.minos.system.internal.spi.BoundedLag;
 import dev.minos.system.internal.spi.Logs;
 import dev.minos.system.internal.spi.WriteModes;
+import dev.minos.testing.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Logs in memory, with one bug. The final reads begin when Minos asks whether the cluster is ready. */
 final class FakeBroker extends InProcessSystem implements WriteModes, BoundedLag {
