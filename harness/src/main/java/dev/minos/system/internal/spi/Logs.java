@@ -97,18 +97,21 @@ public final class Logs {
         }
 
         /**
-         * Starts again while it fails or lacks a message, because a node may lag. The data of a successful reply has the
-         * list of each key.
+         * Starts again while it fails or lacks a message, because a node may lag. A slow read can outlast that time, so
+         * only one that began after it may succeed without a message. The data of a successful reply has the list of
+         * each key.
          *
          * @param client sends one request
          */
         public Reply perform(Function<Request, Reply> client, BooleanSupplier hasTime) {
-            Reply reply = once(client);
-            while (!hasEverything(reply) && hasTime.getAsBoolean()) {
+            while (true) {
+                boolean isLast = !hasTime.getAsBoolean();
+                Reply reply = once(client);
+                if (isLast || hasEverything(reply) || (reply.outcome() != Outcome.OK && !hasTime.getAsBoolean())) {
+                    return reply;
+                }
                 LockSupport.parkNanos(PAUSE.toNanos());
-                reply = once(client);
             }
-            return reply;
         }
 
         private boolean hasEverything(Reply reply) {
