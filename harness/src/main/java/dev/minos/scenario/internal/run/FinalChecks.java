@@ -8,6 +8,7 @@ import dev.minos.scenario.internal.verdict.LivenessViolation;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
+import dev.minos.system.internal.spi.Logs;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -92,10 +93,12 @@ record FinalChecks(ClientContext shift, Supervisor supervisor, LongSupplier cloc
     }
 
     private @Nullable String writeRefused(String key) {
+        boolean hasOnlyLogs = shift.system().capabilities().contains(Logs.ONLY);
+        Request write = hasOnlyLogs ? new Logs.Send(key, 1, null) : new Request.Write(key, "written");
         String error = "";
         for (String node : shift.system().members()) {
             try (SystemClient client = shift.system().client(node, WRITE_PATIENCE)) {
-                Reply reply = client.execute(new Request.Write(key, "written"));
+                Reply reply = client.execute(write);
                 if (reply.outcome() == Outcome.OK || reply.isUnsupported()) {
                     return null;
                 }

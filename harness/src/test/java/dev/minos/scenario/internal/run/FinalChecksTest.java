@@ -12,10 +12,12 @@ import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.Clients;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.verdict.LivenessViolation;
+import dev.minos.system.Capability;
 import dev.minos.system.InProcessSystem;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
+import dev.minos.system.internal.spi.Logs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -45,12 +47,18 @@ final class FinalChecksTest {
     private final AtomicInteger staleReads = new AtomicInteger();
     private volatile boolean hasCrashed;
     private volatile boolean takesWrites;
+    private volatile boolean hasOnlyLogs;
     private boolean wereComplete;
 
     /** Serves no read. */
     private final class Store extends InProcessSystem implements SystemClient {
         Store() {
             super("wedged", 1);
+        }
+
+        @Override
+        public Set<Capability> capabilities() {
+            return hasOnlyLogs ? Set.of(Logs.CAPABILITY, Logs.ONLY) : super.capabilities();
         }
 
         @Override
@@ -71,6 +79,9 @@ final class FinalChecksTest {
 
         @Override
         public Reply execute(Request request) {
+            if (hasOnlyLogs && request instanceof Request.Write && request.key().startsWith("final-")) {
+                return Reply.unsupported(request);
+            }
             staleReads.addAndGet("stale".equals(request.mode()) ? 1 : 0);
             return takesWrites && request.changes() ? Reply.ok(null, -1, null) : Reply.fail("wedged", null);
         }
@@ -92,6 +103,12 @@ final class FinalChecksTest {
         assertEquals(List.of("after all faults were healed, no node accepts a write of final-0: wedged"), ask());
         assertEquals(1, staleReads.get());
         assertTrue(wereComplete);
+    }
+
+    @Test
+    void aStoreWithOnlyLogsMustAcceptASend() throws Exception {
+        hasOnlyLogs = true;
+        assertEquals(List.of("after all faults were healed, no node accepts a write of final-0: wedged"), ask());
     }
 
     @Test

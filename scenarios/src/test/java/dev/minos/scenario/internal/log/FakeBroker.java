@@ -107,14 +107,15 @@ final class FakeBroker extends InProcessSystem implements WriteModes, BoundedLag
         requests++;
         List<List<Long>> log = logs.computeIfAbsent(request.key(), key -> new ArrayList<>());
         if (request instanceof Logs.Send send) {
-            return send.writeMode() == null ? send(log, send.message()) : sendInMode(log, send);
+            return send.writeMode() == null ? send(log, send) : sendInMode(log, send);
         }
         return request instanceof Logs.Poll poll ? poll(node, log, poll) : Reply.unsupported(request);
     }
 
-    private Reply send(List<List<Long>> log, long message) {
+    private Reply send(List<List<Long>> log, Logs.Send send) {
+        long message = send.message();
         boolean strikes = message % 5 == 3;
-        if (bug == Bug.REFUSES_SENDS) {
+        if (bug == Bug.REFUSES_SENDS && Character.isDigit(send.key().charAt(0))) {
             return Reply.fail("refused", null);
         }
         if (strikes && bug == Bug.REUSES_OFFSET) {
