@@ -64,9 +64,11 @@ class Outcome:
     text: str
     found_after: list[int]
     longest_test_seconds: int
+    keys: frozenset[str] = frozenset()
 
 
-def outcome(store: Store, results: list[Result]) -> Outcome:
+def outcome(store: Store, results: list[Result], hiding: frozenset[str] = frozenset()) -> Outcome:
+    """`hiding` has the keys of the bug in the subject. Another finding with such a key would hide it in a control."""
     own = [r for r in results if (r["row"], r["side"], r["version"]) == (store.row, store.side, store.label())]
     if not own:
         return Outcome("not searched", [], 0)
@@ -77,6 +79,8 @@ def outcome(store: Store, results: list[Result]) -> Outcome:
         others |= {f["key"]: f["description"] for f in result["findings"] if not is_the_bug(store, f)}
         if hits:
             times.append(min(hits))
+        elif any(finding["key"] in hiding for finding in result["findings"]):
+            continue
         # A finding gives exit code 1 however little else was tested, so the search's own minimum is applied here.
         elif result["exit"] == 0 or result["exit"] == 1 and result["passed"] >= max(3, result["episodes"] / 3):
             tested.append(result["seconds"])
@@ -88,8 +92,9 @@ def outcome(store: Store, results: list[Result]) -> Outcome:
         verdict = "not found" if "shows" in store.keys else "searched"
         text = (f"{verdict if tested else 'the testbed failed' if failed else 'too little was tested'}: "
                 f"{passed} of {episodes} episodes passed in {seconds} s")
+    keys = frozenset(f["key"] for result in own for f in result["findings"] if is_the_bug(store, f))
     return Outcome(text + "".join(f"; other finding: {other}" for other in others.values()),
-                   times, max(tested, default=0))
+                   times, max(tested, default=0), keys)
 
 
 def table(rows: list[Row], results: list[Result]) -> str:
@@ -98,7 +103,7 @@ def table(rows: list[Row], results: list[Result]) -> str:
     for row in rows:
         subject, control_text = outcome(row.subject, results), "none"
         if row.control:
-            control = outcome(row.control, results)
+            control = outcome(row.control, results, subject.keys)
             control_text = f"{row.control.label()}: {control.text}"
             soonest = min(subject.found_after, default=LIMIT_SECONDS + 1)
             score += (row.published and not control.found_after

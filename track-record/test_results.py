@@ -60,6 +60,12 @@ class ResultsTest(unittest.TestCase):
         self.assertEqual("0 of 1", self.score(found, searched(CONTROL, CRASH, passed=2)))
         self.assertEqual("0 of 1", self.score(found, searched(CONTROL, seconds=39)))
 
+    def test_a_control_in_which_the_bug_would_be_hidden_does_not_count(self) -> None:
+        found = searched(ETCD.subject, LOSS)
+        blind = searched(CONTROL, LOSS | {"nodes": 3})
+        self.assertEqual("0 of 1", self.score(found, blind))
+        self.assertEqual("1 of 1", self.score(found, blind, searched(CONTROL)))
+
     def test_a_late_finding_does_not_count(self) -> None:
         late = searched(ETCD.subject, LOSS | {"seconds": 601})
         self.assertEqual("0 of 1", self.score(late, searched(CONTROL, seconds=900)))
