@@ -17,10 +17,8 @@ from stores import ROOT, Problem, Row, Store, install, read_rows
 def search(store: Store, arguments: argparse.Namespace) -> results.Result:
     directory, environment = install(store, arguments.work)
     out = Path(tempfile.mkdtemp(prefix=time.strftime("%Y%m%d-%H%M%S-"), dir=directory))
-    options = ["--time", arguments.time, *store.keys.get("options", [])]
+    options = ["--time", arguments.time, *store.options()]
     options += ["--seed", str(arguments.seed)] if arguments.seed is not None else []
-    # A known bug needs no rate, and the replays of other findings would use up its time.
-    options += ["--replays", "0"] if "shows" in store.keys else []
     print(f"{store.row}, {store.side} ({store.label()}): {out}", flush=True)
     started = time.monotonic()
     command = [str(ROOT / "minos"), "search", "--system", "system.yaml", "--out", str(out), *options]

@@ -30,6 +30,11 @@ class Store:
     def label(self) -> str:
         return str(self.keys["version"]) + (f", {self.keys['setting']}" if "setting" in self.keys else "")
 
+    def options(self) -> list[str]:
+        own: list[str] = self.keys.get("options", [])
+        # A known bug needs no rate, and the replays of other findings would use up its time.
+        return own + (["--replays", "0"] if "shows" in self.keys and "--replays" not in own else [])
+
     def system_file(self) -> str:
         text = (ROOT / str(self.keys["file"])).read_text()
         for old, new in self.keys.get("edits", {}).items():

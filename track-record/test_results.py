@@ -33,6 +33,10 @@ class ResultsTest(unittest.TestCase):
         with self.assertRaises(Problem):
             Store("row", "control", ETCD.subject.keys | {"edits": {"no such text": ""}}).system_file()
 
+    def test_only_a_row_that_asks_for_replays_spends_time_on_them(self) -> None:
+        self.assertEqual(["--replays", "0"], ETCD.subject.options())
+        self.assertEqual(["--replays", "3"], ROWS["jgroups-raft-208"].subject.options())
+
     def test_a_finding_is_the_bug_only_if_every_condition_holds(self) -> None:
         self.assertTrue(is_the_bug(ETCD.subject, LOSS))
         changes: list[Result] = [CRASH, {"nodes": 3}, {"faults": ["1s +1s pause n1"]}, {"faults": []}]
