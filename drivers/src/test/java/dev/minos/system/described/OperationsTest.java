@@ -195,6 +195,15 @@ final class OperationsTest {
     }
 
     @Test
+    void aCheckWaitsForTheResponseThatItsRuleDescribes() throws IOException {
+        n1.then(200, "").then(200, "{}").then(200, "{'done':true}");
+        String operation = "{post: /x, verify: {get: /y, answers: [{has: /done, means: ok}]}}";
+
+        assertEquals(List.of(Phase.INSTALLED, Phase.HEALED), phases(run(operation, "n1")));
+        assertEquals(List.of("POST /x ", "GET /y ", "GET /y "), n1.requests());
+    }
+
+    @Test
     void onlyANodeThatIsDownOrHasAnotherRoleIsSkipped() throws IOException {
         assertEndsAs(
                 Phase.SKIPPED,

@@ -67,7 +67,7 @@ public record Operation(
 
     private static Operation read(YamlMap all, String name, NodeShape node) {
         YamlMap yaml = all.map(name);
-        Step action = step(yaml, node, OWN_KEYS);
+        Step action = step(yaml, node, OWN_KEYS, false);
         Duration timeout = yaml.duration("timeout", TIMEOUT);
         if (timeout.isZero()) {
             throw yaml.mistake("timeout", "'timeout' must be greater than zero.");
@@ -77,8 +77,8 @@ public record Operation(
             return new Operation(
                     new AdminFault(name, at),
                     action,
-                    yaml.has("verify") ? step(yaml.map("verify"), node, List.of()) : null,
-                    yaml.has("undo") ? step(yaml.map("undo"), node, List.of()) : null,
+                    yaml.has("verify") ? step(yaml.map("verify"), node, List.of(), true) : null,
+                    yaml.has("undo") ? step(yaml.map("undo"), node, List.of(), false) : null,
                     yaml.has("new-leader") && yaml.truth("new-leader"),
                     !yaml.has("compose") || yaml.truth("compose"),
                     timeout);
@@ -87,7 +87,7 @@ public record Operation(
         }
     }
 
-    private static Step step(YamlMap yaml, NodeShape node, List<String> more) {
+    private static Step step(YamlMap yaml, NodeShape node, List<String> more, boolean isCheck) {
         if (yaml.has("command")) {
             yaml.allowing(Fields.concat(List.of("command"), more));
             List<Template> words = LaunchReader.command(yaml, "command", node.placeholders());
@@ -98,7 +98,7 @@ public record Operation(
             throw yaml.mistake("command", "Give 'command', or a request with one of get, put, post or delete.");
         }
         String to = Fields.word(yaml, "to", new String[] {"node", "leader"}, word -> word, "node");
-        return new Step(null, HttpStep.read(yaml, node), to.equals("leader"));
+        return new Step(null, HttpStep.read(yaml, node, isCheck), to.equals("leader"));
     }
 
     private boolean needsLeader() {

@@ -17,8 +17,13 @@ public record HttpStep(RequestTemplate request, String port) {
     private static final HttpApi PLAIN =
             new HttpApi(null, null, new HttpApi.Requests(List.of(), Map.of(), Map.of(), Map.of(), Map.of(), null));
 
-    public static HttpStep read(YamlMap yaml, NodeShape node) {
-        return new HttpStep(RequestReader.control(yaml, node.placeholders()), node.port(yaml));
+    /** @param isCheck whether a rule that means ok takes the place of the default, by which any 2xx succeeds */
+    public static HttpStep read(YamlMap yaml, NodeShape node, boolean isCheck) {
+        List<ResponseRule> rules = yaml.has("answers") ? RequestReader.rules(yaml, "answers") : List.of();
+        RequestTemplate request = isCheck && rules.stream().anyMatch(rule -> rule.means() == ResponseRule.Meaning.OK)
+                ? RequestReader.operation(yaml, node.placeholders(), List.of())
+                : RequestReader.control(yaml, node.placeholders());
+        return new HttpStep(request, node.port(yaml));
     }
 
     /** Sends its {@code before} request to {@code node}, and itself to {@code receiver}. Fails unless both are ok. */
