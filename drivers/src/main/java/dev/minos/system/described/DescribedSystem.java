@@ -116,7 +116,7 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
                     description.name() + " has 'nodes: " + description.nodes() + "' and cannot run on " + number + ".");
         }
         if (rig.hosts() != null) {
-            description.checks().requireNoFilesOfNodes();
+            description.requireNoFilesOfNodes();
         }
         Launch launch = description.launch();
         if (launch != null) {

@@ -24,6 +24,7 @@ import dev.minos.system.described.internal.launch.ElectionTimeout;
 import dev.minos.system.described.internal.launch.Launch;
 import dev.minos.system.described.internal.launch.Statuses;
 import dev.minos.system.described.internal.launch.Surroundings;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -250,6 +251,14 @@ public final class SystemDescription {
 
     Map<String, Operation> operationsByName() {
         return operations;
+    }
+
+    void requireNoFilesOfNodes() throws IOException {
+        List<Checks.Check> commands = new ArrayList<>(checks.all());
+        operations.values().forEach(operation -> commands.addAll(operation.commands()));
+        for (Checks.Check command : commands) {
+            command.requireNoFilesOfNodes();
+        }
     }
 
     ComposeSettings compose() {

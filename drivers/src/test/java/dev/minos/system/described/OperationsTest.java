@@ -272,6 +272,14 @@ final class OperationsTest {
     }
 
     @Test
+    void withHostsNoCommandMayUseTheFilesOfANode() throws IOException {
+        read("it: {command: [ctl, '{host}']}").requireNoFilesOfNodes();
+        SystemDescription system = read("it: {post: /x, undo: {command: [ctl, '{leader-data}']}}");
+        Exception e = assertThrows(IOException.class, system::requireNoFilesOfNodes);
+        assertTrue(String.valueOf(e.getMessage()).matches("mine.yaml:10.*--hosts.*leader-data.*"), e::getMessage);
+    }
+
+    @Test
     void theSchemaNamesWhatTheReaderReads() throws IOException {
         JsonNode schema = new ObjectMapper().readTree(new File("../systems/system.schema.json"));
         assertEquals(

@@ -101,6 +101,12 @@ public record Operation(
         return new Step(null, HttpStep.read(yaml, node, isCheck), to.equals("leader"));
     }
 
+    public List<Checks.Check> commands() {
+        return Stream.of(action, verify, undo)
+                .flatMap(step -> Stream.ofNullable(step == null ? null : step.command()))
+                .toList();
+    }
+
     private boolean needsLeader() {
         return movesLeader
                 || fault.target() != Role.ONE

@@ -10,7 +10,17 @@ import org.jspecify.annotations.Nullable;
 /** The commands {@code ready} and {@code leads}, whose exit codes override the driver's status; null where not given. */
 public record Checks(@Nullable Check ready, @Nullable Check leads) {
     /** @param location its file and line */
-    public record Check(String key, List<Template> command, String location) {}
+    public record Check(String key, List<Template> command, String location) {
+        /** With {@code --hosts} it runs on another machine than the nodes. */
+        public void requireNoFilesOfNodes() throws IOException {
+            for (String name : List.of("home", "data", "leader-home", "leader-data")) {
+                if (Template.names(command.stream()).contains(name)) {
+                    String why = "' runs on this machine, so with --hosts it cannot use {" + name + "}.";
+                    throw new IOException(location + ": '" + key + why);
+                }
+            }
+        }
+    }
 
     public List<Check> all() {
         return Stream.concat(Stream.ofNullable(ready), Stream.ofNullable(leads)).toList();
@@ -18,18 +28,6 @@ public record Checks(@Nullable Check ready, @Nullable Check leads) {
 
     public List<String> programs() {
         return Launch.programsOf(all().stream().map(Check::command)).toList();
-    }
-
-    /** With {@code --hosts} the commands run on another machine than the nodes. */
-    public void requireNoFilesOfNodes() throws IOException {
-        for (Check check : all()) {
-            for (String name : List.of("home", "data")) {
-                if (check.command().stream().anyMatch(word -> word.names().contains(name))) {
-                    throw new IOException(check.location() + ": '" + check.key()
-                            + "' runs on this machine, so with --hosts it cannot use {" + name + "}.");
-                }
-            }
-        }
     }
 
     public Set<String> placeholders() {
