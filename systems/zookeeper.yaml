@@ -1,4 +1,4 @@
-# Apache ZooKeeper 3.6 or newer, from Debian's package. For another installation, change the class path.
+# Apache ZooKeeper 3.6 or newer, from Debian's package. For another installation, change each class path, and 'requires'.
 #   ./minos run --system zookeeper paused-leader
 # Servers announce their election addresses, so links are cut in network namespaces.
 name: zookeeper

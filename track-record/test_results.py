@@ -29,6 +29,12 @@ class ResultsTest(unittest.TestCase):
                 self.assertNotEqual((row.subject.keys["version"], row.subject.system_file()),
                                     (row.control.keys["version"], row.control.system_file()), row.name)
 
+    def test_a_file_that_needs_debians_zookeeper_gets_it(self) -> None:
+        rows = [row for row in ROWS.values() if "-cp, /usr/share/java/zookeeper.jar" in row.subject.system_file()]
+        self.assertTrue(rows)
+        for row in rows:
+            self.assertIn("libzookeeper-java", row.subject.keys["debian"], row.name)
+
     def test_an_edit_that_no_longer_applies_is_refused(self) -> None:
         with self.assertRaises(Problem):
             Store("row", "control", ETCD.subject.keys | {"edits": {"no such text": ""}}).system_file()
