@@ -23,7 +23,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The depth-first search for reads, writes and appends, guided by the reads: it follows only texts that some read starts
- * with, and all other texts are one state. docs/design/checker.md, "Searching appends", has the rules. One thread.
+ * with, and all other texts are one state. One thread.
+ *
+ * <p>An operation that is not due takes effect only if some read starts with the result; otherwise no read falls
+ * between it and the next write, so it can wait or hide before that write. A configuration is dropped unless the next
+ * read to complete starts with its text, or with that of a write that can still take effect.
  */
 final class AppendSearch {
     private static final int CONFIGURATION_BYTES = 240;

@@ -17,7 +17,11 @@ import org.jspecify.annotations.Nullable;
  * Moments at which one state only is possible: everything before may be replaced by it. Operations take effect just in
  * time, as in {@link ModelSearch}: when one completes, it has taken effect, and what had to before it. If all ways to get
  * there lead to the same state, then the rest of a linearization is one from that state on; so what is violated from
- * there on convicts the whole. docs/design/checker.md, "Small counterexamples", has the proof.
+ * there on convicts the whole.
+ *
+ * <p>At a completion at time t, the shortest prefix of a linearization that has everything completed by t was all
+ * invoked before t. The rest has what was invoked later, and the open operations that are not in every such prefix;
+ * those in some prefix become optional.
  */
 public final class CutPoints<S> {
     /** One way in which everything so far can have happened: which operations under way and unanswered took effect. */

@@ -8,7 +8,7 @@ import dev.minos.checker.internal.order.RequiredValues;
 /**
  * Steps from a history to a smaller one that cannot turn a linearizable history into one that is not; so what is still
  * violated afterwards convicts the history that we started from. Simply dropping operations is no such step: without
- * its write, a value that was read comes from nowhere. docs/design/checker.md, "Small counterexamples", proves each.
+ * its write, a value that was read comes from nowhere. docs/design/checker.md, "Small counterexamples", lists them.
  */
 public final class ShrinkSteps {
     private ShrinkSteps() {}

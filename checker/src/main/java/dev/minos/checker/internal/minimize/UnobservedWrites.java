@@ -14,6 +14,9 @@ import java.util.Arrays;
  * kept blind mutator m, and everything that demands anything completed before w began or began after m was answered. So
  * what happens between two operations that look shrinks to a few writes, and what they prove is not lost, as it may be with
  * {@link OldWrites}. docs/design/checker.md, "Small counterexamples". Linear.
+ *
+ * <p>To restore w, insert it directly before the first operation b that it precedes. A guarded operation between there
+ * and the next mutator would come before m, and so precede w and b, which is impossible.
  */
 final class UnobservedWrites {
     private final SubHistory fates;

@@ -21,6 +21,11 @@ import java.util.stream.IntStream;
  * compare-and-set from the text before it to the text that ends with it; any other append becomes a write of a value
  * that is never read. If reads can be split in several ways, a guessed split can prove the history linearizable,
  * and leaving those reads out can prove it violated.
+ *
+ * <p>Both histories have the same linearizations. An append takes effect once, so one that is read directly follows its
+ * predecessor, and no read falls between an unread append and the next write: every guard holds. Conversely, every
+ * register value that can be read stands for exactly the current text. A split is ruled out only if real time forbids
+ * it.
  */
 final class AppendMonitor implements Monitor {
     /** The register's values: 0 is the empty text; then come this one, the bases, and single operations. */

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides one key with the monitor of its model, and checks the answer: a linearization is replayed, and a
- * counterexample is searched again by brute force. docs/design/checker.md, "Monitors", has the proofs. One thread.
+ * counterexample is searched again by brute force. Each monitor has its proof. One thread.
  */
 public final class Monitors {
     private static final long RECHECK_NANOS = 1_000_000_000;

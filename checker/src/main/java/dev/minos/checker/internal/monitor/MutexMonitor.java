@@ -9,6 +9,10 @@ import dev.minos.checker.internal.text.Phrases;
 /**
  * Decides every mutex history. An operation takes effect when it completes, if the state allows it; otherwise the
  * opposite operation that is due first takes effect before it.
+ *
+ * <p>Any linearization that extends the order so far continues with an invoked operation of the allowed kind. That can
+ * be swapped with the one due first, or replaced by it if both are optional. So if a linearization exists, one passes
+ * through the monitor's state, which can start a counterexample. The same holds for a counter's equal adds.
  */
 final class MutexMonitor implements Monitor {
     private final Subject subject;

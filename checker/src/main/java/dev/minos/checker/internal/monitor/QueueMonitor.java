@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides the histories of a FIFO queue whose dequeued elements are distinct, with empty dequeues, drains and
  * indeterminate operations. Repeated elements are left out, and then only a violation counts.
+ *
+ * <p>An element that is never returned stays, or an optional dequeue takes it. If such a u is ahead of v but its
+ * enqueue completes later, u can move directly behind v: optional dequeues have no deadline, and the queue is non-empty
+ * at no new point. So these elements go in order of completion, and the k-th gets the k-th optional dequeue.
  */
 final class QueueMonitor implements Monitor {
     private static final int NONE = QueueItem.NONE;

@@ -14,6 +14,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sorts the items of a queue topologically. An item is ready when no other one must enter or leave before it. Of the
  * ready items an empty dequeue goes first if it fits, otherwise the element that can leave earliest.
+ *
+ * <p>With every operation as early as possible, an order is valid exactly if (1) no item's enqueue or dequeue window
+ * ends before that of an earlier item starts, (2) each empty dequeue, at the latest dequeue start so far, happens by
+ * the end of its own and every later enqueue window, and (3) drains keep their order. Moving the chosen item to the
+ * front of a valid order keeps 1 and 3, since it is ready. An empty dequeue that fits happens before all remaining
+ * windows end. An element replaces one whose dequeue starts no earlier, so it delays no empty dequeue.
  */
 final class QueueOrder {
     private final List<QueueItem> items;

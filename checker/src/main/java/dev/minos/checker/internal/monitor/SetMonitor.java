@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides every history of a grow-only set. The reads must form a chain of subsets, which fixes the order of the reads
  * and of the first add of each element; that order must respect real time.
+ *
+ * <p>Only an element's first add changes the set: the one that reported it as new, or else the earliest invoked that
+ * did not report it as present, which can move up to any other's position. Reads of one size, and the adds between two
+ * sizes, are legal in any order, so invocation order within these groups loses no linearization.
  */
 final class SetMonitor implements Monitor {
     private static final int UNSEEN = Integer.MAX_VALUE / 2;

@@ -18,6 +18,15 @@ import org.jspecify.annotations.Nullable;
  * recur while it is demanded (R2), do not enter one while an operation must come before its last demand (R3), let a
  * blind or optional operation take effect only if an open one is waiting for what it leads to (R4), forget uses that no
  * longer matter (R6), blind writes hide behind other mutators (R7), of operations that do the same the best (R8).
+ *
+ * <p>R7: if mutator m takes effect while a blind write of y is open and m's guard holds in y, the write can hide
+ * directly before m. It is then met: not owed, but usable, so it can do all that an owed or spent one can. R8: a
+ * linearization that uses b now and an equivalent a, due first, later or never can swap them, unless a is met and b is
+ * owed; then both are tried. R4: let x complete next, take a continuation with the fewest optional operations, and let
+ * w be a blind write before x that nothing up to and including the next mutator m needs. If m is blind, w can hide
+ * before it. If m requires w's value, that was already the state and R7 meets w; but w may have hidden earlier writes,
+ * so it stays allowed while one is owed. An optional operation that is not awaited can be removed likewise, against
+ * minimality. If any mutator has a "differs" guard, R4 prunes no blind writes.
  */
 public final class GuidedSearch {
     private final SearchProblem problem;

@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
  * One thread.
  *
  * <p>Operations take effect as late as possible: only when an operation completes that has not done so, and then only
- * those that may have to come before it. Exactness rests on these rules; docs/design/checker.md, "While the run goes on",
- * proves them.
+ * those that may have to come before it. Exactness rests on these rules:
  * <ol>
  * <li>An observation takes effect at the first moment it holds: it changes nothing and is one demand less.
  * <li>When a blind write takes effect, any other blind write under way may have done so right before it, seen by nobody
@@ -28,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  * <li>Of operations under way that do the same, the one that completes first takes effect first.
  * <li>A way in which something under way demands a value that nobody can set any more leads nowhere.
  * </ol>
+ *
+ * <p>Rule 2 is exact because only observations of a write's value fall between it and the next blind write, after which
+ * the state is the same either way; the cases split when a free operation completes. For rule 4, take the linearization
+ * with the fewest crashed operations, and for rule 5, swap the two in it.
  */
 final class Frontier {
     /** What exceeded its bound: this key cannot be decided. */
