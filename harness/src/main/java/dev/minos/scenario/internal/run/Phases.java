@@ -73,12 +73,12 @@ record Phases(
                 state);
     }
 
-    /** A node that nobody knows to be down would count as up, while the next fault takes another one. */
+    /** A node that has exited unnoticed would count as up while the next fault removes another one. */
     private void keepUp(Injector injector) {
         try {
             boolean ignored = supervisor.startAgain(injector::touches);
         } catch (IOException | IllegalStateException e) {
-            // Somebody else has started it, or it is tried again when everything is healed, and told then.
+            // It is already running, or its start is tried again after healing, which reports any failure.
         }
     }
 
