@@ -95,6 +95,8 @@ final class ArchitectureTest {
             // A Maelstrom program, and the requests of its workloads.
             "system.internal.maelstrom.NodeProgram",
             "system.internal.maelstrom.Rpc",
+            // What places and searches need of a system file.
+            "system.described.internal.file.Traits",
             // Commands start the preflight and print its exchanges.
             "system.internal.preflight.Probeable",
             // The page of 'minos check'.

@@ -4,7 +4,6 @@ import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Effect;
 import dev.minos.fault.Fault;
 import dev.minos.fault.RaftControl;
-import dev.minos.system.Capability;
 import dev.minos.system.LogRules;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.Port;
@@ -23,10 +22,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -52,17 +49,6 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
         ComposeSettings settings = description.compose();
         String name = settings.store().isEmpty() ? description.name() : settings.store();
         return new Layout.Store(name, settings.ports(), nodes.isEmpty() ? settings.nodes() : nodes);
-    }
-
-    /** Those of the file, without the operations that need nodes which its own command has started. */
-    public static Set<Capability> offered(SystemDescription description) {
-        Set<Capability> offered = new HashSet<>(description.capabilities());
-        description.operationsByName().forEach((name, operation) -> {
-            if (!operation.worksInCompose()) {
-                offered.remove(Capability.ofOperation(name));
-            }
-        });
-        return offered;
     }
 
     @Override

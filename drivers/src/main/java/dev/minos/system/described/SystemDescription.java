@@ -1,6 +1,5 @@
 package dev.minos.system.described;
 
-import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
 import dev.minos.system.Capability;
 import dev.minos.system.LogRules;
@@ -17,6 +16,7 @@ import dev.minos.system.described.internal.driver.StoreAccess;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
 import dev.minos.system.described.internal.driver.WriteMode;
 import dev.minos.system.described.internal.external.FaultCommands;
+import dev.minos.system.described.internal.file.Traits;
 import dev.minos.system.described.internal.http.HttpDriver;
 import dev.minos.system.described.internal.launch.Checks;
 import dev.minos.system.described.internal.launch.ComposeSettings;
@@ -26,14 +26,13 @@ import dev.minos.system.described.internal.launch.Statuses;
 import dev.minos.system.described.internal.launch.Surroundings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -129,11 +128,6 @@ public final class SystemDescription {
     /** Whether the file gives commands that inject faults into its external cluster. */
     public boolean hasFaultCommands() {
         return !faults.isEmpty();
-    }
-
-    /** The store's own operations, each aimed at the role that its node must have, or else at {@code one}. */
-    public List<AdminFault> operations() {
-        return operations.values().stream().map(Operation::fault).toList();
     }
 
     /** Why its external cluster cannot have a fault, as the rest of a sentence about the fault; otherwise null. */
@@ -234,9 +228,19 @@ public final class SystemDescription {
         return options;
     }
 
-    /** The shortest election timeout of a node where the scenario sets none; empty if the file does not declare it. */
-    public Optional<Duration> electionTimeout() {
-        return Optional.ofNullable(launch).map(own -> own.election().usual()).map(ElectionTimeout.Range::min);
+    /** Not API. */
+    public Traits traits() {
+        Set<Capability> inCompose = new HashSet<>(capabilities);
+        operations.forEach((word, operation) -> {
+            if (!operation.worksInCompose()) {
+                inCompose.remove(Capability.ofOperation(word));
+            }
+        });
+        ElectionTimeout.Range usual = launch == null ? null : launch.election().usual();
+        return new Traits(
+                operations.values().stream().map(Operation::fault).toList(),
+                inCompose,
+                usual == null ? null : usual.min());
     }
 
     /** Null for a cluster that is already running. */

@@ -1,6 +1,7 @@
 package dev.minos.system.described;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,7 +10,6 @@ import dev.minos.system.Port;
 import dev.minos.yaml.FileMistakeException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,9 +81,9 @@ final class LaunchKeysTest {
     @Test
     void aFormOfTheElectionTimeoutGivesTheOption() {
         SystemDescription declared = with("election-timeout: {default: 1s..3s}");
-        assertEquals(Optional.of(Duration.ofSeconds(1)), declared.electionTimeout());
+        assertEquals(Duration.ofSeconds(1), declared.traits().electionTimeout());
         assertEquals(with("").options(), declared.options());
-        assertEquals(Optional.empty(), with("").electionTimeout());
+        assertNull(with("").traits().electionTimeout());
         assertTrue(with("election-timeout: {default: 1s}\nfiles: {a: '{election-min-ms}'}")
                 .options()
                 .contains("election-timeout"));

@@ -232,9 +232,11 @@ final class OperationsTest {
 
         assertEquals(
                 List.of("admin a one", "admin b leader"),
-                system.operations().stream().map(Fault::line).toList());
+                system.traits().operations().stream().map(Fault::line).toList());
         assertTrue(system.capabilities().contains(Capability.ofOperation("b")));
-        assertEquals(Set.of(Capability.LEADER, Capability.ofOperation("a")), ComposedSystem.offered(system));
+        assertEquals(
+                Set.of(Capability.LEADER, Capability.ofOperation("a")),
+                system.traits().inCompose());
     }
 
     @ParameterizedTest

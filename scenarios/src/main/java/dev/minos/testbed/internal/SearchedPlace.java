@@ -10,7 +10,6 @@ import dev.minos.scenario.internal.fit.FaultSupport;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.search.internal.SearchedSystem;
 import dev.minos.system.Capability;
-import dev.minos.system.described.SystemDescription;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,7 +70,7 @@ public record SearchedPlace(Place place, ScenarioRun.Systems systems, List<Integ
         return Optional.ofNullable(place.store().description())
                 .filter(description ->
                         description.options().equals(place.fitting().options()))
-                .flatMap(SystemDescription::electionTimeout);
+                .map(description -> description.traits().electionTimeout());
     }
 
     @Override

@@ -51,10 +51,10 @@ public interface Store {
         return null;
     }
 
-    /** See {@link SystemDescription#operations}. */
+    /** The operations that its system file describes. */
     default List<AdminFault> operations() {
         SystemDescription description = description();
-        return description == null ? List.of() : description.operations();
+        return description == null ? List.of() : description.traits().operations();
     }
 
     /** Whether all of its state is in its nodes, so that a cluster can serve another scenario. */
@@ -127,7 +127,7 @@ public interface Store {
         public ComposeProject.Contents inContainers(List<String> nodes) {
             return new ComposeProject.Contents(
                     ComposedSystem.store(description, nodes),
-                    ComposedSystem.offered(description),
+                    description.traits().inCompose(),
                     site -> new ComposedSystem(description, site));
         }
     }

@@ -1,0 +1,20 @@
+package dev.minos.system.described.internal.file;
+
+import dev.minos.fault.AdminFault;
+import dev.minos.system.Capability;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What places and searches need of a system file beyond the API of its description.
+ *
+ * @param operations the store's own, each aimed at the role that its node must have, or else at {@code one}
+ * @param inCompose the capabilities, without the operations that need nodes which the file's own command has started
+ * @param electionTimeout the shortest of a node where the scenario sets none; null if the file does not declare it
+ */
+public record Traits(
+        List<AdminFault> operations,
+        Set<Capability> inCompose,
+        @Nullable Duration electionTimeout) {}
