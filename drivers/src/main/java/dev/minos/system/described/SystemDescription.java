@@ -240,7 +240,8 @@ public final class SystemDescription {
         return new Traits(
                 operations.values().stream().map(Operation::fault).toList(),
                 inCompose,
-                usual == null ? null : usual.min());
+                usual == null ? null : usual.min(),
+                launch == null ? "" : launch.text());
     }
 
     /** Null for a cluster that is already running. */

@@ -21,6 +21,9 @@ record LocalProcesses(Store store) implements Place {
     private static final Pattern FIXED_PLACE = Pattern.compile("(?i)[\\w}]:\\d{4}|port[\\s=',\"]+\\d{4}|\\d\\{number}"
             + "|(?<![\\w{}/.~-])(?!\\{home}|\\{data})[\\w{}.~-]*/[\\w{}/.-]*\\{(id|number)}");
 
+    /** Outside namespaces, nodes share the machine's ports, and any number of this length may be one. */
+    private static final Pattern POSSIBLE_PORT = Pattern.compile("(?<![\\w/.-])\\d{4,5}(?![\\w/.-])|\\{number}\\d");
+
     @Override
     public SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Links links) throws IOException {
         // A cut that drops packets makes TCP back off for longer than the faults of an episode last.
@@ -43,10 +46,14 @@ record LocalProcesses(Store store) implements Place {
         if (description == null) {
             return store instanceof Store.Minos;
         }
-        String text = description.text().replaceAll("(?m)(^|\\s)#.*", "");
-        return text.contains("{peers}")
-                && (text.contains("{data}") || text.contains("{home}"))
-                && !FIXED_PLACE.matcher(text).find();
+        String launch = description.traits().launch();
+        // A status check, a driver or an operation may name a fixed place, too.
+        String file = description.text().replaceAll("(?m)(^|\\s)#.*", "");
+        return launch.contains("{peers}")
+                && (launch.contains("{data}") || launch.contains("{home}"))
+                && (description.needsNamespaces()
+                        || !POSSIBLE_PORT.matcher(launch).find())
+                && !FIXED_PLACE.matcher(launch + "\n" + file).find();
     }
 
     @Override

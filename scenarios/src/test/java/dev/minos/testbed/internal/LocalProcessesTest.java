@@ -17,7 +17,7 @@ final class LocalProcessesTest {
         Path file = Files.writeString(directory.resolve("store.yaml"), """
                 # Comments do not count: {peers}, localhost:8001
                 name: store
-                description: Is never started.
+                description: Is never started, with {peers} or {data}.
                 status: {get: /status}
                 requests:
                   read:
@@ -32,6 +32,7 @@ final class LocalProcessesTest {
     @Test
     void clustersRunAtOnceUnaskedOnlyIfMinosChoosesAllTheirAddressesAndDirectories() throws IOException {
         assertTrue(isolatesClusters("--data={data} --peers={peers} --plugins=/tmp/build --wal={home}/wal/{id}"));
+        assertTrue(isolatesClusters("--data={data} --peers={peers} --plugins=/tmp/build-1001/2048/lib"));
 
         assertFalse(isolatesClusters("--data={data}"));
         assertFalse(isolatesClusters("--peers={peers}"));
@@ -40,5 +41,9 @@ final class LocalProcessesTest {
         assertFalse(isolatesClusters("--data={data} --peers={peers} --gossip-port 7946"));
         assertFalse(isolatesClusters("--data={data} --peers={peers} --log=/tmp/{id}"));
         assertFalse(isolatesClusters("--data={data} --peers={peers} --wal={here}/wal-{id}"));
+        assertFalse(isolatesClusters("--data={data} --peers={peers} --gossip=7946"));
+        assertFalse(isolatesClusters("--data={data} --peers={peers} --listen :7946"));
+        assertFalse(isolatesClusters("--data={data} --peers={peers} --metrics={number}900"));
+        assertFalse(isolatesClusters("--data={data} --peers={peers} --tag \" #1\" --log=/tmp/{id}"));
     }
 }

@@ -110,8 +110,17 @@ public record Launch(
         return placeholders().stream().anyMatch(name -> name.contains(port.name()));
     }
 
+    /** All of its templates, each beginning on a new line. */
+    public String text() {
+        return String.join("\n", templates().map(Template::text).toList());
+    }
+
     /** The placeholders that any of its templates uses. */
     Set<String> placeholders() {
+        return Template.names(templates());
+    }
+
+    private Stream<Template> templates() {
         List<Template> templates = new ArrayList<>(command);
         templates.addAll(environment.values());
         templates.addAll(arguments.first());
@@ -123,6 +132,6 @@ public record Launch(
         provision.files().forEach(file -> templates.addAll(file.templates()));
         templates.addAll(provision.init());
         templates.add(peers.each());
-        return Template.names(templates.stream());
+        return templates.stream();
     }
 }
