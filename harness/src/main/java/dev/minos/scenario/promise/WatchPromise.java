@@ -7,7 +7,6 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.promise.internal.Findings;
 import dev.minos.scenario.promise.internal.Timeliness;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -129,11 +128,6 @@ public final class WatchPromise {
         return promise.findings.result();
     }
 
-    /** Checks that no watch stayed open and silent for longer than the limit while a write was undelivered. */
-    public static CheckResult checkTimeliness(History history, Duration limit) {
-        return Timeliness.check(history, WATCH, watch -> index(String.valueOf(watch.argument())), limit);
-    }
-
     /** Whether an operation of a history is a watch that received something. */
     public static boolean tells(History history, int operation) {
         return history.f(operation).equals(WATCH)
@@ -162,7 +156,7 @@ public final class WatchPromise {
 
     private void watched(Operation operation) {
         Watcher watcher = watchers.computeIfAbsent(
-                operation.process(), unused -> new Watcher(index(String.valueOf(operation.argument()))));
+                operation.process(), unused -> new Watcher(Timeliness.cursor(operation)));
         if (operation.outcome() == Outcome.OK && operation.result() instanceof List<?> list) {
             for (Object one : list) {
                 if (one instanceof List<?> change && change.get(3) instanceof Long version) {
@@ -176,12 +170,6 @@ public final class WatchPromise {
                 }
             }
         }
-    }
-
-    /** {@code 12.0} and {@code 12} are places at index 12. */
-    private static long index(String cursor) {
-        int dot = cursor.indexOf('.');
-        return Long.parseLong(dot < 0 ? cursor : cursor.substring(0, dot));
     }
 
     private boolean isConvicted() {

@@ -49,7 +49,7 @@ public final class WatchWorkload implements WorkloadProvider {
             watch.guarantee(
                     Timeliness.NAME,
                     "requires a watch to deliver a write soon, or to end",
-                    (history, context) -> WatchPromise.checkTimeliness(history, maxSilence));
+                    (history, context) -> Timeliness.check(history, WatchPromise.WATCH, maxSilence));
         }
         return watch;
     }

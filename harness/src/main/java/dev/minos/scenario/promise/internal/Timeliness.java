@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +24,14 @@ public final class Timeliness {
 
     private Timeliness() {}
 
-    /** @param cursor the version after which a watch operation continues */
-    public static CheckResult check(History history, String watch, ToLongFunction<Operation> cursor, Duration limit) {
+    /** The version after which a watch continues. {@code 12.0} and {@code 12} are both places at version 12. */
+    public static long cursor(Operation watch) {
+        String place = String.valueOf(watch.argument());
+        int dot = place.indexOf('.');
+        return Long.parseLong(dot < 0 ? place : place.substring(0, dot));
+    }
+
+    public static CheckResult check(History history, String watch, Duration limit) {
         List<Operation> writes = operations(history, Operation.WRITE).stream()
                 .filter(write -> write.outcome() == Outcome.OK && write.version() >= 0)
                 .sorted(Comparator.comparingInt(Operation::completed))
@@ -45,7 +50,7 @@ public final class Timeliness {
                 newest = newest == null || write.version() > newest.version() ? write : newest;
             }
             Silence before = silences.remove(listen.process());
-            if (newest != null && isSilent(listen) && newest.version() > cursor.applyAsLong(listen)) {
+            if (newest != null && isSilent(listen) && newest.version() > cursor(listen)) {
                 Silence silence = extend(before, listen, newest);
                 if (silence.nanos() > limit.toNanos()) {
                     findings.bad(

@@ -76,6 +76,6 @@ final class TimelinessTest {
     }
 
     private CheckResult check() {
-        return WatchPromise.checkTimeliness(history.snapshot(), Duration.ofSeconds(2));
+        return Timeliness.check(history.snapshot(), WatchPromise.WATCH, Duration.ofSeconds(2));
     }
 }
