@@ -21,7 +21,7 @@ final class HazelcastNode extends KeyValue {
                 .setProperty("hazelcast.wait.seconds.before.join", "0")
                 // The defaults notice a partition and its end only after minutes.
                 .setProperty("hazelcast.heartbeat.interval.seconds", "1")
-                .setProperty("hazelcast.max.no.heartbeat.seconds", "5")
+                .setProperty("hazelcast.max.no.heartbeat.seconds", "3")
                 .setProperty("hazelcast.merge.first.run.delay.seconds", "2")
                 .setProperty("hazelcast.merge.next.run.delay.seconds", "2");
         var network = config.getNetworkConfig().setPort(Integer.parseInt(args[2]));
