@@ -1,12 +1,13 @@
 """Reads what a search found, tells a row's bug from other findings, and makes the table."""
 
+import functools
 import json
 import re
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from stores import Row, Store
+from stores import Problem, Row, Store
 
 Result = dict[str, Any]
 
@@ -14,9 +15,9 @@ Result = dict[str, Any]
 LIMIT_SECONDS = 600
 
 
-def read_search(store: Store, out: Path) -> Result:
+def read_search(store: Store, out: Path, work: Path) -> Result:
     """What the journal of a search says so far; docs/reference/run-files.md has its format."""
-    result: Result = {"seed": None, "episodes": 0, "passed": 0}
+    result: Result = {"directory": str(out.relative_to(work)), "seed": None, "episodes": 0, "passed": 0}
     findings: dict[str, Result] = {}
     for journal in out.glob("search-*/journals/*.jsonl"):
         # The last line is empty, or is still being written.
@@ -27,23 +28,39 @@ def read_search(store: Store, out: Path) -> Result:
                 result["episodes"] += 1
                 result["passed"] += entry["episode"]["conclusion"] == "expected"
             elif "finding" in entry:
-                findings[entry["finding"]["key"]] = _finding(store, entry["finding"], journal.parent.parent)
-    return result | {"findings": list(findings.values())}
+                findings[entry["finding"]["key"]] = _finding(entry["finding"], journal.parent.parent, work)
+    return with_logs(store, result | {"findings": list(findings.values())}, work)
 
 
-def _finding(store: Store, finding: Result, search: Path) -> Result:
-    nodes = search / finding["run"] / "nodes"
-    pattern = store.keys.get("shows", {}).get("log")
-    logs = (log.read_text(errors="replace") for log in nodes.glob("*/*.log"))
+def _finding(finding: Result, search: Path, work: Path) -> Result:
+    run = search / finding["run"]
     reproduction = finding["reproduction"]
     return {
         "key": finding["key"],
         "description": finding["description"],
+        "sentence": finding["sentence"],
+        "run": str(run.relative_to(work)),
         "seconds": round(finding["afterMillis"] / 1000),
         "faults": [] if reproduction["withoutFaults"] else reproduction["plan"],
-        "nodes": sum(node.is_dir() for node in nodes.glob("*")),
-        "logged": pattern is not None and any(re.search(pattern, log) for log in logs),
+        "nodes": len(json.loads((run / "run.json").read_bytes())["nodes"]),
     }
+
+
+def with_logs(store: Store, result: Result, work: Path) -> Result:
+    """Notes in each finding whether its logs match the row's pattern, unless it has been judged by that pattern."""
+    pattern = store.keys.get("shows", {}).get("log")
+    return result | {"findings": [
+        finding if pattern is None or pattern == finding.get("pattern")
+        else finding | {"pattern": pattern, "logged": _is_logged(pattern, work / finding["run"])}
+        for finding in result["findings"]]}
+
+
+# A running search is read every few seconds, and the logs of a kept episode do not change.
+@functools.cache
+def _is_logged(pattern: str, run: Path) -> bool:
+    if not run.is_dir():
+        raise Problem(f"The logs in {run} are needed for the pattern '{pattern}'. Check --work, or search again.")
+    return any(re.search(pattern, log.read_text(errors="replace")) for log in run.glob("nodes/*/*.log"))
 
 
 def is_the_bug(store: Store, finding: Result) -> bool:

@@ -4,6 +4,7 @@
 import argparse
 import json
 import os
+import signal
 import subprocess
 import sys
 import tempfile
@@ -14,6 +15,16 @@ import results
 from stores import ROOT, Problem, Row, Store, install, read_rows
 
 
+class Stop:
+    """Notes a signal, so that the running search ends in order and is recorded."""
+
+    requested = False
+
+    @classmethod
+    def request(cls, *_: object) -> None:
+        cls.requested = True
+
+
 def search(store: Store, arguments: argparse.Namespace) -> results.Result:
     directory, environment = install(store, arguments.work)
     out = Path(tempfile.mkdtemp(prefix=time.strftime("%Y%m%d-%H%M%S-"), dir=directory))
@@ -22,17 +33,22 @@ def search(store: Store, arguments: argparse.Namespace) -> results.Result:
     print(f"{store.row}, {store.side} ({store.label()}): {out}", flush=True)
     started = time.monotonic()
     command = [str(ROOT / "minos"), "search", "--system", "system.yaml", "--out", str(out), *options]
+
+    def is_found() -> bool:
+        return any(results.is_the_bug(store, f) for f in results.read_search(store, out, arguments.work)["findings"])
+
+    # In a process group of its own, because a signal that also reached the nodes would look like their crash.
     with (out / "output").open("w") as output, \
-            subprocess.Popen(command, cwd=directory, env=environment, stdout=output, stderr=output) as minos:
+            subprocess.Popen(command, cwd=directory, env=environment, stdin=subprocess.DEVNULL, stdout=output,
+                             stderr=output, process_group=0) as minos:
         try:
-            while minos.poll() is None and not any(
-                    results.is_the_bug(store, finding) for finding in results.read_search(store, out)["findings"]):
+            while minos.poll() is None and not Stop.requested and not is_found():
                 time.sleep(2)
         finally:
             minos.terminate()
             minos.wait()
-    result = results.read_search(store, out)
-    if minos.returncode not in (0, 1, 2, 3) and not any(results.is_the_bug(store, f) for f in result["findings"]):
+    result = results.read_search(store, out, arguments.work)
+    if minos.returncode not in (0, 1, 2, 3) and not is_found():
         raise Problem(f"Minos ended with exit code {minos.returncode}, so nothing is recorded. See {out / 'output'}")
     commit = subprocess.run(["git", "describe", "--always", "--dirty"], cwd=ROOT, capture_output=True, text=True)
     return {"row": store.row, "side": store.side, "version": store.label(), "minos": commit.stdout.strip(),
@@ -79,19 +95,27 @@ def main() -> int:
             print(f"{store.row:20}{store.side:9}{store.keys['system']} {store.label()}")
     elif arguments.command == "table":
         lines = arguments.results.read_text().splitlines() if arguments.results.exists() else []
-        print(results.table(list(rows.values()), [json.loads(line) for line in lines]))
+        stores = {(store.row, store.side): store for row in rows.values() for store in sides(row, None)}
+        recorded = [results.with_logs(stores[r["row"], r["side"]], r, arguments.work)
+                    for r in map(json.loads, lines) if (r["row"], r["side"]) in stores]
+        print(results.table(list(rows.values()), recorded))
     elif arguments.command == "minos":
         [store] = sides(rows[arguments.row], "control" if arguments.control else "subject")
         directory, environment = install(store, arguments.work)
         os.chdir(directory)
         os.execve(ROOT / "minos", [ROOT / "minos", *arguments.words, "--system", "system.yaml"], environment)
     else:
+        for number in signal.SIGINT, signal.SIGTERM, signal.SIGHUP:
+            if signal.getsignal(number) != signal.SIG_IGN:
+                signal.signal(number, Stop.request)
         return max([each(store, arguments) for name in arguments.rows for store in sides(rows[name], arguments.only)])
     return 0
 
 
 def each(store: Store, arguments: argparse.Namespace) -> int:
     """Installs or searches one store. Its failure does not end a long series."""
+    if Stop.requested:
+        return 130
     try:
         if arguments.command == "install":
             print(install(store, arguments.work)[0], flush=True)
@@ -103,7 +127,7 @@ def each(store: Store, arguments: argparse.Namespace) -> int:
     with arguments.results.open("a") as file:
         print(json.dumps(result), file=file)
     print("  " + results.outcome(store, [result]).text, flush=True)
-    return 3 if result["exit"] == 3 else 0
+    return 130 if Stop.requested else 3 if result["exit"] == 3 else 0
 
 
 if __name__ == "__main__":

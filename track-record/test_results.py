@@ -1,8 +1,10 @@
 """Run with: python3 -m unittest discover track-record"""
 
+import tempfile
 import unittest
+from pathlib import Path
 
-from results import Result, is_the_bug, outcome, table
+from results import Result, is_the_bug, outcome, table, with_logs
 from stores import Problem, Store, read_rows
 
 ROWS = read_rows()
@@ -53,6 +55,26 @@ class ResultsTest(unittest.TestCase):
         stale = LOSS | {"key": "consistent/order"}
         self.assertFalse(is_the_bug(ROWS["jgroups-raft-208"].subject, stale))
         self.assertTrue(is_the_bug(ROWS["jgroups-raft-208"].subject, stale | {"faults": []}))
+
+    def test_kafka_may_lose_records_when_several_brokers_lose_power(self) -> None:
+        kafka = ROWS["kafka-966"].subject
+        one = "0s +1s unsync-drop it"
+        self.assertTrue(is_the_bug(kafka, LOSS | {"faults": [one, "then 1s +1s isolate others"]}))
+        for faults in ["0s +1s unsync-drop all"], ["0s +1s unsync-drop others"], [one, "then 1s +1s unsync-drop n2"]:
+            self.assertFalse(is_the_bug(kafka, LOSS | {"faults": faults}), faults)
+
+    def test_a_finding_is_judged_again_by_a_changed_log_pattern(self) -> None:
+        store = ROWS["etcd-11888"].subject
+        old = searched(store, CRASH | {"run": "kept", "pattern": "another pattern"})
+        with tempfile.TemporaryDirectory() as name:
+            work = Path(name)
+            with self.assertRaises(Problem):
+                with_logs(store, old, work)
+            (work / "kept/nodes/n1").mkdir(parents=True)
+            (work / "kept/nodes/n1/node.log").write_text("panic: state.commit 9 is out of range [1, 5]\n")
+            new = with_logs(store, old, work)
+        self.assertTrue(is_the_bug(store, new["findings"][0]))
+        self.assertEqual(new, with_logs(store, new, work / "deleted"))
 
     def test_searches_add_up_and_other_findings_are_named(self) -> None:
         results = [searched(ETCD.subject, LOSS), searched(ETCD.subject, CRASH), searched(CONTROL, LOSS)]
