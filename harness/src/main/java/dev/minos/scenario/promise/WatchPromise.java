@@ -155,8 +155,8 @@ public final class WatchPromise {
     }
 
     private void watched(Operation operation) {
-        Watcher watcher = watchers.computeIfAbsent(
-                operation.process(), unused -> new Watcher(Timeliness.cursor(operation)));
+        Watcher watcher =
+                watchers.computeIfAbsent(operation.process(), unused -> new Watcher(Timeliness.cursor(operation)));
         if (operation.outcome() == Outcome.OK && operation.result() instanceof List<?> list) {
             for (Object one : list) {
                 if (one instanceof List<?> change && change.get(3) instanceof Long version) {
