@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger;
 import dev.minos.scenario.Catalogue;
@@ -17,6 +18,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -181,6 +183,31 @@ final class GeneratorTest {
                 assertEquals("30", laggard.nodeOptions().get("snapshot-every"));
             }
             assertNull(generator.due(3, cluster, heavy));
+        }
+    }
+
+    @Test
+    void onlyAHeavyStoreLosesPowerAndNeedsASnapshotAgainWithNewSettings() {
+        Duration second = Duration.ofSeconds(1);
+        ClusterSettings first = new ClusterSettings(3, Map.of("snapshot-every", "30"), Set.of(Need.DISK));
+        ClusterSettings other = new ClusterSettings(3, Map.of("snapshot-every", "10"), Set.of(Need.DISK));
+        for (Duration restart : List.of(Duration.ofSeconds(4), Duration.ofMillis(300))) {
+            Generator.Speed speed = new Generator.Speed(second, second, restart, MARGIN);
+            Generator generator = new Generator(Repertoire.complete(Catalogue::scenario), 1);
+            List<Scenario> due = new ArrayList<>();
+            for (ClusterSettings cluster : List.of(first, other, first)) {
+                for (int turn = 0; turn < 3; turn++) {
+                    Generator.Episode episode = generator.due(due.size() + 1, cluster, speed);
+                    if (episode != null) {
+                        due.add(episode.scenario());
+                    }
+                }
+            }
+
+            assertEquals(speed.isHeavy() ? 4 : 2, due.size());
+            assertEquals(
+                    speed.isHeavy(), due.stream().allMatch(one -> one.workload().keys() > 100));
+            assertEquals(speed.isHeavy(), due.get(1).plan().lines().get(0).contains("until 1200 writes"));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -13,6 +14,7 @@ import java.util.Map;
 final class Contention {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final int FASTER = 3;
+    private static final int MANY_KEYS = 200;
 
     private Contention() {}
 
@@ -59,6 +61,18 @@ final class Contention {
         // With few keys, the tail of a log overwrites what was lost. With many, no read meets the few newer writes.
         int keys = choices.leastTried("keys of chains", List.of(24, 60, 6, 2), 0.7);
         return with(clients, keys, old.timeout(), groups);
+    }
+
+    /** More writers, on so many keys that later writes do not repair what a node has lost. */
+    static Scenario filling(Scenario clients) {
+        Workload old = clients.workload();
+        if (!clients.description().equals(Workloads.DESCRIPTION) || !old.kind().isOfRegisters()) {
+            return clients;
+        }
+        Map<OperationKind, Integer> mix = Map.of(OperationKind.of("write"), 3, OperationKind.of("delete"), 1);
+        List<ClientGroup> groups = new ArrayList<>(old.groups());
+        groups.add(new ClientGroup(3 * clients.nodes(), 37, mix));
+        return with(clients, MANY_KEYS, old.timeout(), groups);
     }
 
     private static Scenario with(Scenario clients, int keys, Duration timeout, List<ClientGroup> groups) {

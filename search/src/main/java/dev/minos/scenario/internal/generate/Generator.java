@@ -58,9 +58,9 @@ public final class Generator {
 
     private final Choices choices = new Choices();
     private final Map<FaultTemplate, Set<String>> logLines = new HashMap<>();
-    private final Set<Integer> sizesWithOutage = new HashSet<>();
+    private final Set<ClusterSettings> withOutage = new HashSet<>();
+    private final Set<ClusterSettings> withLaggard = new HashSet<>();
     private final long seed;
-    private boolean hasCaughtUp;
     private Repertoire repertoire;
     private List<String> services = List.of();
 
@@ -207,24 +207,31 @@ public final class Generator {
 
     /** An episode with one fault of each of these families, as far as the cluster supports them. */
     public Episode tour(long number, ClusterSettings cluster, List<FaultFamily> families, Speed speed) {
-        return planned(number, cluster, speed, plan -> plan.oneOfEach(families));
+        return planned(number, cluster, speed, false, plan -> plan.oneOfEach(families));
     }
 
     /**
      * An episode that is too important to be left to chance, the first time that a cluster allows it; otherwise null. In
-     * one, all nodes lose power at once. In the other, a follower falls so far behind that it needs a snapshot.
+     * one, all nodes lose power at once. In the other, a follower falls so far behind that it needs a snapshot. A heavy
+     * store has too few episodes for chance to repeat them, so it gets them again whenever its settings are new.
      */
     public @Nullable Episode due(long number, ClusterSettings cluster, Speed speed) {
         FaultTemplate power = cluster.first(repertoire, FaultFamily.POWER);
-        if (power != null && sizesWithOutage.add(cluster.nodes())) {
-            return planned(number, cluster, speed, plan -> plan.outage(power));
+        boolean hasHadOutage = speed.isHeavy()
+                ? withOutage.contains(cluster)
+                : withOutage.stream().anyMatch(other -> other.nodes() == cluster.nodes());
+        if (power != null && !hasHadOutage) {
+            withOutage.add(cluster);
+            return planned(number, cluster, speed, speed.isHeavy(), plan -> plan.outage(power));
         }
         FaultTemplate removal = repertoire.removal();
-        if (hasCaughtUp || removal == null || cluster.nodes() < 3 || !cluster.snapshotsOften()) {
+        boolean hasHadLaggard = speed.isHeavy() ? withLaggard.contains(cluster) : !withLaggard.isEmpty();
+        if (hasHadLaggard || removal == null || cluster.nodes() < 3 || !cluster.snapshotsOften()) {
             return null;
         }
-        hasCaughtUp = true;
-        Episode episode = planned(number, cluster, speed, plan -> plan.laggard(removal));
+        withLaggard.add(cluster);
+        Episode episode =
+                planned(number, cluster, speed, speed.isHeavy(), plan -> plan.laggard(removal, speed.isHeavy()));
         return new Episode(stopping(episode.scenario()), episode.workload(), episode.firstFault(), episode.choices());
     }
 
@@ -233,14 +240,22 @@ public final class Generator {
         return scenario.workload().kind().isOfRegisters() ? scenario.withStopAtViolation() : scenario;
     }
 
+    /** @param fills whether more clients write to more keys, and begin earlier */
     private Episode planned(
-            long number, ClusterSettings cluster, Speed speed, Function<PlanGenerator, List<String>> lines) {
+            long number,
+            ClusterSettings cluster,
+            Speed speed,
+            boolean fills,
+            Function<PlanGenerator, List<String>> lines) {
         reseed(number);
         long failover = speed.failover().toMillis();
-        Scenario clients = source(mainWorkload()).draw(cluster.nodes(), failover, choices);
+        Scenario usual = source(mainWorkload()).draw(cluster.nodes(), failover, choices);
+        Scenario clients = fills ? Contention.filling(usual) : usual;
+        Duration margin = Collections.max(List.of(speed.margin(), fills ? BURST : Duration.ZERO));
         PlanGenerator plan =
                 new PlanGenerator(repertoire, cluster, failover, choices, targets(clients), fault -> Set.of());
-        return episode(number, cluster, mainWorkload(), clients, new Faults(lines.apply(plan), plan.drawn()), speed);
+        Faults faults = new Faults(lines.apply(plan), plan.drawn());
+        return episode(number, cluster, mainWorkload(), clients, faults, speed.failover(), margin);
     }
 
     /**

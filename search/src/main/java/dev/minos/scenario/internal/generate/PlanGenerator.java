@@ -139,12 +139,16 @@ final class PlanGenerator {
         return lines;
     }
 
-    /** A node is away for more writes than the others keep in their logs. */
-    List<String> laggard(FaultTemplate removal) {
+    /**
+     * A node is away for more writes than the others keep in their logs.
+     *
+     * @param floods whether many clients write, so that one entry may hold several writes
+     */
+    List<String> laggard(FaultTemplate removal, boolean floods) {
         drawn.add(removal);
-        return List.of("0s +" + scale / 2 + "ms until " + 2 * MANY_WRITES + " writes within "
-                + (2 * failover + 20L * MANY_WRITES) + "ms: "
-                + removal.line(nodes.get(1), nodes.get(1), failover, choices));
+        int writes = floods ? FLOOD : 2 * MANY_WRITES;
+        return List.of("0s +" + scale / 2 + "ms until " + writes + " writes within " + (2 * failover + 10L * writes)
+                + "ms: " + removal.line(nodes.get(1), nodes.get(1), failover, choices));
     }
 
     private Relation relation() {
