@@ -75,6 +75,8 @@ final class Episodes {
         TRIAL,
         /** One of the store's own operations, and a fault that meets it. */
         OPERATION,
+        /** One that a heavy store gets with each new cluster. It would use up the share of sparse episodes. */
+        DUE,
         DENSE,
         SPARSE
     }
@@ -166,7 +168,7 @@ final class Episodes {
         }
         Generator.Episode due = generator.due(number, settings, speed());
         if (due != null) {
-            return next(Kind.SPARSE, due, settings);
+            return next(speed().isHeavy() ? Kind.DUE : Kind.SPARSE, due, settings);
         }
         if (operations.isDue(scope.repertoire(), settings, denseMillis + sparseMillis)) {
             Generator.Episode plain = generator.episode(number, settings, pace.failover(), pace.margin(), 0);
@@ -290,7 +292,7 @@ final class Episodes {
             }
             case OPERATION -> operations.took(cost);
             case SPARSE -> sparseMillis += cost;
-            case BURST, REGRESSION -> {}
+            case BURST, DUE, REGRESSION -> {}
         }
         elections.learnRestart(events);
         use.add(result.took());

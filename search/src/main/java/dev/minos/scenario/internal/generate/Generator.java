@@ -103,7 +103,7 @@ public final class Generator {
         }
 
         /** Whether it has been measured, and is not light. */
-        boolean isHeavy() {
+        public boolean isHeavy() {
             return !isLight() && !equals(UNMEASURED);
         }
     }
