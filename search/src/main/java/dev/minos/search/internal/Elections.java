@@ -88,14 +88,15 @@ final class Elections {
     }
 
     /** From a dense episode. */
-    void learn(RunResult result, List<Long> changes) {
-        long usual = usual(result.windows(), changes);
+    void learn(List<Window> windows, List<Long> changes) {
+        long usual = usual(windows, changes);
         if (usual > 0) {
             current = current == 0 ? usual : (current + usual) / 2;
         }
         if (isProven) {
             // Whatever took longer was waiting for a slow link or a restart, for which chains allow separately.
-            current = Math.min(current, timeout * 7 / 4);
+            // Whatever took less than the timeout was caused by an earlier fault than the latest.
+            current = Math.max(timeout, Math.min(current, timeout * 7 / 4));
         }
     }
 

@@ -286,7 +286,7 @@ final class Episodes {
             case DENSE -> {
                 ClusterSettings settings = use.settings();
                 if (settings != null && !settings.isRelaxed() && !isOutdated(use)) {
-                    elections.learn(result, changes);
+                    elections.learn(result.windows(), changes);
                 }
                 denseMillis += cost;
             }

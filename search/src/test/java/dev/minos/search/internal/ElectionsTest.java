@@ -40,6 +40,19 @@ final class ElectionsTest {
     }
 
     @Test
+    void anElectionThatEndsJustAfterALaterFaultIsNotTakenToBeQuickerThanTheTimeout() {
+        Elections elections = new Elections(Duration.ofSeconds(1));
+        assertEquals(300, elections.timeout(Duration.ofSeconds(5)));
+        elections.prove();
+
+        for (int episode = 0; episode < 5; episode++) {
+            elections.learn(List.of(fault(0, 5), fault(400_000_000, 5)), List.of(450_000_000L));
+        }
+
+        assertEquals(Duration.ofMillis(300), elections.time(Duration.ofSeconds(1)));
+    }
+
+    @Test
     void aSlowFirstStartDoesNotDecideTheTimeoutForGood() {
         Elections elections = new Elections(Duration.ofSeconds(1));
         assertEquals(300, elections.timeout(Duration.ofSeconds(5)));
