@@ -3,6 +3,7 @@ package dev.minos.search.internal;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
+import dev.minos.fault.internal.kind.Futility;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
@@ -255,7 +256,7 @@ final class Episodes {
         List<String> nodes = running.nodes();
         for (FaultTemplate template : before) {
             String obstacle = settings.supports(template)
-                    ? template.sample(nodes.get(0), nodes.get(nodes.size() - 1)).obstacle(running)
+                    ? Futility.of(template.sample(nodes.get(0), nodes.get(nodes.size() - 1)), running)
                     : null;
             // A fault without needs may only lack the other kind of network.
             if (obstacle != null

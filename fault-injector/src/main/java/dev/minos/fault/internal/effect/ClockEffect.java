@@ -45,6 +45,19 @@ public final class ClockEffect extends NodeEffect {
         }
     }
 
+    /** Whether one of its running nodes does not take its time from the clock that it was given. */
+    public boolean isBypassed() throws IOException {
+        for (String node : aimedAt) {
+            FakeClock fake = cluster.clock(node);
+            NodeProcess process = cluster.process(node);
+            // A process that has ended has no memory map.
+            if (fake != null && process.isAlive() && !controls.apply(fake).rules(process.pid()) && process.isAlive()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     @Override
     public void install() throws IOException, CannotInjectException {
         for (String node : aimedAt) {

@@ -15,12 +15,14 @@ import dev.minos.fault.LocalProcess;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.ProcessGuard;
 import dev.minos.fault.Tools;
+import dev.minos.fault.internal.kind.Futility;
 import dev.minos.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,6 +66,24 @@ class ClockIT {
             Path shared = LocalClock.SHARED_MEMORY.resolve("faketime_shm_" + node.pid());
             node.kill();
             Await.until("the removal of " + shared, Duration.ofSeconds(10), () -> !Files.exists(shared));
+        }
+    }
+
+    @Test
+    void aClockFaultIsFutileOnlyForANodeThatBypassesItsClock() throws Exception {
+        FakeClock clock = FakeClock.at(directory.resolve("clock"));
+        for (Map<String, String> environment : List.of(clock.environment(), Map.<String, String>of())) {
+            Path log = directory.resolve(environment.size() + ".log");
+            NodeProcess.Spec spec = new NodeProcess.Spec("n1", command(), environment, directory, log);
+            try (ProcessGuard guard = ProcessGuard.start();
+                    NodeProcess node = new LocalProcess(spec, guard)) {
+                node.start();
+                awaitOffset(log, ahead -> true);
+
+                String reason = Futility.of(Fault.parse("clock n1 +5s"), new OneNode(node, clock, directory));
+
+                assertEquals(environment.isEmpty(), reason != null, reason);
+            }
         }
     }
 
