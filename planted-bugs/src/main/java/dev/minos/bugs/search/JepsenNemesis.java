@@ -58,12 +58,14 @@ final class JepsenNemesis {
                 .collect(Collectors.joining(","));
     }
 
-    /** A jump or an oscillation of 4 ms to 262 s. */
+    /** A jump or an oscillation of 4 ms to 262 s. An oscillation is raised to the least that can be verified. */
     private String clock() {
-        String amount = Math.round(Math.pow(2, 2 + 16 * random.nextDouble())) + "ms";
-        return random.nextBoolean()
-                ? any(List.of("+", "-")) + amount
-                : "strobe " + amount + " " + Math.round(Math.pow(2, 10 * random.nextDouble())) + "ms";
+        long amount = Math.round(Math.pow(2, 2 + 16 * random.nextDouble()));
+        if (random.nextBoolean()) {
+            return any(List.of("+", "-")) + amount + "ms";
+        }
+        long period = Math.round(Math.pow(2, 10 * random.nextDouble()));
+        return "strobe " + Math.max(10, amount) + "ms " + Math.max(5, period) + "ms";
     }
 
     private String any(List<String> options) {
