@@ -18,7 +18,17 @@ user: postgres
 files:
   # Patroni detaches the postmaster. This parent adopts it, so that a kill or a pause of the node reaches it.
   adopt.py: |
-    import ctypes, os, signal, sys
+    import ctypes, http.client, os, signal, sys, time
+    # Patroni 3.0 exits if it asks a new etcd cluster for its version before the members have agreed on one.
+    def has_version():
+        try:
+            etcd = http.client.HTTPConnection('{etcd}', timeout=1)
+            etcd.request('GET', '/version')
+            return b'not_decided' not in etcd.getresponse().read()
+        except (OSError, http.client.HTTPException):
+            return False
+    while not has_version():
+        time.sleep(0.1)
     PR_SET_CHILD_SUBREAPER = 36
     ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
     patroni = os.spawnvp(os.P_NOWAIT, sys.argv[1], sys.argv[1:])
