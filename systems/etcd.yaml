@@ -176,6 +176,8 @@ operations:
       answers: [{status: 200, means: ok, value: /header/member_id}]
     to: leader
     post: /v3/maintenance/transfer-leadership
+    # etcd waits for a lost transfer until the request's deadline, which would leave no time for another attempt.
+    headers: {Grpc-Timeout: 2S}
     body: '{"targetID":{before|json}}'
     new-leader: true
 
