@@ -76,7 +76,7 @@ final class Episodes {
         TRIAL,
         /** One of the store's own operations, and a fault that meets it. */
         OPERATION,
-        /** One that a heavy store gets with each new cluster. It would use up the share of sparse episodes. */
+        /** One that a heavy store gets with each new combination of settings. It has no share of the time. */
         DUE,
         DENSE,
         SPARSE

@@ -170,7 +170,7 @@ final class GeneratorTest {
             Generator.Episode outage = Objects.requireNonNull(generator.due(1, cluster, heavy));
 
             assertEquals(generator.mainWorkload(), outage.workload());
-            assertEquals(List.of("slow-fsync", "unsync-drop"), verbs(outage));
+            assertEquals(outages(cluster.nodes() == 1 ? 3 : 1), verbs(outage));
             assertEquals(
                     cluster.nodes() == 1 ? "unsync-drop n1" : "unsync-drop all",
                     outage.scenario().plan().steps().get(1).fault().line());
@@ -184,6 +184,38 @@ final class GeneratorTest {
             }
             assertNull(generator.due(3, cluster, heavy));
         }
+    }
+
+    @Test
+    void aSingleNodeLosesPowerSeveralTimesAmidWritesToManyKeys() {
+        Duration quick = Duration.ofMillis(300);
+        Generator generator = new Generator(Repertoire.complete(Catalogue::scenario), 1);
+        ClusterSettings single = new ClusterSettings(1, Map.of(), Set.of(Need.DISK));
+
+        Generator.Episode outage =
+                Objects.requireNonNull(generator.due(1, single, new Generator.Speed(quick, quick, quick, MARGIN)));
+
+        assertEquals(outages(3), verbs(outage));
+        assertEquals(200, outage.scenario().workload().keys());
+    }
+
+    private static List<String> outages(int count) {
+        return Collections.nCopies(count, List.of("slow-fsync", "unsync-drop")).stream()
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    @Test
+    void ourNodesGetNoSnapshotIntervalThatTheyRefuseHoweverFastTheyAre() {
+        Duration quick = Duration.ofMillis(100);
+        Generator generator = new Generator(Repertoire.complete(Catalogue::scenario), 1);
+        int shortest = Integer.MAX_VALUE;
+        for (int number = 1; number <= 100; number++) {
+            ClusterSettings cluster = generator.cluster(number, 75, new Generator.Speed(quick, quick, quick, MARGIN));
+            shortest = Math.min(shortest, Integer.parseInt(cluster.options().getOrDefault("snapshot-every", "10000")));
+        }
+
+        assertEquals(10, shortest);
     }
 
     @Test

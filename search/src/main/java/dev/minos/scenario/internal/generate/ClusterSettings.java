@@ -71,8 +71,10 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
         if (repertoire.options().contains("snapshot-every")) {
             // Frequent snapshots test their transfer, but they also repair a replica that has gone wrong.
             List<String> ofHeavy = List.of("30", DEFAULT, "10", "300");
+            // Minos' own nodes, which are the ones with failpoints, refuse a shorter interval than 10.
+            String least = repertoire.options().contains("failpoints") ? "10" : "3";
             String every = speed.isLight() || isUntried
-                    ? choices.leastTried("snapshot-every with " + needs, List.of("10000", "3", "20", DEFAULT), 0.7)
+                    ? choices.leastTried("snapshot-every with " + needs, List.of("10000", least, "20", DEFAULT), 0.7)
                     : choices.leastTried(
                             "snapshot-every", ofHeavy, choices.timesMade("snapshot-every 30") == 0 ? 0.01 : 0.6);
             options.put("snapshot-every", every);

@@ -71,7 +71,7 @@ final class Contention {
         }
         Map<OperationKind, Integer> mix = Map.of(OperationKind.of("write"), 3, OperationKind.of("delete"), 1);
         List<ClientGroup> groups = new ArrayList<>(old.groups());
-        groups.add(new ClientGroup(3 * clients.nodes(), 37, mix));
+        groups.add(new ClientGroup(3 * Math.max(3, clients.nodes()), 37, mix));
         return with(clients, MANY_KEYS, old.timeout(), groups);
     }
 

@@ -222,7 +222,7 @@ public final class Generator {
                 : withOutage.stream().anyMatch(other -> other.nodes() == cluster.nodes());
         if (power != null && !hasHadOutage) {
             withOutage.add(cluster);
-            return planned(number, cluster, speed, speed.isHeavy(), plan -> plan.outage(power));
+            return planned(number, cluster, speed, speed.isHeavy() || cluster.nodes() == 1, plan -> plan.outage(power));
         }
         FaultTemplate removal = repertoire.removal();
         boolean hasHadLaggard = speed.isHeavy() ? withLaggard.contains(cluster) : !withLaggard.isEmpty();

@@ -24,6 +24,8 @@ final class PlanGenerator {
     /** For a store whose snapshot interval cannot be set; 1,000 entries is a common one. */
     private static final int FLOOD = 1_200;
 
+    private static final int OUTAGES_OF_ONE_NODE = 3;
+
     private final Repertoire repertoire;
     private final ClusterSettings cluster;
     private final long failover;
@@ -128,14 +130,20 @@ final class PlanGenerator {
         return lines;
     }
 
-    /** Every node loses power amid writes, after slow fsyncs have left more unsynced. */
+    /**
+     * Every node loses power amid writes, after slow fsyncs have left more unsynced. A store may lose only the writes of
+     * one fsync, which later writes can hide, so this is repeated for a single node, whose restart costs little.
+     */
     List<String> outage(FaultTemplate power) {
         String node = nodes.get(0);
         FaultTemplate slow = cluster.first(repertoire, FaultFamily.DISK);
-        if (slow != null) {
-            lines.add("0s +" + (scale + 400) + "ms " + slow.line(node, node, failover, choices));
+        for (int round = 0; round < (nodes.size() == 1 ? OUTAGES_OF_ONE_NODE : 1); round++) {
+            String start = round == 0 ? "" : "then ";
+            if (slow != null) {
+                lines.add(start + "0s +" + (scale + 400) + "ms " + slow.line(node, node, failover, choices));
+            }
+            add((slow == null ? start : "with ") + scale + "ms", "", power, node, null);
         }
-        add((lines.isEmpty() ? "" : "with ") + scale + "ms", "", power, node, null);
         return lines;
     }
 
