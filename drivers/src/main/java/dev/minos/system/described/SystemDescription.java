@@ -241,6 +241,7 @@ public final class SystemDescription {
                 operations.values().stream().map(Operation::fault).toList(),
                 inCompose,
                 usual == null ? null : usual.min(),
+                launch == null ? null : launch.election().tick(),
                 launch == null ? "" : launch.text());
     }
 

@@ -74,6 +74,13 @@ public record SearchedPlace(Place place, ScenarioRun.Systems systems, List<Integ
     }
 
     @Override
+    public Duration tick() {
+        return Optional.ofNullable(place.store().description())
+                .map(description -> description.traits().tick())
+                .orElse(Duration.ZERO);
+    }
+
+    @Override
     public Scenario read(Path file) throws IOException {
         return place.read(file);
     }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Learns how long the store's elections take, and how much faster it can be asked to hold them. Belongs to one thread. */
 final class Elections {
     private static final long LEAST_MILLIS = 100;
+    private static final long MOST_SLACK_MILLIS = 2_000;
     /** A shorter election timeout gains little, since a cut takes as long to verify. */
     private static final long FASTEST_TIMEOUT = 75;
     /** A store that takes longer to start, such as one on a JVM, also pauses for longer. */
@@ -22,17 +23,29 @@ final class Elections {
 
     /** The store's own election timeout, or 0 if its file does not declare it. */
     private final long declared;
+    /** The unit in which the store counts its timeout, or 0. */
+    private final long tick;
     /** The time that an election takes with the store's own settings, and with those of the current cluster. */
     private long own;
 
     private long current;
+    /** What a new leader needs beyond its election before it serves, as far as episodes with a {@link #gap} suggest. */
+    private long slack;
+
     private long restart;
-    private long timeout = 4 * FASTEST_TIMEOUT;
+    private long timeout;
     private boolean hasSlowedDown;
     private boolean isProven;
 
-    Elections(Duration declared) {
+    Elections(Duration declared, Duration tick) {
         this.declared = declared.toMillis();
+        this.tick = tick.toMillis();
+        this.timeout = inTicks(4 * FASTEST_TIMEOUT);
+    }
+
+    /** Faults that are timed for a shorter timeout than the store really has would end before its elections. */
+    private long inTicks(long millis) {
+        return tick == 0 ? millis : (millis + tick - 1) / tick * tick;
     }
 
     /** The moments at which a node was seen to become the leader. */
@@ -96,8 +109,13 @@ final class Elections {
         if (isProven) {
             // Whatever took longer was waiting for a slow link or a restart, for which chains allow separately.
             // Whatever took less than the timeout was caused by an earlier fault than the latest.
-            current = Math.max(timeout, Math.min(current, timeout * 7 / 4));
+            current = Math.max(timeout, Math.min(current, timeout * 7 / 4 + tick));
         }
+    }
+
+    /** After a dense episode. One with a {@link #gap} was too fast for the store, so the next ones leave it more time. */
+    void adapt(boolean hadGap) {
+        slack = hadGap ? Math.min(MOST_SLACK_MILLIS, current + 2 * slack) : slack * 3 / 4;
     }
 
     /**
@@ -118,7 +136,7 @@ final class Elections {
 
     /** @param failover stands in until an election has been measured */
     Duration time(Duration failover) {
-        return current == 0 ? failover : Duration.ofMillis(Math.max(LEAST_MILLIS, current));
+        return current == 0 ? failover : Duration.ofMillis(Math.max(LEAST_MILLIS, current) + slack);
     }
 
     /** @param startUp of a whole cluster, with its first election; it stands in until a restart has been measured */
@@ -129,8 +147,8 @@ final class Elections {
     /** The election timeout for the next cluster in milliseconds; 0 unless it is clearly shorter than the store's own. */
     long timeout(Duration startUp) {
         // The first start includes that of the testbed, so a later one may still show that the store is light.
-        if (!hasSlowedDown && timeout > FASTEST_TIMEOUT && startUp.compareTo(LIGHT_START) < 0) {
-            timeout = FASTEST_TIMEOUT;
+        if (!hasSlowedDown && timeout > inTicks(FASTEST_TIMEOUT) && startUp.compareTo(LIGHT_START) < 0) {
+            timeout = inTicks(FASTEST_TIMEOUT);
             isProven = false;
         }
         // An election takes between one and two timeouts, but a measurement includes split votes and the machine's
@@ -150,7 +168,7 @@ final class Elections {
 
     void prove() {
         isProven = true;
-        current = timeout * 3 / 2;
+        current = timeout * 3 / 2 + tick;
     }
 
     /** The store did not bear the current {@link #timeout}. */

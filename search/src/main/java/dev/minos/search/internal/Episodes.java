@@ -90,7 +90,7 @@ final class Episodes {
         this.scope = scope;
         this.generator = new Generator(scope.repertoire(), seed);
         this.operations = new Operations(scope.operations(), seed);
-        this.elections = new Elections(system.electionTimeout().orElse(Duration.ZERO));
+        this.elections = new Elections(system.electionTimeout().orElse(Duration.ZERO), system.tick());
         this.pace = new Pace(earlier.failover(), longestFailover());
         earlier.choices().forEach((choice, times) -> generator.discourage(List.of(choice), times));
         regressions.addAll(Regressions.of(earlier, system, scope));
@@ -289,6 +289,7 @@ final class Episodes {
                 if (settings != null && !settings.isRelaxed() && !isOutdated(use)) {
                     elections.learn(result.windows(), changes);
                 }
+                elections.adapt(gap != null && result.conclusion() != Conclusion.VIOLATED);
                 denseMillis += cost;
             }
             case OPERATION -> operations.took(cost);

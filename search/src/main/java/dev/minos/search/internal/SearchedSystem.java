@@ -41,6 +41,11 @@ public interface SearchedSystem {
     /** The shortest election timeout that the store has by default; empty if it is not declared. */
     Optional<Duration> electionTimeout();
 
+    /** The unit to which the store rounds an election timeout up; zero if it takes any. */
+    default Duration tick() {
+        return Duration.ZERO;
+    }
+
     /** Reads a scenario file that was written for this system. */
     Scenario read(Path file) throws IOException;
 

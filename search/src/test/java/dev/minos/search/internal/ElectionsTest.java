@@ -41,7 +41,7 @@ final class ElectionsTest {
 
     @Test
     void anElectionThatEndsJustAfterALaterFaultIsNotTakenToBeQuickerThanTheTimeout() {
-        Elections elections = new Elections(Duration.ofSeconds(1));
+        Elections elections = new Elections(Duration.ofSeconds(1), Duration.ZERO);
         assertEquals(300, elections.timeout(Duration.ofSeconds(5)));
         elections.prove();
 
@@ -53,8 +53,37 @@ final class ElectionsTest {
     }
 
     @Test
+    void aStoreThatCountsInTicksGetsWholeTicksAndAnotherOneForItsElection() {
+        Elections elections = new Elections(Duration.ofMillis(1500), Duration.ofMillis(250));
+        assertEquals(500, elections.timeout(Duration.ofSeconds(5)));
+        assertEquals(250, elections.timeout(QUICK_START));
+        elections.prove();
+
+        assertEquals(250, elections.timeout(QUICK_START));
+        assertEquals(Duration.ofMillis(625), elections.time(Duration.ofSeconds(1)));
+    }
+
+    @Test
+    void denseEpisodesThatWereTooFastSlowTheNextOnesDownForAWhile() {
+        Elections elections = new Elections(Duration.ofSeconds(1), Duration.ZERO);
+        Duration failover = Duration.ofSeconds(2);
+        elections.timeout(Duration.ofSeconds(5));
+        elections.prove();
+
+        for (long expected : new long[] {900, 1800, 2450, 2450}) {
+            elections.adapt(true);
+            assertEquals(Duration.ofMillis(expected), elections.time(failover));
+        }
+        for (int episode = 0; episode < 30; episode++) {
+            elections.adapt(false);
+        }
+
+        assertEquals(Duration.ofMillis(450), elections.time(failover));
+    }
+
+    @Test
     void aSlowFirstStartDoesNotDecideTheTimeoutForGood() {
-        Elections elections = new Elections(Duration.ofSeconds(1));
+        Elections elections = new Elections(Duration.ofSeconds(1), Duration.ZERO);
         assertEquals(300, elections.timeout(Duration.ofSeconds(5)));
         assertEquals(75, elections.timeout(QUICK_START));
         assertEquals(75, elections.timeout(Duration.ofSeconds(5)));
@@ -62,9 +91,9 @@ final class ElectionsTest {
 
     @Test
     void aStoreIsHurriedOnlyWhileThatIsClearlyFasterThanItsOwnTimeout() {
-        assertEquals(0, new Elections(Duration.ofMillis(100)).timeout(QUICK_START));
+        assertEquals(0, new Elections(Duration.ofMillis(100), Duration.ZERO).timeout(QUICK_START));
 
-        Elections elections = new Elections(Duration.ofSeconds(1));
+        Elections elections = new Elections(Duration.ofSeconds(1), Duration.ZERO);
         for (long expected : new long[] {75, 150, 300, 600, 0}) {
             assertEquals(expected, elections.timeout(QUICK_START));
             elections.slowDown();

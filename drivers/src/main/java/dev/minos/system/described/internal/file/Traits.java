@@ -13,10 +13,12 @@ import org.jspecify.annotations.Nullable;
  * @param operations the store's own, each aimed at the role that its node must have, or else at {@code one}
  * @param inCompose the capabilities, without the operations that need nodes which the file's own command has started
  * @param electionTimeout the shortest of a node where the scenario sets none; null if the file does not declare it
+ * @param tick the unit to which the store rounds an election timeout up; null if the file declares none
  * @param launch the templates that start a node, each beginning on a new line
  */
 public record Traits(
         List<AdminFault> operations,
         Set<Capability> inCompose,
         @Nullable Duration electionTimeout,
+        @Nullable Duration tick,
         String launch) {}
