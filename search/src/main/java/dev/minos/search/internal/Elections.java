@@ -136,7 +136,12 @@ final class Elections {
 
     /** @param failover stands in until an election has been measured */
     Duration time(Duration failover) {
-        return current == 0 ? failover : Duration.ofMillis(Math.max(LEAST_MILLIS, current) + slack);
+        return current == 0 ? failover : Duration.ofMillis(Math.max(LEAST_MILLIS, current));
+    }
+
+    /** The time that a chain allows for an election. Unlike {@link #time}, it says nothing of which clusters suit the store. */
+    Duration timeInChains(Duration failover) {
+        return time(failover).plusMillis(slack);
     }
 
     /** @param startUp of a whole cluster, with its first election; it stands in until a restart has been measured */
@@ -168,6 +173,7 @@ final class Elections {
 
     void prove() {
         isProven = true;
+        slack = 0;
         current = timeout * 3 / 2 + tick;
     }
 

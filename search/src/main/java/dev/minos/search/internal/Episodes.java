@@ -181,12 +181,13 @@ final class Episodes {
         boolean failsOver = pace.failsOver() && !system.capabilities().contains(Capability.NO_FAILOVER);
         // Where a cut drops packets, TCP backs off for longer than the faults of a chain last.
         boolean suitsChains = !settings.needs().contains(Need.PACKETS) || speed().isSlow();
+        Duration inChains = elections.timeInChains(pace.failover());
         return failsOver
                         && suitsChains
                         && !speed().isTooSlowForChains()
                         && generator.hasChains(settings)
                         && denseMillis <= share * (denseMillis + sparseMillis)
-                ? next(Kind.DENSE, generator.dense(number, settings, speed()), settings)
+                ? next(Kind.DENSE, generator.dense(number, settings, speed(inChains)), settings)
                 : next(Kind.SPARSE, generator.episode(number, settings, pace.failover(), pace.margin(), 1), settings);
     }
 
@@ -199,8 +200,11 @@ final class Episodes {
     }
 
     private Generator.Speed speed() {
-        return new Generator.Speed(
-                pace.failover(), elections.time(pace.failover()), elections.restart(startUp), pace.margin());
+        return speed(elections.time(pace.failover()));
+    }
+
+    private Generator.Speed speed(Duration election) {
+        return new Generator.Speed(pace.failover(), election, elections.restart(startUp), pace.margin());
     }
 
     /** Whether another job has found since that the store needs a longer election timeout, or bears a shorter one. */

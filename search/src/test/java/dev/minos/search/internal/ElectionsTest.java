@@ -72,13 +72,14 @@ final class ElectionsTest {
 
         for (long expected : new long[] {900, 1800, 2450, 2450}) {
             elections.adapt(true);
-            assertEquals(Duration.ofMillis(expected), elections.time(failover));
+            assertEquals(Duration.ofMillis(expected), elections.timeInChains(failover));
+            assertEquals(Duration.ofMillis(450), elections.time(failover));
         }
         for (int episode = 0; episode < 30; episode++) {
             elections.adapt(false);
         }
 
-        assertEquals(Duration.ofMillis(450), elections.time(failover));
+        assertEquals(Duration.ofMillis(450), elections.timeInChains(failover));
     }
 
     @Test

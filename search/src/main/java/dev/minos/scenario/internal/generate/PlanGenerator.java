@@ -132,7 +132,7 @@ final class PlanGenerator {
 
     /**
      * Every node loses power amid writes, after slow fsyncs have left more unsynced. A store may lose only the writes of
-     * one fsync, which later writes can hide, so this is repeated for a single node, whose restart costs little.
+     * one fsync, which later writes can hide, so this is repeated where no replica makes up for the loss.
      */
     List<String> outage(FaultTemplate power) {
         String node = nodes.get(0);
