@@ -58,7 +58,7 @@ files:
         ttl: 20
         loop_wait: 2
         retry_timeout: 5
-        # With both set to true, no acknowledged write is lost.
+        # With both set to true, Patroni promises to lose no acknowledged write.
         synchronous_mode: false
         synchronous_mode_strict: false
         postgresql:
