@@ -153,16 +153,20 @@ record Trials(Path directory) {
             }
         }
 
-        /** Tests of a minute each on five fresh nodes, with the search's clients, until one fails. */
+        /** Tests of a minute each on five fresh nodes, with the search's clients of registers, until one fails. */
         void baseline(long seed) throws IOException, InterruptedException {
             Generator generator =
                     new Generator(Repertoire.complete(Catalogue::scenario).withFaults(List.of()), seed);
             ClusterSettings cluster = new ClusterSettings(JepsenNemesis.NODES, Map.of(), Set.of());
             long tests = 0;
             while (goesOn()) {
-                Scenario clients = generator
-                        .episode(++tests, cluster, Generator.USUAL_FAILOVER, Duration.ZERO, 1)
-                        .scenario();
+                Generator.Episode drawn =
+                        generator.episode(++tests, cluster, Generator.USUAL_FAILOVER, Duration.ZERO, 1);
+                if (!drawn.workload().equals(generator.mainWorkload())) {
+                    // The store may lack what the others need.
+                    continue;
+                }
+                Scenario clients = drawn.scenario();
                 Scenario test = ScenarioBuilder.of(clients, draft -> {
                     draft.plan = JepsenNemesis.plan(clients.seedOr(seed), TEST);
                     draft.timing = new Timing(Duration.ZERO, TEST, Duration.ofSeconds(1));
