@@ -11,6 +11,9 @@ import dev.minos.scenario.WorkloadProvider;
 import dev.minos.system.Guarantee;
 import dev.minos.yaml.YamlMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Transfers between accounts, and reads of all balances. It has no levels: a constant total does not prove one. */
@@ -49,7 +52,22 @@ public final class BankWorkload implements WorkloadProvider {
         History own = history.select(
                 i -> context.mode().equals(history.mode(i)) && !history.f(i).equals(OPEN));
         Bank.Options options = Bank.Options.defaults();
-        return Bank.check(own, context.keys() == 0 ? options : options.withTotal((long) balance * context.keys()));
+        return Bank.check(
+                context.claimed().impliesLinearizability() ? own : withoutReadsBeforeOpening(own),
+                context.keys() == 0 ? options : options.withTotal((long) balance * context.keys()));
+    }
+
+    /**
+     * A replica that restarts may go back to a snapshot without any account, which only a real-time guarantee forbids. The
+     * last read stays, so that accounts which never return are still reported.
+     */
+    private static History withoutReadsBeforeOpening(History history) {
+        IntPredicate isRead = i -> history.outcome(i) == Outcome.OK && history.f(i).equals(Operation.READ);
+        int last = IntStream.range(0, history.size()).filter(isRead).max().orElse(-1);
+        return history.select(i -> i == last
+                || !(isRead.test(i)
+                        && history.values().get(history.result(i)) instanceof Map<?, ?> balances
+                        && balances.values().stream().allMatch(Objects::isNull)));
     }
 
     /** Reads of the initial balances would be right whatever the store does with transfers. */

@@ -146,6 +146,28 @@ final class TransactionWorkloadsTest {
                 bank.vacuity(history.select(i -> !history.f(i).equals("read")), "serial"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "SNAPSHOT_ISOLATION,  20 20 null null 20 20, VALID",
+        "STRICT_SERIALIZABLE, 20 20 null null 20 20, INVALID",
+        "SNAPSHOT_ISOLATION,  20 20 null 20 20 20,   INVALID",
+        "SNAPSHOT_ISOLATION,  20 20 20 20 null null, INVALID",
+    })
+    void aSnapshotFromBeforeTheAccountsIsAllowedForAWhileUnlessTheModeIsStrict(
+            Guarantee claim, String balances, Validity expected) throws Exception {
+        String read = """
+                {"type":"invoke","process":0,"f":"read","mode":"m"}
+                {"type":"ok","process":0,"f":"read","mode":"m","value":{"a0":%s,"a1":%s}}
+                """;
+        String lines = read.repeat(3).formatted((Object[]) balances.split(" ", -1));
+        History history = Histories.read(Files.writeString(directory.resolve("history.jsonl"), lines));
+
+        CheckContext context = new CheckContext("m", null, claim, 2, CheckOptions.defaults());
+        assertEquals(
+                expected,
+                WorkloadKind.of(new BankWorkload()).check(history, context).validity());
+    }
+
     @Test
     void aRunWithoutACommittedWriteIsUnknown() throws Exception {
         RunResult result =
