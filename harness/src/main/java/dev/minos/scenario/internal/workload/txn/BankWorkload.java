@@ -62,7 +62,8 @@ public final class BankWorkload implements WorkloadProvider {
      * last read stays, so that accounts which never return are still reported.
      */
     private static History withoutReadsBeforeOpening(History history) {
-        IntPredicate isRead = i -> history.outcome(i) == Outcome.OK && history.f(i).equals(Operation.READ);
+        IntPredicate isRead =
+                i -> history.outcome(i) == Outcome.OK && history.f(i).equals(Operation.READ);
         int last = IntStream.range(0, history.size()).filter(isRead).max().orElse(-1);
         return history.select(i -> i == last
                 || !(isRead.test(i)
