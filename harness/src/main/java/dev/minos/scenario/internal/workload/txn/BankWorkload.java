@@ -68,6 +68,7 @@ public final class BankWorkload implements WorkloadProvider {
         return history.select(i -> i == last
                 || !(isRead.test(i)
                         && history.values().get(history.result(i)) instanceof Map<?, ?> balances
+                        && !balances.isEmpty()
                         && balances.values().stream().allMatch(Objects::isNull)));
     }
 
@@ -80,7 +81,7 @@ public final class BankWorkload implements WorkloadProvider {
                 committed |= history.f(i).equals(TRANSFER);
                 seen |= history.f(i).equals(Operation.READ)
                         && history.values().get(history.result(i)) instanceof Map<?, ?> balances
-                        && !balances.values().stream().allMatch(Long.valueOf(balance)::equals);
+                        && !balances.values().stream().filter(Objects::nonNull).allMatch(Long.valueOf(balance)::equals);
             }
         }
         if (!committed) {

@@ -169,6 +169,21 @@ final class TransactionWorkloadsTest {
     }
 
     @Test
+    void aReadWithoutAccountsHasSeenNoTransfer() throws Exception {
+        String lines = """
+                {"type":"invoke","process":0,"f":"transfer","mode":"m","value":{"from":"a0","to":"a1","amount":1}}
+                {"type":"ok","process":0,"f":"transfer","mode":"m"}
+                {"type":"invoke","process":0,"f":"read","mode":"m"}
+                {"type":"ok","process":0,"f":"read","mode":"m","value":{"a0":null,"a1":null}}
+                """;
+        History history = Histories.read(Files.writeString(directory.resolve("history.jsonl"), lines));
+
+        assertEquals(
+                "no m read saw the effect of a transfer",
+                WorkloadKind.of(new BankWorkload()).vacuity(history, "m"));
+    }
+
+    @Test
     void aRunWithoutACommittedWriteIsUnknown() throws Exception {
         RunResult result =
                 run(scenario("kind: list-append, keys: 2", "read-only-txn: 1", "read-only: serializable", "100ms"));
