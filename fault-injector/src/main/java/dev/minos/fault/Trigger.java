@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The event for which a fault waits, written as {@code EVENT [after DELAY] [within LIMIT]}.
  *
- * @param argument the regular expression of {@code log}, or the operation and the glob of {@code file}; otherwise empty
+ * @param argument the regular expression of {@code log}, the operation and the glob of {@code file}, or {@code received}
+ *     for a {@code snapshot} that the node gets from another; otherwise empty
  * @param delay from the event to the fault
  * @param limit how long the event is awaited; null for as long as the fault phase lasts
  */
@@ -90,7 +91,10 @@ public record Trigger(
         return event == Event.FILE ? Set.of(Need.DISK) : Set.of();
     }
 
-    /** Tests the detail of an event of this kind: a log line, or a file operation, a space and the path. */
+    /**
+     * Tests the detail of an event of this kind: a log line, or a file operation, a space and the path. The line of a
+     * received snapshot is preceded by {@code received:} and a space.
+     */
     public Predicate<String> matcher() {
         return matcher(event, argument);
     }
@@ -100,12 +104,15 @@ public record Trigger(
             if (event == Event.FILE) {
                 return fileMatcher(argument);
             }
+            if (event == Event.SNAPSHOT && argument.equals("received")) {
+                return detail -> detail.startsWith("received: ");
+            }
             if (argument.isEmpty() == (event == Event.LOG)) {
                 throw new IllegalArgumentException(
                         event == Event.LOG
                                 ? "'log' needs a regular expression"
-                                : "expected '" + event.text() + " [after DELAY] [within LIMIT]', not '" + event.text()
-                                        + " " + argument + "'");
+                                : "expected '" + event.text() + (event == Event.SNAPSHOT ? " [received]" : "")
+                                        + " [after DELAY] [within LIMIT]', not '" + event.text() + " " + argument + "'");
             }
             return Pattern.compile(argument).asPredicate();
         } catch (PatternSyntaxException e) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.fault.Events;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.Trigger.Event;
+import dev.minos.scenario.internal.result.RunEvents;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +73,8 @@ final class EventLog {
         long nanos = nanos();
         List<Watch> fired = fire(event, node, detail);
         boolean isRoutine = event == Event.LOG || (event == Event.FILE && detail.startsWith("fsync "));
-        if (!fired.isEmpty() || event == Event.NEW_LEADER || (!isRoutine && isDue(event + " " + node, nanos))) {
+        String source = event + " " + node + " " + detail.startsWith(RunEvents.RECEIPT);
+        if (!fired.isEmpty() || event == Event.NEW_LEADER || (!isRoutine && isDue(source, nanos))) {
             out.accept(line(event, node, detail).put("time", nanos));
         }
         return () -> fired.stream().anyMatch(watch -> watch.trigger.delay().isZero() && watches.contains(watch));

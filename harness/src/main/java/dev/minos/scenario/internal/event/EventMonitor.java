@@ -177,8 +177,9 @@ public final class EventMonitor implements Events, AutoCloseable {
     private void logged(String node, String line) {
         log.happened(Event.LOG, node, line);
         if (snapshots.stream().anyMatch(pattern -> pattern.matcher(line).find())) {
-            log.happened(Event.SNAPSHOT, node, line);
-            if (snapshots.stream().anyMatch(pattern -> showsReceipt(pattern, line))) {
+            boolean isReceipt = snapshots.stream().anyMatch(pattern -> showsReceipt(pattern, line));
+            log.happened(Event.SNAPSHOT, node, (isReceipt ? RunEvents.RECEIPT : "") + line);
+            if (isReceipt) {
                 situations.snapshotReceived();
             }
         }
@@ -226,6 +227,11 @@ public final class EventMonitor implements Events, AutoCloseable {
     public Watch watch(Trigger trigger) throws CannotInjectException {
         if (trigger.event() == Event.SNAPSHOT && snapshots.isEmpty()) {
             throw new CannotInjectException("this system does not declare which log lines show a snapshot");
+        }
+        if (trigger.event() == Event.SNAPSHOT
+                && !trigger.argument().isEmpty()
+                && snapshots.stream().noneMatch(pattern -> pattern.pattern().contains(Situations.RECEIVED))) {
+            throw new CannotInjectException("no pattern of 'log.snapshot' has the group 'received'");
         }
         if (trigger.event() == Event.FILE && disks.isEmpty()) {
             throw new CannotInjectException("file operations are seen only on FUSE disks of this machine");

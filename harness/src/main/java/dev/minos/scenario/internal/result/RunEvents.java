@@ -22,6 +22,8 @@ public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> te
     public static final String TEMPLATES = "log-templates.json";
     /** When each node's log was seen to have grown, and to how many bytes. */
     public static final String LOG_TIMES = "log-times.jsonl";
+    /** Begins the detail of a snapshot that a node has received from another. */
+    public static final String RECEIPT = "received: ";
 
     /** How long an event without an observed end counts as in progress. */
     private static final long ASSUMED_NANOS = Duration.ofSeconds(1).toNanos();
@@ -29,7 +31,7 @@ public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> te
     private static final long SHORTEST_NANOS = Duration.ofMillis(250).toNanos();
 
     /** An event; {@code toNanos} is {@link Long#MAX_VALUE} if the run ended first. */
-    public record Event(String kind, String node, long fromNanos, long toNanos) {}
+    public record Event(String kind, String node, String detail, long fromNanos, long toNanos) {}
 
     /** A fault that took effect, and the kinds of event that were in progress at any node when its injection began. */
     public record Strike(int id, String fault, Set<String> during) {
@@ -64,20 +66,21 @@ public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> te
         RunFiles.lines(file, line -> {
             String kind = line.path("event").asText();
             String node = line.path("node").asText();
+            String detail = line.path("detail").asText();
             long nanos = line.path("time").asLong();
             switch (line.path("phase").asText()) {
                 case "began" -> {
                     open.put(List.of(kind, node), events.size());
-                    events.add(new Event(kind, node, nanos, Long.MAX_VALUE));
+                    events.add(new Event(kind, node, detail, nanos, Long.MAX_VALUE));
                 }
                 case "ended" -> {
                     Integer index = open.remove(List.of(kind, node));
                     if (index != null) {
-                        events.set(
-                                index, new Event(kind, node, events.get(index).fromNanos(), nanos));
+                        Event begun = events.get(index);
+                        events.set(index, new Event(kind, node, begun.detail(), begun.fromNanos(), nanos));
                     }
                 }
-                default -> events.add(new Event(kind, node, nanos, nanos + ASSUMED_NANOS));
+                default -> events.add(new Event(kind, node, detail, nanos, nanos + ASSUMED_NANOS));
             }
         });
         return events;
