@@ -76,7 +76,7 @@ final class Episodes {
         TRIAL,
         /** One of the store's own operations, and a fault that meets it. */
         OPERATION,
-        /** One that a heavy store gets with each new combination of settings. It has no share of the time. */
+        /** One of a heavy store's agenda. It has no share of the time. */
         DUE,
         DENSE,
         SPARSE
@@ -325,10 +325,7 @@ final class Episodes {
                 result.took().minus(result.conditions().earlierScenarios().isEmpty() ? startUp : Duration.ZERO);
         long usual = own.dividedBy(pace.failover().multipliedBy(FAILOVERS_IN_USUAL_EPISODE));
         generator.discourage(episode.drawn().faultChoices(), Math.min(MAX_COST, Math.max(0, usual - 1)));
-        FaultTemplate first = episode.drawn().firstFault();
-        if (first != null) {
-            generator.sawAfter(first, events.templates());
-        }
+        generator.ended(episode.drawn(), events);
         return gap;
     }
 

@@ -40,10 +40,10 @@ final class Contention {
      * @param isRelaxed whether a deposed leader lingers, so that more reads should reach it
      */
     static Scenario spread(Scenario clients, boolean isRelaxed, Choices choices) {
-        Workload old = clients.workload();
-        if (!clients.description().equals(Workloads.DESCRIPTION) || !old.kind().isOfRegisters()) {
+        if (!areOurRegisters(clients)) {
             return clients;
         }
+        Workload old = clients.workload();
         int nodes = clients.nodes();
         int writers = nodes * choices.leastTried("writers", nodes > 3 ? List.of(1, 2) : List.of(2, 4), 0.6);
         OperationKind read = OperationKind.of("read");
@@ -65,14 +65,32 @@ final class Contention {
 
     /** More writers, on so many keys that later writes do not repair what a node has lost. */
     static Scenario filling(Scenario clients) {
-        Workload old = clients.workload();
-        if (!clients.description().equals(Workloads.DESCRIPTION) || !old.kind().isOfRegisters()) {
+        if (!areOurRegisters(clients)) {
             return clients;
         }
+        Workload old = clients.workload();
         Map<OperationKind, Integer> mix = Map.of(OperationKind.of("write"), 3, OperationKind.of("delete"), 1);
         List<ClientGroup> groups = new ArrayList<>(old.groups());
         groups.add(new ClientGroup(3 * Math.max(3, clients.nodes()), 37, mix));
         return with(clients, MANY_KEYS, old.timeout(), groups);
+    }
+
+    /** So few requests that a node which was away for long still gets them from a log, and none repairs another. */
+    static Scenario trickling(Scenario clients) {
+        if (!areOurRegisters(clients)) {
+            return clients;
+        }
+        OperationKind read = OperationKind.of("read");
+        List<ClientGroup> groups = List.of(
+                new ClientGroup(clients.nodes(), 3, Map.of(OperationKind.of("write"), 1)),
+                new ClientGroup(clients.nodes(), 2, Map.of(read.inMode("consistent"), 1)),
+                new ClientGroup(clients.nodes(), 10, Map.of(read.inMode("default"), 1, read.inMode("stale"), 1)));
+        return with(clients, MANY_KEYS, clients.workload().timeout(), groups);
+    }
+
+    private static boolean areOurRegisters(Scenario clients) {
+        return clients.description().equals(Workloads.DESCRIPTION)
+                && clients.workload().kind().isOfRegisters();
     }
 
     private static Scenario with(Scenario clients, int keys, Duration timeout, List<ClientGroup> groups) {

@@ -6,6 +6,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.system.internal.spi.MaelstromTasks;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,14 +15,12 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,8 +57,7 @@ public final class Generator {
 
     private final Choices choices = new Choices();
     private final Map<FaultTemplate, Set<String>> logLines = new HashMap<>();
-    private final Set<ClusterSettings> withOutage = new HashSet<>();
-    private final Set<ClusterSettings> withLaggard = new HashSet<>();
+    private final Agenda agenda = new Agenda();
     private final long seed;
     private Repertoire repertoire;
     private List<String> services = List.of();
@@ -207,32 +205,21 @@ public final class Generator {
 
     /** An episode with one fault of each of these families, as far as the cluster supports them. */
     public Episode tour(long number, ClusterSettings cluster, List<FaultFamily> families, Speed speed) {
-        return planned(number, cluster, speed, false, plan -> plan.oneOfEach(families));
+        return planned(number, cluster, speed, Agenda.Item.of(false, false, plan -> plan.oneOfEach(families)));
     }
 
-    /**
-     * An episode that is too important to be left to chance, the first time that a cluster allows it; otherwise null. In
-     * one, all nodes lose power at once. In the other, a follower falls so far behind that it needs a snapshot. A heavy
-     * store has too few episodes for chance to repeat them, so it gets them again whenever its settings are new.
-     */
+    /** An episode of the {@link Agenda}; null if none is due on this cluster. */
     public @Nullable Episode due(long number, ClusterSettings cluster, Speed speed) {
-        FaultTemplate power = cluster.first(repertoire, FaultFamily.POWER);
-        boolean hasHadOutage = speed.isHeavy()
-                ? withOutage.contains(cluster)
-                : withOutage.stream().anyMatch(other -> other.nodes() == cluster.nodes());
-        if (power != null && !hasHadOutage) {
-            withOutage.add(cluster);
-            return planned(number, cluster, speed, speed.isHeavy() || cluster.nodes() == 1, plan -> plan.outage(power));
+        Agenda.Item item = agenda.next(name(number), repertoire, cluster, speed);
+        return item == null ? null : planned(number, cluster, speed, item);
+    }
+
+    /** Later episodes depend on what happened in this one. */
+    public void ended(Episode episode, RunEvents events) {
+        agenda.ended(episode.scenario().name(), events);
+        if (episode.firstFault() != null) {
+            sawAfter(episode.firstFault(), events.templates());
         }
-        FaultTemplate removal = repertoire.removal();
-        boolean hasHadLaggard = speed.isHeavy() ? withLaggard.contains(cluster) : !withLaggard.isEmpty();
-        if (hasHadLaggard || removal == null || cluster.nodes() < 3 || !cluster.snapshotsOften()) {
-            return null;
-        }
-        withLaggard.add(cluster);
-        Episode episode =
-                planned(number, cluster, speed, speed.isHeavy(), plan -> plan.laggard(removal, speed.isHeavy()));
-        return new Episode(stopping(episode.scenario()), episode.workload(), episode.firstFault(), episode.choices());
     }
 
     /** After a violation, such a scenario does not wait for its replicas to converge. */
@@ -240,21 +227,15 @@ public final class Generator {
         return scenario.workload().kind().isOfRegisters() ? scenario.withStopAtViolation() : scenario;
     }
 
-    /** @param fills whether more clients write to more keys, and begin earlier */
-    private Episode planned(
-            long number,
-            ClusterSettings cluster,
-            Speed speed,
-            boolean fills,
-            Function<PlanGenerator, List<String>> lines) {
+    private Episode planned(long number, ClusterSettings cluster, Speed speed, Agenda.Item item) {
         reseed(number);
         long failover = speed.failover().toMillis();
-        Scenario usual = source(mainWorkload()).draw(cluster.nodes(), failover, choices);
-        Scenario clients = fills ? Contention.filling(usual) : usual;
-        Duration margin = Collections.max(List.of(speed.margin(), fills ? BURST : Duration.ZERO));
+        Scenario drawn = item.clients().apply(source(mainWorkload()).draw(cluster.nodes(), failover, choices));
+        Scenario clients = item.stops() ? stopping(drawn) : drawn;
+        Duration margin = Collections.max(List.of(speed.margin(), item.fills() ? BURST : Duration.ZERO));
         PlanGenerator plan =
                 new PlanGenerator(repertoire, cluster, failover, choices, targets(clients), fault -> Set.of());
-        Faults faults = new Faults(lines.apply(plan), plan.drawn());
+        Faults faults = new Faults(item.lines().apply(plan), plan.drawn());
         return episode(number, cluster, mainWorkload(), clients, faults, speed.failover(), margin);
     }
 
@@ -360,7 +341,7 @@ public final class Generator {
                 changesMembers ? MEMBERS_RECOVER_WITHIN : Duration.ZERO));
         Duration time = faults.lines().isEmpty() ? Duration.ofSeconds(3) : Timing.AS_PLANNED;
         Scenario scenario = ScenarioBuilder.of(clients, draft -> {
-            draft.name = "episode-" + number;
+            draft.name = name(number);
             draft.timing = new Timing(margin, time, margin, recoverWithin, false);
             draft.schedule = List.of();
             draft.plan = Plan.parse(faults.lines());
@@ -373,6 +354,10 @@ public final class Generator {
         FaultTemplate first =
                 faults.templates().isEmpty() ? null : faults.templates().get(0);
         return new Episode(scenario, workload, first, choices.takeRecent());
+    }
+
+    private static String name(long number) {
+        return "episode-" + number;
     }
 
     private WorkloadSource source(String workload) {

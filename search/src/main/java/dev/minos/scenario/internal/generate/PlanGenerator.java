@@ -22,9 +22,13 @@ final class PlanGenerator {
 
     private static final int FEW_WRITES = 15;
     /** For a store whose snapshot interval cannot be set; 1,000 entries is a common one. */
-    private static final int FLOOD = 1_200;
+    static final int FLOOD = 1_200;
 
     private static final int OUTAGES_OF_ONE_NODE = 3;
+    private static final int TERMS_OF_A_BYSTANDER = 3;
+    private static final long LONGEST_LAG_MILLIS = 40_000;
+    private static final long LONGEST_CATCH_UP_MILLIS = 15_000;
+    private static final long SLOW_FSYNC_MILLIS = 100;
 
     private final Repertoire repertoire;
     private final ClusterSettings cluster;
@@ -147,16 +151,46 @@ final class PlanGenerator {
         return lines;
     }
 
-    /**
-     * A node is away for more writes than the others keep in their logs.
-     *
-     * @param floods whether many clients write, so that one entry may hold several writes
-     */
-    List<String> laggard(FaultTemplate removal, boolean floods) {
+    /** A follower is away for so many writes. */
+    List<String> laggard(FaultTemplate removal, int writes) {
         drawn.add(removal);
-        int writes = floods ? FLOOD : 2 * MANY_WRITES;
-        return List.of("0s +" + scale / 2 + "ms until " + writes + " writes within " + (2 * failover + 10L * writes)
-                + "ms: " + removal.line(nodes.get(1), nodes.get(1), failover, choices));
+        lines.add("0s +" + scale / 2 + "ms until " + writes + " writes within " + longestLag(writes) + "ms: "
+                + removal.line(nodes.get(1), nodes.get(1), failover, choices));
+        return lines;
+    }
+
+    private long longestLag(int writes) {
+        return 2 * failover + Math.min(LONGEST_LAG_MILLIS, 10L * writes);
+    }
+
+    /**
+     * The laggard crashes while it installs a snapshot. Slow fsyncs stretch the moments in which only some of its files
+     * are new.
+     */
+    List<String> interruptedInstallation(FaultTemplate removal, int writes) {
+        laggard(removal, writes);
+        long patience = longestLag(writes) + 2 * failover + LONGEST_CATCH_UP_MILLIS;
+        long after = choices.between(10, 4.0 * SLOW_FSYNC_MILLIS);
+        lines.add("with 0s +" + (patience + after) + "ms slow-fsync " + nodes.get(1) + " " + SLOW_FSYNC_MILLIS + "ms");
+        lines.add("instead 0s +100ms on snapshot received after " + after + "ms within " + patience + "ms: kill it");
+        return lines;
+    }
+
+    /**
+     * A follower misses several changes of the leader. It then gets its entries from a leader that has had to catch up
+     * itself, which only five nodes allow.
+     */
+    List<String> bystander(FaultTemplate removal) {
+        drawn.add(removal);
+        long hold = 2 * failover;
+        long rest = failover + 500;
+        lines.add("0s +" + (TERMS_OF_A_BYSTANDER * (hold + rest) + 2 * rest) + "ms "
+                + removal.line(nodes.get(1), nodes.get(1), failover, choices));
+        for (int term = 0; term < TERMS_OF_A_BYSTANDER; term++) {
+            lines.add((term == 0 ? "with " : "then ") + rest + "ms +" + hold + "ms on leader within " + 4 * hold + "ms: "
+                    + removal.line(Alias.IT, Alias.IT, failover, choices));
+        }
+        return lines;
     }
 
     private Relation relation() {

@@ -1,0 +1,108 @@
+package dev.minos.scenario.internal.generate;
+
+import dev.minos.fault.Trigger;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.result.RunEvents;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The episodes that are too important to be left to chance. Each is due the first time that a cluster allows it. Belongs
+ * to one thread.
+ */
+final class Agenda {
+    /** The writes that a follower misses: more than the frequent snapshot intervals, with several in a log entry. */
+    private static final int SHORTEST_LAG = 300;
+
+    /** A store may keep thousands of entries behind its snapshot, so the lag grows until a node has received one. */
+    private static final int GROWTH = 5;
+
+    private static final int LONGEST_LAG = 10_000;
+    private static final int INTERRUPTIONS = 3;
+
+    private final Set<ClusterSettings> withOutage = new HashSet<>();
+    private final Set<ClusterSettings> withInterruption = new HashSet<>();
+    private final Set<ClusterSettings> withBystander = new HashSet<>();
+    /** Of the last laggard; 0 before the first. */
+    private int lag;
+
+    private boolean isLagTooShort;
+    private boolean isLagEnough;
+    private String laggardEpisode = "";
+
+    /**
+     * @param clients changes the usual ones
+     * @param fills whether they need time to write before the first fault
+     * @param stops whether the episode ends at its first violation
+     */
+    record Item(
+            UnaryOperator<Scenario> clients, boolean fills, boolean stops, Function<PlanGenerator, List<String>> lines) {
+        static Item of(boolean fills, boolean stops, Function<PlanGenerator, List<String>> lines) {
+            return new Item(fills ? Contention::filling : UnaryOperator.identity(), fills, stops, lines);
+        }
+    }
+
+    /** Null if nothing is due on this cluster. */
+    @Nullable
+    Item next(String episode, Repertoire repertoire, ClusterSettings cluster, Generator.Speed speed) {
+        boolean isHeavy = speed.isHeavy();
+        FaultTemplate power = cluster.first(repertoire, FaultFamily.POWER);
+        // A heavy store has too few episodes for chance to repeat one, so it gets it whenever its settings are new.
+        if (power != null
+                && (isHeavy || withOutage.stream().noneMatch(other -> other.nodes() == cluster.nodes()))
+                && withOutage.add(cluster)) {
+            return Item.of(isHeavy || cluster.nodes() == 1, false, plan -> plan.outage(power));
+        }
+        FaultTemplate removal = repertoire.removal();
+        if (removal == null || cluster.nodes() < 3) {
+            return null;
+        }
+        if (cluster.snapshotsOften()) {
+            return laggard(episode, repertoire, cluster, isHeavy, removal);
+        }
+        return cluster.nodes() >= 5
+                        && repertoire.reportsLeader()
+                        && !speed.isTooSlowForChains()
+                        && (isHeavy || withBystander.isEmpty())
+                        && withBystander.add(cluster)
+                ? new Item(Contention::trickling, false, true, plan -> plan.bystander(removal))
+                : null;
+    }
+
+    /** A follower needs a snapshot. Once that has worked, it also crashes while it installs one. */
+    private @Nullable Item laggard(
+            String episode, Repertoire repertoire, ClusterSettings cluster, boolean isHeavy, FaultTemplate removal) {
+        if (lag == 0 || isLagTooShort) {
+            lag = lag > 0 ? GROWTH * lag : isHeavy ? PlanGenerator.FLOOD : SHORTEST_LAG;
+            isLagTooShort = false;
+            laggardEpisode = episode;
+            int writes = lag;
+            return Item.of(writes > SHORTEST_LAG, true, plan -> plan.laggard(removal, writes));
+        }
+        if (!isLagEnough
+                || cluster.first(repertoire, FaultFamily.DISK) == null
+                || cluster.first(repertoire, FaultFamily.KILL) == null
+                || withInterruption.size() >= INTERRUPTIONS
+                || !withInterruption.add(cluster)) {
+            return null;
+        }
+        int writes = lag;
+        return Item.of(writes > SHORTEST_LAG, true, plan -> plan.interruptedInstallation(removal, writes));
+    }
+
+    /** Without a logged snapshot, nothing shows whether the lag was long enough. */
+    void ended(String episode, RunEvents events) {
+        if (!episode.equals(laggardEpisode)) {
+            return;
+        }
+        List<RunEvents.Event> snapshots = events.events().stream()
+                .filter(event -> event.kind().equals(Trigger.Event.SNAPSHOT.text()))
+                .toList();
+        isLagEnough = snapshots.stream().anyMatch(event -> event.detail().startsWith(RunEvents.RECEIPT));
+        isLagTooShort = !isLagEnough && !snapshots.isEmpty() && GROWTH * lag <= LONGEST_LAG;
+    }
+}
