@@ -81,6 +81,19 @@ final class AdaptivePlanTest {
     }
 
     @Test
+    void aSnapshotTriggerCanWaitForTheReceiver() {
+        Trigger trigger = Trigger.parse("snapshot received after 50ms");
+        assertEquals("snapshot received after 50ms", trigger.text());
+        assertTrue(trigger.matcher().test("received: applying snapshot"));
+        assertFalse(trigger.matcher().test("sending snapshot"));
+        assertTrue(Trigger.parse("snapshot").matcher().test("received: applying snapshot"));
+        assertEquals(
+                "expected 'snapshot [received] [after DELAY] [within LIMIT]', not 'snapshot sent'",
+                assertThrows(IllegalArgumentException.class, () -> Trigger.parse("snapshot sent"))
+                        .getMessage());
+    }
+
+    @Test
     void aliasesStandWhereNamesDo() throws CannotInjectException {
         Map<String, String> aliases = Map.of("it", "n1", "first-leader", "n2", "follower-2", "n3");
         Scope scope = new Scope(List.of("n1", "n2", "n3"), () -> null, new Random(0), aliases::get);

@@ -9,6 +9,7 @@ import dev.minos.fault.Events;
 import dev.minos.fault.Evidence;
 import dev.minos.fault.FaultLog;
 import dev.minos.fault.Trigger;
+import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.system.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -118,6 +119,23 @@ final class EventDetectionTest {
             assertTrue(isHeld.getAsBoolean());
         }
         assertFalse(isHeld.getAsBoolean());
+    }
+
+    @Test
+    void aReceivedSnapshotIsRecordedAmidOthers() {
+        long[] nanos = {0};
+        List<String> details = new ArrayList<>();
+        EventLog sampled = new EventLog(line -> details.add(line.path("detail").asText()), () -> ++nanos[0]);
+        try (Events.Watch watch = sampled.watch(Trigger.parse("snapshot received"))) {
+            sampled.happened(Trigger.Event.SNAPSHOT, "n1", "taken");
+            assertNull(watch.await(Duration.ZERO));
+            sampled.happened(Trigger.Event.SNAPSHOT, "n2", RunEvents.RECEIPT + "first");
+            assertEquals("n2", watch.await(Duration.ZERO));
+        }
+        sampled.happened(Trigger.Event.SNAPSHOT, "n1", "taken again");
+        sampled.happened(Trigger.Event.SNAPSHOT, "n1", RunEvents.RECEIPT + "second");
+
+        assertEquals(List.of("taken", "received: first", "received: second"), details);
     }
 
     @Test

@@ -219,7 +219,7 @@ final class GeneratorTest {
     }
 
     @Test
-    void onlyAHeavyStoreLosesPowerAndNeedsASnapshotAgainWithNewSettings() {
+    void onlyAHeavyStoreLosesPowerAgainWithNewSettings() {
         Duration second = Duration.ofSeconds(1);
         ClusterSettings first = new ClusterSettings(3, Map.of("snapshot-every", "30"), Set.of(Need.DISK));
         ClusterSettings other = new ClusterSettings(3, Map.of("snapshot-every", "10"), Set.of(Need.DISK));
@@ -236,7 +236,7 @@ final class GeneratorTest {
                 }
             }
 
-            assertEquals(speed.isHeavy() ? 4 : 2, due.size());
+            assertEquals(speed.isHeavy() ? 3 : 2, due.size());
             assertEquals(
                     speed.isHeavy(), due.stream().allMatch(one -> one.workload().keys() > 100));
             assertEquals(speed.isHeavy(), due.get(1).plan().lines().get(0).contains("until 1200 writes"));
