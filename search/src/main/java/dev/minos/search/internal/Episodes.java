@@ -76,7 +76,7 @@ final class Episodes {
         TRIAL,
         /** One of the store's own operations, and a fault that meets it. */
         OPERATION,
-        /** One of a heavy store's agenda. It has no share of the time. */
+        /** One that is not left to chance. It has no share of the time. */
         DUE,
         DENSE,
         SPARSE
@@ -169,7 +169,7 @@ final class Episodes {
         }
         Generator.Episode due = generator.due(number, settings, speed());
         if (due != null) {
-            return next(speed().isHeavy() ? Kind.DUE : Kind.SPARSE, due, settings);
+            return next(Kind.DUE, due, settings);
         }
         if (operations.isDue(scope.repertoire(), settings, denseMillis + sparseMillis)) {
             Generator.Episode plain = generator.episode(number, settings, pace.failover(), pace.margin(), 0);

@@ -29,6 +29,7 @@ final class AgendaTest {
     private static final String RECEIVED = RunEvents.RECEIPT + "installing a snapshot";
 
     private final Generator generator = generator(1);
+    private RunEvents.Strike removal = new RunEvents.Strike(1, "isolate n2", Set.of());
     private int number;
 
     /** Without power failures, which would be due first. */
@@ -45,7 +46,7 @@ final class AgendaTest {
         return new ClusterSettings(3, Map.of("snapshot-every", String.valueOf(every)), Set.of(needs));
     }
 
-    /** Runs what is due, as if the nodes logged these snapshots each time. */
+    /** Runs what is due, as if n2 logged these snapshots each time. */
     private List<Scenario> due(ClusterSettings cluster, Generator.Speed speed, String... snapshots) {
         List<RunEvents.Event> events = Stream.of(snapshots)
                 .map(detail -> new RunEvents.Event("snapshot", "n2", detail, 0, 1))
@@ -58,7 +59,7 @@ final class AgendaTest {
                 assertEquals(scenario, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(scenario)));
                 assertNull(scenario.misfit());
                 due.add(scenario);
-                generator.ended(episode, new RunEvents(events, List.of(), Set.of()));
+                generator.ended(episode, new RunEvents(events, List.of(removal), Set.of()));
             }
         }
         return due;
@@ -77,6 +78,21 @@ final class AgendaTest {
     @Test
     void theLagGrowsToALimitWhileNoNodeReceivesASnapshot() {
         assertEquals(List.of("300", "1500", "7500"), lags(due(snapshotting(20, Need.DISK), LIGHT, TAKEN)));
+    }
+
+    @Test
+    void theReceiptOfAnotherNodeSaysNothingAboutTheLag() {
+        removal = new RunEvents.Strike(1, "isolate n3", Set.of());
+
+        assertEquals(List.of("1200", "6000"), lags(due(snapshotting(20, Need.DISK), HEAVY, RECEIVED)));
+    }
+
+    @Test
+    void aLaggardThatCouldNotRunIsRepeatedWithOtherSettings() {
+        Objects.requireNonNull(generator.due(++number, snapshotting(20), LIGHT));
+
+        assertEquals(List.of(), due(snapshotting(20), LIGHT));
+        assertEquals(List.of("300"), lags(due(snapshotting(10), LIGHT)));
     }
 
     @Test
@@ -100,6 +116,7 @@ final class AgendaTest {
     @Test
     void aBystanderOutlastsThreeLeadersOfFiveNodesThatKeepTheirLogs() {
         assertEquals(List.of(), due(new ClusterSettings(3, Map.of(), Set.of()), HEAVY));
+        assertEquals(List.of(), due(new ClusterSettings(5, Map.of(), Set.of(Need.PACKETS)), HEAVY));
 
         List<Scenario> due = due(new ClusterSettings(5, Map.of(), Set.of()), HEAVY);
 

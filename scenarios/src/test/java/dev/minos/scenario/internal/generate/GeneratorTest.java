@@ -12,6 +12,7 @@ import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;
+import dev.minos.scenario.internal.result.RunEvents;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -232,6 +233,7 @@ final class GeneratorTest {
                     Generator.Episode episode = generator.due(due.size() + 1, cluster, speed);
                     if (episode != null) {
                         due.add(episode.scenario());
+                        generator.ended(episode, new RunEvents(List.of(), List.of(), Set.of()));
                     }
                 }
             }

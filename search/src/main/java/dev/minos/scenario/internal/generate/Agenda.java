@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.generate;
 
+import dev.minos.fault.Need;
 import dev.minos.fault.Trigger;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.result.RunEvents;
@@ -26,13 +27,16 @@ final class Agenda {
 
     private final Set<ClusterSettings> withOutage = new HashSet<>();
     private final Set<ClusterSettings> withInterruption = new HashSet<>();
-    private final Set<ClusterSettings> withBystander = new HashSet<>();
-    /** Of the last laggard; 0 before the first. */
+    /** With the present lag. Its episode may fail to run, so other settings get it until one has ended. */
+    private final Set<ClusterSettings> withLaggard = new HashSet<>();
+
+    private final Set<String> laggardEpisodes = new HashSet<>();
+    /** 0 before the first laggard. */
     private int lag;
 
-    private boolean isLagTooShort;
+    private boolean isLagSettled;
     private boolean isLagEnough;
-    private String laggardEpisode = "";
+    private boolean hasHadBystander;
 
     /**
      * @param clients changes the usual ones
@@ -64,23 +68,29 @@ final class Agenda {
         if (cluster.snapshotsOften()) {
             return laggard(episode, repertoire, cluster, isHeavy, removal);
         }
-        return cluster.nodes() >= 5
-                        && repertoire.reportsLeader()
-                        && !speed.isTooSlowForChains()
-                        && (isHeavy || withBystander.isEmpty())
-                        && withBystander.add(cluster)
-                ? new Item(Contention::trickling, false, true, plan -> plan.bystander(removal))
-                : null;
+        // Where a cut drops packets, TCP backs off for longer than a node has to return.
+        if (cluster.nodes() < 5 || cluster.needs().contains(Need.PACKETS) || !lacksBystander(repertoire, speed)) {
+            return null;
+        }
+        hasHadBystander = true;
+        return new Item(Contention::trickling, false, true, plan -> plan.bystander(removal, speed.restart()));
+    }
+
+    /** Whether a cluster of five nodes that keep their logs would get a bystander. */
+    boolean lacksBystander(Repertoire repertoire, Generator.Speed speed) {
+        return !hasHadBystander
+                && repertoire.removal() != null
+                && repertoire.reportsLeader()
+                && !speed.isTooSlowForChains();
     }
 
     /** A follower needs a snapshot. Once that has worked, it also crashes while it installs one. */
     private @Nullable Item laggard(
             String episode, Repertoire repertoire, ClusterSettings cluster, boolean isHeavy, FaultTemplate removal) {
-        if (lag == 0 || isLagTooShort) {
-            lag = lag > 0 ? GROWTH * lag : isHeavy ? PlanGenerator.FLOOD : SHORTEST_LAG;
-            isLagTooShort = false;
-            laggardEpisode = episode;
-            int writes = lag;
+        lag = lag > 0 ? lag : isHeavy ? PlanGenerator.FLOOD : SHORTEST_LAG;
+        int writes = lag;
+        if (!isLagSettled && withLaggard.add(cluster)) {
+            laggardEpisodes.add(episode);
             return Item.of(writes > SHORTEST_LAG, true, plan -> plan.laggard(removal, writes));
         }
         if (!isLagEnough
@@ -90,19 +100,24 @@ final class Agenda {
                 || !withInterruption.add(cluster)) {
             return null;
         }
-        int writes = lag;
         return Item.of(writes > SHORTEST_LAG, true, plan -> plan.interruptedInstallation(removal, writes));
     }
 
     /** Without a logged snapshot, nothing shows whether the lag was long enough. */
     void ended(String episode, RunEvents events) {
-        if (!episode.equals(laggardEpisode)) {
+        if (!laggardEpisodes.contains(episode)) {
             return;
         }
         List<RunEvents.Event> snapshots = events.events().stream()
                 .filter(event -> event.kind().equals(Trigger.Event.SNAPSHOT.text()))
                 .toList();
-        isLagEnough = snapshots.stream().anyMatch(event -> event.detail().startsWith(RunEvents.RECEIPT));
-        isLagTooShort = !isLagEnough && !snapshots.isEmpty() && GROWTH * lag <= LONGEST_LAG;
+        isLagEnough = snapshots.stream()
+                .filter(event -> event.detail().startsWith(RunEvents.RECEIPT))
+                .anyMatch(event -> events.strikes().stream()
+                        .anyMatch(removal -> removal.fault().endsWith(" " + event.node())));
+        isLagSettled = isLagEnough || snapshots.isEmpty() || GROWTH * lag > LONGEST_LAG;
+        lag *= isLagSettled ? 1 : GROWTH;
+        withLaggard.clear();
+        laggardEpisodes.clear();
     }
 }

@@ -31,8 +31,10 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
     /**
      * @param shortestTimeout the least time without a leader after which a node stands, in milliseconds; 0 for the
      *     store's own
+     * @param wantsLarge whether an episode waits for five nodes that keep their logs
      */
-    static ClusterSettings draw(Repertoire repertoire, Choices choices, long shortestTimeout, Generator.Speed speed) {
+    static ClusterSettings draw(
+            Repertoire repertoire, Choices choices, long shortestTimeout, Generator.Speed speed, boolean wantsLarge) {
         List<Integer> sizes = repertoire.sizes().stream()
                 .filter(size -> repertoire.faults().stream().anyMatch(fault -> fault.leastNodes() <= size))
                 .toList();
@@ -49,15 +51,14 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
         boolean isSingleDue =
                 hasDisks && choices.timesMade(subject + " 1") == 0 && choices.timesMade(subject + " 3") > 0;
         // A heavy store has too few clusters for chance to give it one of five nodes.
-        boolean isFirstLarge = choices.timesMade("nodes 5") == 0 && !hasDisks;
-        boolean isLargeDue = isFirstLarge && speed.isHeavy() && needs.isEmpty() && choices.timesMade("nodes 3") > 0;
+        boolean isLargeDue = wantsLarge && speed.isHeavy() && needs.isEmpty() && choices.timesMade("nodes 3") > 0;
         int nodes = choices.leastTried(
                 subject,
                 sizes.isEmpty() ? repertoire.sizes() : sizes,
                 String::valueOf,
                 size -> size == 1
                         ? (isSingleDue ? 10 : 0.03)
-                        : size.equals(repertoire.sizes().get(0)) ? 1 : isLargeDue ? 10 : 0.12);
+                        : size.equals(repertoire.sizes().get(0)) ? 1 : isLargeDue ? 2 : 0.12);
         // A deposed leader believes in its lease for a part of the timeout. In a very short one, no request completes.
         boolean isRelaxed = shortestTimeout > 0
                 && speed.election().toMillis() < QUICK_ELECTION_MILLIS
@@ -71,8 +72,7 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
             options.put("election-timeout-ms", String.valueOf(electionTimeout));
             options.put("heartbeat-ms", String.valueOf(electionTimeout / 6));
         }
-        // The first cluster of five nodes keeps its logs, for the bystander of the agenda.
-        if (repertoire.options().contains("snapshot-every") && !(isFirstLarge && nodes == 5 && sizes.size() > 1)) {
+        if (repertoire.options().contains("snapshot-every") && !(wantsLarge && nodes >= 5 && !hasDisks)) {
             // Frequent snapshots test their transfer, but they also repair a replica that has gone wrong.
             List<String> ofHeavy = List.of("30", DEFAULT, "10", "300");
             // Minos' own nodes, which are the ones with failpoints, refuse a shorter interval than 10.

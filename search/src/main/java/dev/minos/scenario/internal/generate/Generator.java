@@ -161,7 +161,7 @@ public final class Generator {
     public ClusterSettings cluster(long number) {
         reseed(-number);
         long timeout = choices.leastTried("election-timeout", List.of(300L, 500L, 0L), 0.4);
-        return ClusterSettings.draw(repertoire, choices, timeout, UNMEASURED);
+        return ClusterSettings.draw(repertoire, choices, timeout, UNMEASURED, false);
     }
 
     /**
@@ -170,7 +170,7 @@ public final class Generator {
      */
     public ClusterSettings cluster(long number, long electionTimeout, Speed speed) {
         reseed(-number);
-        return ClusterSettings.draw(repertoire, choices, electionTimeout, speed);
+        return ClusterSettings.draw(repertoire, choices, electionTimeout, speed, agenda.lacksBystander(repertoire, speed));
     }
 
     /** An episode without faults, in which the clients of a workload get in each other's way as much as they can. */

@@ -4,6 +4,7 @@ import dev.minos.fault.Alias;
 import dev.minos.fault.Need;
 import dev.minos.fault.Trigger;
 import dev.minos.scenario.internal.generate.FaultTemplate.Effect;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -180,14 +181,15 @@ final class PlanGenerator {
      * A follower misses several changes of the leader. It then gets its entries from a leader that has had to catch up
      * itself, which only five nodes allow.
      */
-    List<String> bystander(FaultTemplate removal) {
+    List<String> bystander(FaultTemplate removal, Duration restart) {
         drawn.add(removal);
         long hold = 2 * failover;
         long rest = failover + 500;
-        lines.add("0s +" + (TERMS_OF_A_BYSTANDER * (hold + rest) + 2 * rest) + "ms "
+        long each = hold + rest + (removal.effect().restarts() ? restart.toMillis() : 0);
+        lines.add("0s +" + (TERMS_OF_A_BYSTANDER * each + 2 * rest) + "ms "
                 + removal.line(nodes.get(1), nodes.get(1), failover, choices));
         for (int term = 0; term < TERMS_OF_A_BYSTANDER; term++) {
-            lines.add((term == 0 ? "with " : "then ") + rest + "ms +" + hold + "ms on leader within " + 4 * hold + "ms: "
+            lines.add((term == 0 ? "with " : "then ") + rest + "ms +" + hold + "ms on write within " + 4 * hold + "ms: "
                     + removal.line(Alias.IT, Alias.IT, failover, choices));
         }
         return lines;
