@@ -112,7 +112,8 @@ public record Trigger(
                         event == Event.LOG
                                 ? "'log' needs a regular expression"
                                 : "expected '" + event.text() + (event == Event.SNAPSHOT ? " [received]" : "")
-                                        + " [after DELAY] [within LIMIT]', not '" + event.text() + " " + argument + "'");
+                                        + " [after DELAY] [within LIMIT]', not '" + event.text() + " " + argument
+                                        + "'");
             }
             return Pattern.compile(argument).asPredicate();
         } catch (PatternSyntaxException e) {

@@ -44,7 +44,10 @@ final class Agenda {
      * @param stops whether the episode ends at its first violation
      */
     record Item(
-            UnaryOperator<Scenario> clients, boolean fills, boolean stops, Function<PlanGenerator, List<String>> lines) {
+            UnaryOperator<Scenario> clients,
+            boolean fills,
+            boolean stops,
+            Function<PlanGenerator, List<String>> lines) {
         static Item of(boolean fills, boolean stops, Function<PlanGenerator, List<String>> lines) {
             return new Item(fills ? Contention::filling : UnaryOperator.identity(), fills, stops, lines);
         }

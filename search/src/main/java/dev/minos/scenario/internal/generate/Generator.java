@@ -170,7 +170,8 @@ public final class Generator {
      */
     public ClusterSettings cluster(long number, long electionTimeout, Speed speed) {
         reseed(-number);
-        return ClusterSettings.draw(repertoire, choices, electionTimeout, speed, agenda.lacksBystander(repertoire, speed));
+        return ClusterSettings.draw(
+                repertoire, choices, electionTimeout, speed, agenda.lacksBystander(repertoire, speed));
     }
 
     /** An episode without faults, in which the clients of a workload get in each other's way as much as they can. */
