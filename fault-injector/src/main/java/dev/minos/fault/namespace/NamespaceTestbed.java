@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Nothing of it has a name outside, so nothing is left behind. If the outer program dies, its guard kills
- * {@code unshare}, the kernel then kills the inner program, and with the first process of the inner process namespace
+ * {@code unshare}, the kernel then kills the first process of the inner process namespace, and with that one
  * every process in it; namespaces, interfaces, rules and mounts end with the last process that uses them. Where there
  * is no process namespace, the inner program's own {@link ProcessGuard} kills its nodes.
  */
@@ -41,6 +43,13 @@ public final class NamespaceTestbed {
             List.of("--user", "--map-root-user", "--net", "--mount"),
             List.of("--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc"),
             List.of("--net", "--mount"));
+
+    /**
+     * The first process of a namespace inherits every orphan, and a JVM would leave them as zombies. A store that looks
+     * for the process in its pid file would then never restart. A shell reaps them while it waits for its command.
+     */
+    private static final List<String> REAPER =
+            List.of("/bin/sh", "-c", "trap : HUP INT QUIT TERM; \"$@\"; exit $?", "minos-init");
 
     private NamespaceTestbed() {}
 
@@ -116,13 +125,14 @@ public final class NamespaceTestbed {
         }
         List<String> command = new ArrayList<>(List.of("unshare"));
         command.addAll(way);
+        command.addAll(way.contains("--pid") ? REAPER : List.of());
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
             if (!option.startsWith("-agentlib:") && !option.startsWith("-javaagent:")) {
                 command.add(option);
             }
         }
-        // Every testbed is process 1 inside: two would share that file, and the JVM says so on standard output.
+        // Every testbed is process 2 inside: two would share that file, and the JVM says so on standard output.
         command.add("-XX:-UsePerfData");
         command.add("--enable-native-access=ALL-UNNAMED");
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
@@ -155,11 +165,12 @@ public final class NamespaceTestbed {
         }
     }
 
-    /** SIGTERM for the inner JVM. With a process namespace it is the child of unshare, which passes no signals on. */
+    /** SIGTERM for the inner JVM. With a process namespace it is the oldest child of the reaper, which passes none on. */
     private static void end(Process inner) {
         inner.children()
-                .findFirst()
-                .filter(child -> isUnshare(inner.pid()))
+                .filter(reaper -> isUnshare(inner.pid()))
+                .flatMap(ProcessHandle::children)
+                .min(Comparator.comparing(child -> child.info().startInstant().orElse(Instant.MAX)))
                 .ifPresentOrElse(ProcessHandle::destroy, inner::destroy);
         try {
             if (!inner.waitFor(LINGER_SECONDS, TimeUnit.SECONDS)) {

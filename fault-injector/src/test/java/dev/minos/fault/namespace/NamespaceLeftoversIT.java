@@ -52,6 +52,25 @@ class NamespaceLeftoversIT {
         assertNothingLeft(Carrier.SWITCH, Process::destroy);
     }
 
+    @Test
+    void anOrphanLeavesNoZombie() throws Exception {
+        Inside.assumePossible();
+        Inside.run(Orphan.class);
+    }
+
+    static final class Orphan implements Inside.Body {
+        @Override
+        public void run() throws Exception {
+            Process parent = new ProcessBuilder("sh", "-c", "sleep 600 >/dev/null & echo $!").start();
+            long orphan = Long.parseLong(new String(parent.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
+            assertEquals(0, parent.waitFor());
+
+            ProcessHandle.of(orphan).orElseThrow().destroyForcibly();
+
+            Await.until("the orphan to be reaped", () -> !Files.exists(Path.of("/proc/" + orphan)));
+        }
+    }
+
     private interface End {
         void of(Process outer) throws IOException;
     }
@@ -101,7 +120,7 @@ class NamespaceLeftoversIT {
     private static ProcessHandle inner(Process outer) throws IOException {
         for (ProcessHandle process : outer.descendants().toList()) {
             String command = Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"));
-            if (command.contains(Victim.class.getName()) && !command.startsWith("unshare")) {
+            if (command.contains(Victim.class.getName()) && command.startsWith(System.getProperty("java.home"))) {
                 return process;
             }
         }

@@ -34,7 +34,7 @@ public final class Victim {
                         guard)
                 .start();
         guard.start(new ProcessBuilder(inside(network, "setsid", "sleep", "600")));
-        if (ProcessHandle.current().pid() == 1) {
+        if (ProcessHandle.current().pid() == 2) {
             // Nobody can find this one by its environment or its parents; the process namespace takes it along.
             guard.start(new ProcessBuilder(inside(network, "sh", "-c", "setsid env -i sleep 600 & exit 0")));
         }
