@@ -132,6 +132,7 @@ class CleanlinessIT {
         List<ProcessHandle> programs = inside
                 ? children(testbed.toHandle(), "unshare").stream()
                         .flatMap(ProcessHandle::children)
+                        .flatMap(reaper -> children(reaper, "java").stream())
                         .toList()
                 : List.of();
         if (programs.isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.minos.fault.namespace;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
@@ -55,6 +56,9 @@ class NamespaceLeftoversIT {
     @Test
     void anOrphanLeavesNoZombie() throws Exception {
         Inside.assumePossible();
+        assumeTrue(
+                NamespaceTestbed.builder(Inside.class, List.of()).command().contains("--pid"),
+                "the kernel allows no process namespace");
         Inside.run(Orphan.class);
     }
 
@@ -92,7 +96,7 @@ class NamespaceLeftoversIT {
         List<String> command = List.of(
                 System.getProperty("java.home") + "/bin/java",
                 "-XX:+UseSerialGC",
-                // Every first process of a namespace has the same number, and the file of these data is named after it.
+                // The JVM has the same number in every namespace, and the file of these data is named after it.
                 "-XX:-UsePerfData",
                 "-Djava.io.tmpdir=" + Files.createDirectories(directory.resolve("tmp")),
                 "-cp",

@@ -96,6 +96,25 @@ final class AgendaTest {
     }
 
     @Test
+    void theReceiptOfAParallelLaggardCounts() {
+        Generator.Episode slower = Objects.requireNonNull(generator.due(++number, snapshotting(20), LIGHT));
+        assertEquals(List.of("300"), lags(due(snapshotting(10), LIGHT)));
+
+        RunEvents.Event receipt = new RunEvents.Event("snapshot", "n2", RECEIVED, 0, 1);
+        generator.ended(slower, new RunEvents(List.of(receipt), List.of(removal), Set.of()));
+
+        assertTrue(faults(due(snapshotting(10, Need.DISK), LIGHT).get(0)).contains("kill it"));
+    }
+
+    @Test
+    void aBystanderIsRepeatedOnlyIfItCouldNotRun() {
+        Objects.requireNonNull(generator.due(++number, new ClusterSettings(5, Map.of(), Set.of()), HEAVY));
+
+        assertEquals(1, due(new ClusterSettings(5, Map.of(), Set.of(Need.CLOCK)), HEAVY).size());
+        assertEquals(List.of(), due(new ClusterSettings(5, Map.of(), Set.of(Need.DISK)), HEAVY));
+    }
+
+    @Test
     void theLagStaysIfTheLogsShowNoSnapshotAtAll() {
         assertEquals(List.of("300"), lags(due(snapshotting(20, Need.DISK), LIGHT)));
     }
@@ -133,7 +152,7 @@ final class AgendaTest {
             ClusterSettings large = null;
             for (int cluster = 1; cluster <= 10 && large == null; cluster++) {
                 ClusterSettings drawn = own.cluster(cluster, 0, HEAVY);
-                large = drawn.nodes() == 5 && !drawn.needs().contains(Need.DISK) ? drawn : null;
+                large = drawn.nodes() == 5 && drawn.needs().isEmpty() ? drawn : null;
             }
             assertFalse(Objects.requireNonNull(large).options().containsKey("snapshot-every"));
         }

@@ -4,8 +4,10 @@ import dev.minos.fault.Need;
 import dev.minos.fault.Trigger;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.result.RunEvents;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -30,7 +32,11 @@ final class Agenda {
     /** With the present lag. Its episode may fail to run, so other settings get it until one has ended. */
     private final Set<ClusterSettings> withLaggard = new HashSet<>();
 
-    private final Set<String> laggardEpisodes = new HashSet<>();
+    private final Set<ClusterSettings> withBystander = new HashSet<>();
+    /** Of the laggards that have not ended, by the name of the episode. */
+    private final Map<String, Integer> lags = new HashMap<>();
+
+    private final Set<String> bystanders = new HashSet<>();
     /** 0 before the first laggard. */
     private int lag;
 
@@ -72,10 +78,13 @@ final class Agenda {
             return laggard(episode, repertoire, cluster, isHeavy, removal);
         }
         // Where a cut drops packets, TCP backs off for longer than a node has to return.
-        if (cluster.nodes() < 5 || cluster.needs().contains(Need.PACKETS) || !lacksBystander(repertoire, speed)) {
+        if (cluster.nodes() < 5
+                || cluster.needs().contains(Need.PACKETS)
+                || !lacksBystander(repertoire, speed)
+                || !withBystander.add(cluster)) {
             return null;
         }
-        hasHadBystander = true;
+        bystanders.add(episode);
         return new Item(Contention::trickling, false, true, plan -> plan.bystander(removal, speed.restart()));
     }
 
@@ -93,7 +102,7 @@ final class Agenda {
         lag = lag > 0 ? lag : isHeavy ? PlanGenerator.FLOOD : SHORTEST_LAG;
         int writes = lag;
         if (!isLagSettled && withLaggard.add(cluster)) {
-            laggardEpisodes.add(episode);
+            lags.put(episode, writes);
             return Item.of(writes > SHORTEST_LAG, true, plan -> plan.laggard(removal, writes));
         }
         if (!isLagEnough
@@ -108,7 +117,9 @@ final class Agenda {
 
     /** Without a logged snapshot, nothing shows whether the lag was long enough. */
     void ended(String episode, RunEvents events) {
-        if (!laggardEpisodes.contains(episode)) {
+        hasHadBystander |= bystanders.remove(episode);
+        Integer writes = lags.remove(episode);
+        if (writes == null || isLagEnough) {
             return;
         }
         List<RunEvents.Event> snapshots = events.events().stream()
@@ -118,9 +129,11 @@ final class Agenda {
                 .filter(event -> event.detail().startsWith(RunEvents.RECEIPT))
                 .anyMatch(event -> events.strikes().stream()
                         .anyMatch(removal -> removal.fault().endsWith(" " + event.node())));
-        isLagSettled = isLagEnough || snapshots.isEmpty() || GROWTH * lag > LONGEST_LAG;
-        lag *= isLagSettled ? 1 : GROWTH;
-        withLaggard.clear();
-        laggardEpisodes.clear();
+        // Another job may have tried a longer lag since.
+        if (isLagEnough || writes == lag) {
+            isLagSettled = isLagEnough || snapshots.isEmpty() || GROWTH * writes > LONGEST_LAG;
+            lag = isLagSettled ? writes : GROWTH * writes;
+            withLaggard.clear();
+        }
     }
 }

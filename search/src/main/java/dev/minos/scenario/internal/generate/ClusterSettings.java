@@ -72,7 +72,7 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
             options.put("election-timeout-ms", String.valueOf(electionTimeout));
             options.put("heartbeat-ms", String.valueOf(electionTimeout / 6));
         }
-        if (repertoire.options().contains("snapshot-every") && !(wantsLarge && nodes >= 5 && !hasDisks)) {
+        if (repertoire.options().contains("snapshot-every") && !(wantsLarge && nodes >= 5 && needs.isEmpty())) {
             // Frequent snapshots test their transfer, but they also repair a replica that has gone wrong.
             List<String> ofHeavy = List.of("30", DEFAULT, "10", "300");
             // Minos' own nodes, which are the ones with failpoints, refuse a shorter interval than 10.
