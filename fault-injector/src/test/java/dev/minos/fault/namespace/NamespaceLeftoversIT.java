@@ -66,7 +66,8 @@ class NamespaceLeftoversIT {
         @Override
         public void run() throws Exception {
             Process parent = new ProcessBuilder("sh", "-c", "sleep 600 >/dev/null & echo $!").start();
-            long orphan = Long.parseLong(new String(parent.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
+            long orphan =
+                    Long.parseLong(new String(parent.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
             assertEquals(0, parent.waitFor());
 
             ProcessHandle.of(orphan).orElseThrow().destroyForcibly();

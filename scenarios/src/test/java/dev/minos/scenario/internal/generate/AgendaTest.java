@@ -110,7 +110,9 @@ final class AgendaTest {
     void aBystanderIsRepeatedOnlyIfItCouldNotRun() {
         Objects.requireNonNull(generator.due(++number, new ClusterSettings(5, Map.of(), Set.of()), HEAVY));
 
-        assertEquals(1, due(new ClusterSettings(5, Map.of(), Set.of(Need.CLOCK)), HEAVY).size());
+        assertEquals(
+                1,
+                due(new ClusterSettings(5, Map.of(), Set.of(Need.CLOCK)), HEAVY).size());
         assertEquals(List.of(), due(new ClusterSettings(5, Map.of(), Set.of(Need.DISK)), HEAVY));
     }
 
