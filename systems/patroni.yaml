@@ -66,7 +66,8 @@ files:
           parameters:
             max_connections: 200
             wal_keep_size: 1GB
-      initdb: [no-locale, no-sync, data-checksums, encoding: UTF8, wal-segsize: '1']
+      # Not with no-sync: this runs in the node's process, so a power failure would damage the files.
+      initdb: [no-locale, data-checksums, encoding: UTF8, wal-segsize: '1']
       post_bootstrap: sh bootstrapped.sh
     postgresql:
       listen: {sql}
@@ -80,7 +81,7 @@ files:
           username: standby
       # The nodes' network is private to the run.
       pg_hba: [host all all all trust, host replication standby all trust]
-      basebackup: [no-sync, checkpoint: fast]
+      basebackup: [checkpoint: fast]
       parameters:
         unix_socket_directories: ''
         dynamic_shared_memory_type: mmap

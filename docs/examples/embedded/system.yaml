@@ -54,5 +54,6 @@ errors: [{status: 500, means: unknown}]
 log:
   snapshot: ['Renaming \S+ to \S+snapshot_', '(?<received>received InstallSnapshotRequest)']
   allow:
-    - line: 'Exception in thread "rheakv-read-index-callback.*NullPointerException'
+    # The JVM prints the exception separately, so another thread's line may come in between.
+    - line: 'Exception in thread "rheakv-read-index-callback'
       because: a read that fails can also throw in its callback, and the node goes on
