@@ -110,7 +110,9 @@ def outcome(store: Store, results: list[Result], hiding: frozenset[str] = frozen
         text = (f"{verdict if tested else 'the testbed failed' if failed else 'too little was tested'}: "
                 f"{passed} of {episodes} episodes passed in {seconds} s")
     keys = frozenset(f["key"] for result in own for f in result["findings"] if is_the_bug(store, f))
-    return Outcome(text + "".join(f"; other finding: {other}" for other in others.values()),
+    # What follows a quotation mark is a piece of a log, which is too long for a table.
+    brief = dict.fromkeys(other.partition(' "')[0] for other in others.values())
+    return Outcome(text + "".join(f"; other finding: {other}" for other in brief),
                    times, max(tested, default=0), keys)
 
 
