@@ -4,10 +4,10 @@ nodes: 5
 node-options:
   election-timeout: '250ms..500ms'
 workload:
-  keys: 200
+  keys: 500
   timeout: 328ms
   clients:
-    - {count: 5, rate: 3, mix: {write: 1}}
+    - {count: 10, rate: 13, mix: {write: 1}}
     - {count: 5, rate: 2, mix: {quorum-read: 1}}
     - {count: 5, rate: 5, mix: {plain-read: 1}}
     - {count: 5, rate: 5, mix: {sync-read: 1}}
