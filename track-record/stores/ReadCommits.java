@@ -20,6 +20,7 @@ import org.jgroups.raft.blocks.ReplicatedStateMachine;
 /**
  * Shows without Minos, and without sockets, that a read makes an isolated leader of jgroups-raft acknowledge a write.
  * With the argument {@code no-read}, it leaves the read out. See docs/findings/jgroups-raft-lost-writes.md.
+ * It polls for the appended entry and for a leader, so that it needs no listener.
  */
 final class ReadCommits {
     private static final List<String> NAMES = List.of("A", "B", "C");
