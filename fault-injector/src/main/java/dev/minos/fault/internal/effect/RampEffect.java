@@ -35,7 +35,7 @@ public final class RampEffect extends LinkEffect {
         long begun = System.nanoTime();
         for (long step = 1; step <= count; step++) {
             long due = begun + rise.toNanos() * step / count;
-            if (!Waiting.until(() -> System.nanoTime() - due >= 0, rise)) {
+            if (!Waiting.closelyUntil(() -> System.nanoTime() - due >= 0, rise)) {
                 throw new InterruptedIOException("interrupted while raising the delay");
             }
             long moreNanos = delay.toNanos() * step / count - delay.toNanos() * (step - 1) / count;

@@ -77,7 +77,9 @@ final class Elections {
         return new Events.Watch() {
             @Override
             public @Nullable String await(Duration patience) {
-                return Waiting.until(() -> count.getAsLong() > before && leader() != null, patience) ? leader() : null;
+                return Waiting.closelyUntil(() -> count.getAsLong() > before && leader() != null, patience)
+                        ? leader()
+                        : null;
             }
 
             @Override
