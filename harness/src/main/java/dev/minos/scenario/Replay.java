@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A run to replay: the same scenario, the same seed, and every fault at the time at which it really happened, for as
+ * A run to replay: the same scenario, seed and load, and every fault at the time at which it really happened, for as
  * long as it lasted; longer only if a violation ended the run before it was over.
  *
  * @param scenario with the faults of the run in place of its own schedule
@@ -45,8 +45,9 @@ public record Replay(
     }
 
     public static Replay of(RunDirectory run) throws IOException {
-        Scenario scenario = withFailoverOfSteps(ScenarioFile.readRecorded(run.scenario()), run);
+        Scenario written = withFailoverOfSteps(ScenarioFile.readRecorded(run.scenario()), run);
         RunInfo facts = RunInfo.read(run.path());
+        Scenario scenario = ScenarioBuilder.of(written, draft -> draft.load = facts.load(draft.load));
         Duration begun = Duration.ofNanos(facts.begunNanos());
         RunVerdict verdict = new RecordedRun(run.path()).verdict();
         OnlineResult.Stop stop = verdict.recorded().online().stop();

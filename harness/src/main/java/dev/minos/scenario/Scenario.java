@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param reachWithin how long the run waits for each condition
  * @param generated whether a search drew it: its warm-up waits for writes, its clients add write-once keys, and its faults
  *     may be too brief for a failover
+ * @param load the share of their rates at which its clients run; null keeps the rates as they are stated
  */
 public record Scenario(
         String name,
@@ -54,7 +55,8 @@ public record Scenario(
         @Nullable Long seed,
         List<Condition> reach,
         Duration reachWithin,
-        boolean generated) {
+        boolean generated,
+        @Nullable Load load) {
     /** After the last fault of a plan. */
     static final Duration SHORTEST_END = Duration.ofSeconds(1);
 
@@ -71,6 +73,44 @@ public record Scenario(
         stopAt = Collections.unmodifiableSet(new TreeSet<>(stopAt));
         expectations = Collections.unmodifiableMap(new LinkedHashMap<>(expectations));
         nodeOptions = Collections.unmodifiableMap(new LinkedHashMap<>(nodeOptions));
+    }
+
+    /** As in a file without the key {@code load}. */
+    public Scenario(
+            String name,
+            String description,
+            int nodes,
+            Workload workload,
+            Timing timing,
+            List<Step> schedule,
+            Plan plan,
+            @Nullable String until,
+            Set<String> stopAt,
+            Map<String, Expectation> expectations,
+            Map<String, String> nodeOptions,
+            List<String> evidence,
+            @Nullable Long seed,
+            List<Condition> reach,
+            Duration reachWithin,
+            boolean generated) {
+        this(
+                name,
+                description,
+                nodes,
+                workload,
+                timing,
+                schedule,
+                plan,
+                until,
+                stopAt,
+                expectations,
+                nodeOptions,
+                evidence,
+                seed,
+                reach,
+                reachWithin,
+                generated,
+                null);
     }
 
     /** As in a file without the key {@code generated}. */

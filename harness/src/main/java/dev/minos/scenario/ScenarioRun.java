@@ -119,6 +119,7 @@ public final class ScenarioRun {
         long originNanos = System.nanoTime();
         LongSupplier clock = () -> System.nanoTime() - originNanos;
         this.facts = new RunFacts(scenario, setup, directory, Instant.now(), clock);
+        state.runAt(scenario.load());
     }
 
     public void interrupt() {
@@ -145,7 +146,7 @@ public final class ScenarioRun {
             if (!facts.setup().drawn()) {
                 requireBearable(system.cluster());
             }
-            RunJson.describe(facts, system, 0, 0, 0);
+            RunJson.describe(facts, system, state.pace(), 0, 0, 0);
             RunExecution execution = new RunExecution(facts, system, state, new Displays());
             observed = execution.observe();
             // The figures of a reused cluster include earlier scenarios.
@@ -161,6 +162,7 @@ public final class ScenarioRun {
             written(() -> RunJson.describe(
                     facts,
                     system,
+                    state.pace(),
                     observed.begunNanos(),
                     observed.endNanos(),
                     facts.clock().getAsLong() / 1_000_000));

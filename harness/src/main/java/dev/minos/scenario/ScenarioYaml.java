@@ -49,6 +49,9 @@ public final class ScenarioYaml {
         lines.add("  timeout: " + Durations.text(scenario.workload().timeout()));
         lines.add("  clients:");
         scenario.workload().groups().forEach(group -> lines.add("    - " + group(group)));
+        if (scenario.load() != null) {
+            lines.add("load: " + scenario.load().text());
+        }
         lines.add("warm-up: " + Durations.text(scenario.timing().warmUp()));
         boolean endsWithPlan = scenario.timing().time().equals(Timing.AS_PLANNED)
                 && !scenario.plan().steps().isEmpty();

@@ -53,7 +53,7 @@ public final class SuiteRun {
 
     /**
      * Lets consecutive scenarios share a running cluster, each with keys of its own. They must have the same nodes and
-     * options, the register workload, and only faults that leave nothing behind. A scenario that does not end as expected
+     * options, workloads that take fresh keys, and only faults that leave nothing behind. A scenario that does not end as expected
      * is followed by a fresh cluster. For systems whose nodes are processes of this machine.
      */
     public SuiteRun reusingClusters() {

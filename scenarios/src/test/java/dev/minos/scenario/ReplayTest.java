@@ -121,6 +121,19 @@ final class ReplayTest {
     }
 
     @Test
+    void itRunsAtTheLoadThatTheRunRecorded() throws IOException {
+        write("{'time':13000000000,'id':1,'phase':'skipped','fault':'kill n9','intent':'kill n9'}");
+        RunDirectory run = new RunDirectory(directory);
+        Files.writeString(run.scenario(), SCENARIO.formatted("time: 12s\nload: 10%..100%"));
+        assertEquals(new Load(10, 100), Replay.of(run).scenario().load());
+        Files.writeString(run.run(), "{\"loadPercent\":35}");
+        assertEquals(
+                new Load(35, 35), Replay.of(run).times(1).scenarios().get(0).load());
+        Files.writeString(run.scenario(), SCENARIO.formatted("time: 12s"));
+        assertNull(Replay.of(run).scenario().load());
+    }
+
+    @Test
     void theDirectoryOfASuiteIsNoRun() {
         assertFalse(Replay.isRun(directory));
     }

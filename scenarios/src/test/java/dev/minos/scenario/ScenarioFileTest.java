@@ -211,6 +211,25 @@ final class ScenarioFileTest {
     }
 
     @Test
+    void aLoadIsAShareOrARangeOfShares() {
+        assertNull(ScenarioFile.parse("f.yaml", GOOD).load());
+        assertEquals(
+                new Load(40, 40),
+                ScenarioFile.parse("f.yaml", GOOD + "load: 40%").load());
+        assertEquals(
+                new Load(5, 100),
+                ScenarioFile.parse("f.yaml", GOOD + "load: 5%..100%").load());
+        for (String wrong : List.of("0%", "101%", "40", "50%..10%", "99999999999%")) {
+            FileMistakeException e = assertThrows(
+                    FileMistakeException.class, () -> ScenarioFile.parse("f.yaml", "load: " + wrong + "\n" + GOOD));
+            assertEquals(
+                    "f.yaml:1: 'load' is '" + wrong
+                            + "', expected a share from 1% to 100%, or a range such as 10%..100%.",
+                    e.getMessage());
+        }
+    }
+
+    @Test
     void aShorterTimeLeavesOutStepsButNeverEveryFault() {
         Scenario scenario = Catalogue.scenario("kill-leader").orElseThrow();
         assertEquals(1, scenario.withTime(Duration.ofSeconds(3)).schedule().size());

@@ -24,6 +24,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -70,6 +71,10 @@ public interface Store {
     /** Minos' own nodes. */
     record Minos() implements Store {
         private static final SystemFactory FACTORY = new MinosFactory();
+        /** So few nodes under a fitted load keep their leader without the longer timeout that test clusters get. */
+        private static final int FEW_NODES = 3;
+
+        private static final String NODES_OWN_ELECTION_TIMEOUT = "350ms..700ms";
 
         @Override
         public Fitting fitting() {
@@ -78,7 +83,11 @@ public interface Store {
 
         @Override
         public SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Rig rig) throws IOException {
-            return FACTORY.make(scenario.nodes(), directory.nodes(), scenario.nodeOptions(), seed, rig);
+            Map<String, String> options = new LinkedHashMap<>(scenario.nodeOptions());
+            if (scenario.load() != null && scenario.nodes() <= FEW_NODES) {
+                options.putIfAbsent("election-timeout", NODES_OWN_ELECTION_TIMEOUT);
+            }
+            return FACTORY.make(scenario.nodes(), directory.nodes(), options, seed, rig);
         }
 
         @Override

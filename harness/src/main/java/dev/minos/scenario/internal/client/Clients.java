@@ -75,7 +75,8 @@ public final class Clients implements AutoCloseable {
         try (session;
                 AutoCloseable ignored = client::close) {
             ClientGroup group = session.group();
-            new RateLimiter(context.state(), group.rate())
+            Pace pace = context.state().pace();
+            new RateLimiter(context.state(), () -> pace.intervalNanos(group.rate(), session.random()))
                     .keep(() -> Objects.requireNonNull(
                             client.perform(group.draw(session.random())), "perform() returned null"));
         } catch (Exception | Error e) {

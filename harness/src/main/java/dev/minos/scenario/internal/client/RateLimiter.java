@@ -4,6 +4,7 @@ import dev.minos.history.Outcome;
 import dev.minos.system.Reply;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** The pace of one client. Belongs to its thread. */
@@ -12,12 +13,16 @@ public final class RateLimiter {
     private static final long AFTER_FAILURE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final RunState state;
-    private final long intervalNanos;
+    private final LongSupplier intervalNanos;
 
     /** @param rate operations a second; 0 is a closed loop */
     public RateLimiter(RunState state, int rate) {
+        this(state, () -> rate == 0 ? 0 : TimeUnit.SECONDS.toNanos(1) / rate);
+    }
+
+    RateLimiter(RunState state, LongSupplier intervalNanos) {
         this.state = state;
-        this.intervalNanos = rate == 0 ? 0 : TimeUnit.SECONDS.toNanos(1) / rate;
+        this.intervalNanos = intervalNanos;
     }
 
     /** Has {@code turn} done again and again, until clients shall stop. */
@@ -26,7 +31,7 @@ public final class RateLimiter {
         while (!state.clientsShallStop()) {
             long started = System.nanoTime();
             Reply reply = turn.get();
-            due = Math.max(due + intervalNanos, started);
+            due = Math.max(due + intervalNanos.getAsLong(), started);
             if (reply.outcome() != Outcome.OK && !reply.decided()) {
                 due = Math.max(due, started + AFTER_FAILURE_NANOS);
             }

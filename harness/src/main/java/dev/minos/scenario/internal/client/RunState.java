@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.client;
 
 import dev.minos.scenario.ClientSession.Invocation;
+import dev.minos.scenario.Load;
 import dev.minos.scenario.internal.verdict.RunningTally;
 import dev.minos.system.Reply;
 import java.time.Duration;
@@ -16,6 +17,7 @@ public final class RunState {
 
     private final LongAdder operations = new LongAdder();
     private final Meter meter = new Meter();
+    private volatile Pace pace = new Pace(null);
     private volatile LongSupplier clock = System::nanoTime;
     private volatile @Nullable RunningTally tally;
     private volatile boolean clientsShallStop;
@@ -58,6 +60,15 @@ public final class RunState {
             follower.completed(kind, reply, now - nanos, now);
         }
         meter.completed(kind, reply.outcome(), reply.refusal() != null, nanos);
+    }
+
+    /** To be called before the clients start. */
+    public void runAt(@Nullable Load load) {
+        pace = new Pace(load);
+    }
+
+    public Pace pace() {
+        return pace;
     }
 
     public Meter meter() {

@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.file;
 import dev.minos.fault.Plan;
 import dev.minos.scenario.Condition;
 import dev.minos.scenario.Expectation;
+import dev.minos.scenario.Load;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Step;
 import dev.minos.scenario.Timing;
@@ -35,6 +36,7 @@ public final class ScenarioBuilder {
     public List<Condition> reach;
     public Duration reachWithin;
     public boolean generated;
+    public @Nullable Load load;
 
     private ScenarioBuilder(Scenario scenario) {
         name = scenario.name();
@@ -53,6 +55,7 @@ public final class ScenarioBuilder {
         reach = scenario.reach();
         reachWithin = scenario.reachWithin();
         generated = scenario.generated();
+        load = scenario.load();
     }
 
     /** The same scenario but for what is changed. */
@@ -75,6 +78,7 @@ public final class ScenarioBuilder {
                 draft.seed,
                 draft.reach,
                 draft.reachWithin,
-                draft.generated);
+                draft.generated,
+                draft.load);
     }
 }

@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.file;
 import dev.minos.fault.Durations;
 import dev.minos.fault.Plan;
 import dev.minos.scenario.Condition;
+import dev.minos.scenario.Load;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Step;
 import dev.minos.scenario.Timing;
@@ -25,6 +26,7 @@ public final class ScenarioReader {
             "generated",
             "nodes",
             "workload",
+            "load",
             "warm-up",
             "time",
             "quiet",
@@ -100,7 +102,17 @@ public final class ScenarioReader {
                 seed(yaml),
                 ScheduleReader.conditions(yaml),
                 yaml.has("reach-within") ? Fields.positive(yaml, "reach-within") : Condition.WITHIN,
-                yaml.has("generated") ? yaml.truth("generated") : wasGenerated(yaml.text("description")));
+                yaml.has("generated") ? yaml.truth("generated") : wasGenerated(yaml.text("description")),
+                load(yaml));
+    }
+
+    private static @Nullable Load load(YamlMap yaml) {
+        String text = yaml.textOrNull("load");
+        try {
+            return text == null ? null : Load.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw yaml.mistake("load", "'load' is '" + text + "', " + e.getMessage() + ".");
+        }
     }
 
     private static Timing timing(YamlMap yaml) {

@@ -17,6 +17,7 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Saturation;
 import dev.minos.scenario.Suite;
 import dev.minos.scenario.Window;
+import dev.minos.scenario.internal.client.Pace;
 import dev.minos.scenario.internal.file.AtomicFiles;
 import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.Figures;
@@ -45,10 +46,12 @@ public final class RunJson {
      * @param endedNanos when they were told to stop; 0 before that
      * @param millis how long it took; 0 before its end
      */
-    public static void describe(RunFacts run, SystemUnderTest system, long begunNanos, long endedNanos, long millis)
+    public static void describe(
+            RunFacts run, SystemUnderTest system, Pace pace, long begunNanos, long endedNanos, long millis)
             throws IOException {
         RunInfo.Times times = new RunInfo.Times(run.started(), begunNanos, endedNanos, millis);
-        AtomicFiles.write(run.directory().run(), pretty(RunInfo.toJson(run.scenario(), run.setup(), system, times)));
+        AtomicFiles.write(
+                run.directory().run(), pretty(RunInfo.toJson(run.scenario(), run.setup(), system, times, pace)));
     }
 
     /** {@code verdict.json}. */

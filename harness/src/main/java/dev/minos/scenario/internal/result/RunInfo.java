@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.fault.Durations;
 import dev.minos.scenario.ClientGroup;
 import dev.minos.scenario.Expectation;
+import dev.minos.scenario.Load;
 import dev.minos.scenario.MinosVersion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.OperationKind;
@@ -16,6 +17,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadKind;
+import dev.minos.scenario.internal.client.Pace;
 import dev.minos.scenario.internal.file.WorkloadReader;
 import dev.minos.scenario.internal.workload.RegisterWorkload;
 import dev.minos.scenario.internal.workload.WorkloadKinds;
@@ -151,6 +153,12 @@ public record RunInfo(
         return json.path("seed").asLong();
     }
 
+    /** The load at which the clients ran, given their scenario's. A run that never came to its end has recorded none. */
+    public @Nullable Load load(@Nullable Load stated) {
+        int percent = json.path("loadPercent").asInt();
+        return stated == null || percent < 1 || percent > 100 ? stated : new Load(percent, percent);
+    }
+
     public boolean isInNamespaces() {
         return network.equals("namespace");
     }
@@ -210,7 +218,8 @@ public record RunInfo(
     }
 
     /** The contents of the file. */
-    public static ObjectNode toJson(Scenario scenario, ScenarioRun.Setup setup, SystemUnderTest system, Times times) {
+    public static ObjectNode toJson(
+            Scenario scenario, ScenarioRun.Setup setup, SystemUnderTest system, Times times, Pace pace) {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         root.put("scenario", scenario.name())
                 .put("description", scenario.description())
@@ -229,6 +238,11 @@ public record RunInfo(
         ObjectNode expectations = root.putObject("expectations");
         scenario.expectations().forEach((mode, expectation) -> expectations.put(mode, expectation.text()));
         addWorkload(root, scenario.workload());
+        if (times.endedNanos() > 0) {
+            int percent = pace.meanPercent();
+            ArrayNode rates = root.put("loadPercent", percent).putArray("rates");
+            scenario.workload().groups().forEach(group -> rates.add(Pace.rate(group.rate(), percent)));
+        }
         root.put("java", Runtime.version().toString())
                 .put("version", MinosVersion.current())
                 .put("command", setup.command());

@@ -37,11 +37,16 @@ public final class ReusePolicy {
                 && isShareable(next)
                 && previous.nodes() == next.nodes()
                 && previous.nodeOptions().equals(next.nodeOptions())
+                // A store may choose its timeouts by whether the load is fitted.
+                && (previous.load() == null) == (next.load() == null)
                 && Objects.equals(previous.seed(), next.seed());
     }
 
     private static boolean isShareable(Scenario scenario) {
-        return hasPlainRegisters(scenario)
+        return kind(scenario).takesFreshKeys()
+                && !hasNumericKeys(scenario)
+                // Not every store can tell a watcher where the changes of earlier scenarios end.
+                && !watches(scenario)
                 && !scenario.timing().endless()
                 && scenario.needs().isEmpty()
                 // The words may be logged only at start-up, or as a late effect of an earlier scenario.

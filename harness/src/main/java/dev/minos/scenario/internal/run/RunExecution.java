@@ -240,7 +240,7 @@ public final class RunExecution {
         if (tally != null) {
             tally.begin(begunNanos, machine);
         }
-        RunJson.describe(run, system, begunNanos, 0, 0);
+        RunJson.describe(run, system, state.pace(), begunNanos, 0, 0);
     }
 
     /** Clients and faults, then everything healed, then the last questions. */
@@ -274,7 +274,7 @@ public final class RunExecution {
         try (Injector injector =
                         new Injector(system.cluster(), faults, random.split().nextLong());
                 Clients clients = Clients.start(shift, random);
-                SaturationMeter load = SaturationMeter.start()) {
+                SaturationMeter load = SaturationMeter.start(state.pace(), writes.fromNow())) {
             activeInjector = injector;
             if (tally != null) {
                 tally.follow(injector);

@@ -178,6 +178,7 @@ final class SharedClusterTest {
             keys: 3  | keys: 30                                       | true
             nodes: 3 | nodes: 5                                       | false
             nodes: 3 | nodes: 3;node-options: {snapshot-every: 20}    | false
+            nodes: 3 | nodes: 3;load: 10%..100%                       | false
             nodes: 3 | nodes: 3;seed: 4                               | false
             nodes: 3 | nodes: 3;evidence: snapshot installed          | false
             nodes: 3 | nodes: 3;endless: true                         | false
@@ -195,10 +196,14 @@ final class SharedClusterTest {
     }
 
     @Test
-    void otherWorkloadsDoNotShare() throws IOException {
+    void otherWorkloadsShareUnlessTheyWatch() throws IOException {
         Scenario counter =
                 scenario(SCENARIO.replace("keys: 3", "kind: counter\n  keys: 3").replace("write: 1", "add: 1"));
-        assertFalse(ReusePolicy.canShare(counter, counter));
+        assertTrue(ReusePolicy.canShare(scenario(SCENARIO), counter));
+        Scenario watch = scenario(SCENARIO.replace("keys: 3", "kind: watch\n  keys: 3")
+                .replaceFirst("mix: \\{.*?}", "mix: {write: 1}")
+                .replaceFirst("expect: .*", "expect: {watch: kept}"));
+        assertFalse(ReusePolicy.canShare(counter, watch));
     }
 
     @Test
