@@ -265,14 +265,10 @@ public final class Search {
         String gap = episodes.ended(job.use, next, result, events);
         warn(number, result);
         adaptJobs(next, result);
-        // A signal to the process group may have hit the nodes too, which would look like a crash.
-        boolean isSuspect = interrupted && result.cause() == Cause.SYSTEM_FAILURE;
-        List<FailureKind> symptoms =
-                result.conclusion() == Conclusion.VIOLATED && !isSuspect ? FailureKind.findings(run) : List.of();
-        if (next.kind() == Episodes.Kind.TRIAL) {
-            // A store may stall or refuse to run with too short an election timeout. It may not be wrong.
-            symptoms = symptoms.stream().filter(FailureKind::isWrongData).toList();
-        }
+        Set<FailureKind.Type> excused = interrupted ? Symptoms.EXCUSED_BY_A_SIGNAL
+                : next.kind() == Episodes.Kind.TRIAL ? Symptoms.EXCUSED_IN_A_TRIAL : Set.of();
+        List<FailureKind> symptoms = result.conclusion() == Conclusion.VIOLATED
+                ? Symptoms.without(excused, result.cause(), FailureKind.findings(run)) : List.of();
         if (symptoms.isEmpty()) {
             boolean hasPassed = result.conclusion() == Conclusion.EXPECTED;
             Conclusion conclusion = result.conclusion() == Conclusion.VIOLATED || (hasPassed && gap != null)

@@ -1,9 +1,12 @@
 package dev.minos.search.internal;
 
+import dev.minos.scenario.Cause;
 import dev.minos.scenario.internal.shrink.FailureKind;
+import dev.minos.scenario.internal.shrink.FailureKind.Type;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,8 +15,19 @@ import org.jspecify.annotations.Nullable;
  * data, and nothing explains a new crash. Belongs to one thread.
  */
 final class Symptoms {
+    /** A store may be unable to keep a leader with too short an election timeout. */
+    static final Set<Type> EXCUSED_IN_A_TRIAL = Set.of(Type.NO_RECOVERY, Type.STALL);
+    /** A signal to the process group may have hit the nodes too. */
+    static final Set<Type> EXCUSED_BY_A_SIGNAL = Set.of(Type.CRASH_LINE, Type.EXIT, Type.NO_RECOVERY, Type.STALL);
+
     /** The key of the finding of each symptom that has been seen. */
     private final Map<String, String> findings = new HashMap<>();
+
+    /** The symptoms that count. An episode with another cause than a failure of its nodes always keeps one. */
+    static List<FailureKind> without(Set<Type> excused, Cause cause, List<FailureKind> symptoms) {
+        List<FailureKind> kept = symptoms.stream().filter(kind -> !excused.contains(kind.type())).toList();
+        return kept.isEmpty() && cause != Cause.SYSTEM_FAILURE ? symptoms : kept;
+    }
 
     /**
      * The symptom that makes an episode a new finding; null if there is none.

@@ -3,18 +3,35 @@ package dev.minos.search.internal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import dev.minos.scenario.Cause;
 import dev.minos.scenario.internal.shrink.FailureKind;
+import dev.minos.scenario.internal.shrink.FailureKind.Type;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class SymptomsTest {
-    private static final FailureKind LOST = new FailureKind("lost-writes", "acknowledged writes are lost", null);
-    private static final FailureKind ORDER = new FailureKind("consistent/order", "", "consistent");
-    private static final FailureKind CRASH = new FailureKind("crash/a", "", null);
-    private static final FailureKind EXIT = new FailureKind("exit/1", "", null);
-    private static final FailureKind STALL = new FailureKind("stall", "", null);
+    private static final FailureKind LOST = new FailureKind(Type.LOST_WRITES, "lost-writes", "acknowledged writes are lost", null);
+    private static final FailureKind ORDER = new FailureKind(Type.ANOMALY, "consistent/order", "", "consistent");
+    private static final FailureKind CRASH = new FailureKind(Type.CRASH_LINE, "crash/a", "", null);
+    private static final FailureKind EXIT = new FailureKind(Type.EXIT, "exit/1", "", null);
+    private static final FailureKind STALL = new FailureKind(Type.STALL, "stall", "", null);
 
     private final Symptoms seen = new Symptoms();
+
+    @Test
+    void aShortElectionTimeoutExcusesOnlyALackOfProgress() {
+        for (Type type : Type.values()) {
+            FailureKind kind = new FailureKind(type, "key", "", null);
+            assertEquals(type == Type.STALL || type == Type.NO_RECOVERY ? List.of() : List.of(kind),
+                    Symptoms.without(Symptoms.EXCUSED_IN_A_TRIAL, Cause.SYSTEM_FAILURE, List.of(kind, STALL)));
+        }
+    }
+
+    @Test
+    void anExcusedSymptomDoesNotHideAnotherCause() {
+        assertEquals(List.of(STALL), Symptoms.without(Symptoms.EXCUSED_IN_A_TRIAL, Cause.ANOMALY, List.of(STALL)));
+        assertEquals(List.of(LOST), Symptoms.without(Symptoms.EXCUSED_BY_A_SIGNAL, Cause.SYSTEM_FAILURE, List.of(LOST, EXIT)));
+    }
 
     @Test
     void lostWritesAndTheirStaleReadsAreOneFindingInEitherOrder() {

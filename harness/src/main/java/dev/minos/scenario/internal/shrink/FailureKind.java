@@ -30,31 +30,40 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a run failed, without what differs between two occurrences of one bug: nodes, keys, values and times.
  *
- * @param key the same for failures of one kind, in any process; one line
+ * @param key the same for failures of one kind, in any process; one line. Journals store it
  * @param description one line for the user. It may contain text from a node's log
  * @param mode the violated read mode or guarantee; null for other failures
  */
 public record FailureKind(
-        String key, String description, @Nullable String mode) {
-    static final FailureKind LOST_WRITES = new FailureKind("lost-writes", "acknowledged writes are lost", null);
+        Type type, String key, String description, @Nullable String mode) {
+    /** First what clients see. The rest go from cause to consequence: a node logs a crash, exits, and stays away. */
+    public enum Type {
+        LOST_WRITES,
+        ANOMALY,
+        STALENESS_BOUND,
+        CRASH_LINE,
+        EXIT,
+        /** Any failure that has no type of its own. */
+        OTHER,
+        DIVERGED,
+        NO_RECOVERY,
+        STALL
+    }
+
+    static final FailureKind LOST_WRITES = new FailureKind(Type.LOST_WRITES, "lost-writes", "acknowledged writes are lost", null);
 
     private static final List<ReadMode.Role> STRONGEST_FIRST =
             List.of(ReadMode.Role.STRONGEST, ReadMode.Role.LEADER_LOCAL, ReadMode.Role.OTHER, ReadMode.Role.NODE_LOCAL);
-    private static final String BOUND = "/staleness-bound";
     private static final Set<String> INVENTED_VALUES = Set.of("unwritten-value", "future-read");
     private static final Pattern CYCLE = Pattern.compile("(G0|G1c|G2|G-|lost-update).*");
 
     /** Whether clients saw it: an anomaly, or lost writes. */
     public boolean isWrongData() {
-        return mode != null || equals(LOST_WRITES);
-    }
-
-    boolean isOfStalenessBound() {
-        return key.equals(mode + BOUND);
+        return mode != null || type == Type.LOST_WRITES;
     }
 
     public boolean isCrash() {
-        return mode == null && (key.startsWith(StoreFailures.CRASH_KEY) || key.startsWith(StoreFailures.EXIT_KEY));
+        return type == Type.CRASH_LINE || type == Type.EXIT;
     }
 
     /** Whether the anomaly shows this failure. Lost writes show as anomalies of the modes that forbid them. */
@@ -97,7 +106,7 @@ public record FailureKind(
             return List.of();
         }
         List<FailureKind> kinds = new ArrayList<>();
-        if (verdict.lostWrites() > 0
+        if (verdict.cause() == Cause.LOST_WRITES || verdict.lostWrites() > 0
                 || verdict.recorded().lostWrites().modes().stream().anyMatch(WriteModeResult::violated)) {
             kinds.add(LOST_WRITES);
         }
@@ -106,7 +115,7 @@ public record FailureKind(
         kinds.addAll(StoreFailures.kinds(
                 failures.isEmpty() && kinds.isEmpty() ? EarlierReleases.failures(verdict.sentence()) : failures,
                 run.nodes()));
-        return kinds.stream().distinct().toList();
+        return kinds.isEmpty() ? List.of(StoreFailures.other(verdict.sentence())) : kinds.stream().distinct().toList();
     }
 
     /** The strongest mode comes first, because what violates it also shows in the weaker ones. */
@@ -139,19 +148,19 @@ public record FailureKind(
     private static FailureKind family(ModeResult result, String anomaly) {
         String mode = result.mode();
         if (result.violatesBound() && !result.expectation().isStrict()) {
-            return new FailureKind(mode + BOUND, "staleness bound violated in " + mode + " reads", mode);
+            return new FailureKind(Type.STALENESS_BOUND, mode + "/staleness-bound", "staleness bound violated in " + mode + " reads", mode);
         }
         if (INVENTED_VALUES.contains(anomaly)) {
             return new FailureKind(
-                    mode + "/invented-value",
+                    Type.ANOMALY, mode + "/invented-value",
                     mode + " reads return a value that had not been written, or whose write had failed",
                     mode);
         }
         if (result.subject().linearizability()) {
-            return new FailureKind(mode + "/order", "linearizability violation in " + mode + " reads", mode);
+            return new FailureKind(Type.ANOMALY, mode + "/order", "linearizability violation in " + mode + " reads", mode);
         }
         String family = CYCLE.matcher(anomaly).matches() ? "dependency-cycle" : anomaly;
-        return new FailureKind(mode + "/" + family, "guarantee '" + mode + "' violated: " + family, mode);
+        return new FailureKind(Type.ANOMALY, mode + "/" + family, "guarantee '" + mode + "' violated: " + family, mode);
     }
 
     /**

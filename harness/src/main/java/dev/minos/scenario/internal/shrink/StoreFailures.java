@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.shrink;
 
 import dev.minos.scenario.Clause;
+import dev.minos.scenario.internal.shrink.FailureKind.Type;
 import dev.minos.system.NodeOutput;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -9,9 +10,6 @@ import java.util.regex.Pattern;
 
 /** The kinds of the failures that no history shows. */
 final class StoreFailures {
-    static final String CRASH_KEY = "crash/";
-    static final String EXIT_KEY = "exit/";
-
     private static final Pattern ERROR =
             Pattern.compile("(?i)error|exception|fatal|panic|assert|abort|corrupt|checksum|\\bbad\\b");
 
@@ -24,61 +22,48 @@ final class StoreFailures {
     /** Masking moves the place at which a long line was cut, so only its start is compared. */
     private static final int COMPARED = 100;
 
-    /** From cause to consequence: a node logs a crash, exits, and then the cluster does not recover. */
-    private enum Stage {
-        CRASH_LINE,
-        EXIT,
-        OTHER,
-        DIVERGED,
-        STUCK,
-        STALL
-    }
-
-    private record Symptom(Stage stage, String key, String description) {}
-
     private StoreFailures() {}
 
-    /** The kinds of the earliest stage among the failures; the later stages follow from it. */
+    /** Lost writes, and of the other failures those of the earliest type; the later types follow from it. */
     static List<FailureKind> kinds(List<Clause> failures, Path nodes) {
-        List<Symptom> symptoms = failures.stream()
-                .map(failure -> symptom(failure, nodes))
+        List<FailureKind> kinds = failures.stream()
+                .map(failure -> kind(failure, nodes))
                 .distinct()
-                .sorted(Comparator.comparing(Symptom::stage).thenComparing(Symptom::key))
+                .sorted(Comparator.comparing(FailureKind::type).thenComparing(FailureKind::key))
                 .toList();
-        return symptoms.stream()
-                .filter(symptom -> symptom.stage() == symptoms.get(0).stage())
-                .map(symptom -> new FailureKind(symptom.key(), symptom.description(), null))
-                .toList();
+        Type earliest = kinds.stream().filter(kind -> !kind.isWrongData()).map(FailureKind::type).findFirst().orElse(Type.OTHER);
+        return kinds.stream().filter(kind -> kind.isWrongData() || kind.type() == earliest).toList();
     }
 
-    private static Symptom symptom(Clause failure, Path nodes) {
+    private static FailureKind kind(Clause failure, Path nodes) {
         return switch (failure.kind()) {
             case CRASH_LINE -> {
                 String line = masked(failure.logged());
-                yield new Symptom(Stage.CRASH_LINE, CRASH_KEY + line, "a node logs a crash: " + line);
+                yield new FailureKind(Type.CRASH_LINE, "crash/" + line, "a node logs a crash: " + line, null);
             }
             case EXIT -> exit(failure, nodes);
-            case DIVERGED -> new Symptom(Stage.DIVERGED, "diverged", "the replicas do not converge");
+            case DIVERGED -> new FailureKind(Type.DIVERGED, "diverged", "the replicas do not converge", null);
             // One long run with the same faults shows this as lost writes, so a scenario file can reproduce it.
-            case CHANGED_KEY ->
-                new Symptom(Stage.OTHER, FailureKind.LOST_WRITES.key(), FailureKind.LOST_WRITES.description());
+            case CHANGED_KEY -> FailureKind.LOST_WRITES;
             case NO_RECOVERY ->
-                new Symptom(Stage.STUCK, "no-recovery", "the cluster does not recover after its faults");
-            case STALL -> new Symptom(Stage.STALL, "stall", "the cluster stalls although a majority is connected");
-            default -> {
-                // A workload may fail in any words. What follows a colon is the occurrence, such as a node's line.
-                String text = masked(failure.sentence().split(": ", 2)[0]);
-                yield new Symptom(Stage.OTHER, "failure/" + text, text.isEmpty() ? "the store failed" : text);
-            }
+                new FailureKind(Type.NO_RECOVERY, "no-recovery", "the cluster does not recover after its faults", null);
+            case STALL -> new FailureKind(Type.STALL, "stall", "the cluster stalls although a majority is connected", null);
+            default -> other(failure.sentence());
         };
     }
 
-    private static Symptom exit(Clause exit, Path nodes) {
+    /** A workload may fail in any words. What follows a colon is the occurrence, such as a node's line. */
+    static FailureKind other(String sentence) {
+        String text = masked(sentence.split(": ", 2)[0]);
+        return new FailureKind(Type.OTHER, "failure/" + text, text.isEmpty() ? "the store failed" : text, null);
+    }
+
+    private static FailureKind exit(Clause exit, Path nodes) {
         String last = exit.logged().isEmpty() ? new NodeOutput(nodes.resolve(exit.node())).lastWords() : exit.logged();
         // After a silent exit the last line is an arbitrary one.
         String first = ERROR.matcher(last.split(" \\| ", 2)[0]).find() ? last.split(" \\| ", 2)[0] : last;
         String how = exit.exitCode() + (ERROR.matcher(first).find() ? ": " + masked(first) : "");
-        return new Symptom(Stage.EXIT, EXIT_KEY + how, "a node exits with code " + how);
+        return new FailureKind(Type.EXIT, "exit/" + how, "a node exits with code " + how, null);
     }
 
     private static String masked(String line) {
