@@ -93,9 +93,9 @@ final class SearchIT {
         assertEquals(List.of("journals", "report.html"), names(second.resolve("search-map.py")));
 
         minos(2, "report --exit-code " + second, "Too little was tested");
-        minos(1, "report --exit-code " + second + " " + first, "1 finding in 3 episodes");
+        minos(1, "report --exit-code " + second + " " + first, "1 finding in 2 episodes", "Shard 2/2 in " + second);
         minos(64, "report --exit-code " + directory.resolve("replay"), "--exit-code is for searches");
-        minos(0, "report " + second + " " + first + " " + home, "1 finding in 3 episodes");
+        minos(0, "report " + second + " " + first + " " + home, "1 finding in 2 episodes", "Shard 2/2 in " + second);
         String page = Files.readString(second.resolve("merged.html"));
         assertTrue(page.contains("href=\"../first/search-map.py/episode-1-"), page);
         assertTrue(page.contains("Seen in 2 episodes") && page.contains("never"), page);

@@ -2,6 +2,7 @@ package dev.minos.search.internal;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.minos.scenario.Conclusion;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,9 +11,21 @@ public record Entry(
         @Nullable Start start,
         @Nullable Scope scope,
         @Nullable Episode episode,
-        @Nullable Finding finding) {
-    /** @param shard such as {@code 1/4} */
-    public record Start(String system, String command, long seed, String shard) {}
+        @Nullable Finding finding,
+        @Nullable End end) {
+    /**
+     * @param shard such as {@code 1/4}
+     * @param continues the journals whose outcomes this one replaces; null in those of releases that wrote no {@link End}
+     */
+    public record Start(String system, String command, long seed, String shard,
+            @JsonSetter(nulls = Nulls.SET) @Nullable List<String> continues) {
+        public Start(String system, String command, long seed, String shard) {
+            this(system, command, seed, shard, List.of());
+        }
+    }
+
+    /** The outcome of an invocation, which decides its exit code. */
+    public record End(Conclusion outcome, String sentence) {}
 
     /**
      * What the search can try. A later entry replaces an earlier one of its journal.
@@ -124,18 +137,22 @@ public record Entry(
     }
 
     public static Entry of(Start start) {
-        return new Entry(start, null, null, null);
+        return new Entry(start, null, null, null, null);
     }
 
     public static Entry of(Scope scope) {
-        return new Entry(null, scope, null, null);
+        return new Entry(null, scope, null, null, null);
     }
 
     public static Entry of(Episode episode) {
-        return new Entry(null, null, episode, null);
+        return new Entry(null, null, episode, null, null);
     }
 
     public static Entry of(Finding finding) {
-        return new Entry(null, null, null, finding);
+        return new Entry(null, null, null, finding, null);
+    }
+
+    static Entry of(End end) {
+        return new Entry(null, null, null, null, end);
     }
 }

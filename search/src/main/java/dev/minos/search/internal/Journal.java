@@ -5,8 +5,11 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.EnumFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.minos.scenario.Conclusion;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -29,11 +32,14 @@ public record Journal(Path file) {
 
     private static final ObjectMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE)
+            .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
             .defaultPropertyInclusion(
                     JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
             .withConfigOverride(String.class, type -> type.setSetterInfo(REQUIRED))
             .withConfigOverride(List.class, type -> type.setSetterInfo(REQUIRED))
             .withConfigOverride(Entry.Reproduction.class, type -> type.setSetterInfo(REQUIRED))
+            .withConfigOverride(Conclusion.class, type -> type.setSetterInfo(REQUIRED))
             .build();
 
     /** The message names the file and the line. */
@@ -65,6 +71,11 @@ public record Journal(Path file) {
                     .map(Journal::new)
                     .toList();
         }
+    }
+
+    /** The same in every copy of the directory. */
+    String name() {
+        return file.getFileName().toString();
     }
 
     public void append(Entry entry) throws IOException {

@@ -1,6 +1,8 @@
 package dev.minos.search.internal;
 
 import dev.minos.fault.Trees;
+import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.Reason;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -12,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
@@ -41,12 +44,17 @@ public final class SearchDirectory implements AutoCloseable {
         Files.createDirectories(path);
         tag = Integer.toHexString(ThreadLocalRandom.current().nextInt(0x100000, 0x1000000));
         earlier = SearchRecord.read(List.of(path));
-        removeAbandonedWork();
+        List<String> running = removeAbandonedWork();
+        List<String> continued = earlier.shards().latest().stream()
+                .filter(old -> old.isContinuedBy(start.shard()))
+                .map(Shards.Invocation::journal)
+                .filter(name -> running.stream().noneMatch(other -> name.contains("-" + other)))
+                .toList();
         lock = FileChannel.open(
                 Files.createDirectory(work()).resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         lock.lock();
         journal = Journal.create(path, TIME.format(Instant.now()) + "-" + tag);
-        add(Entry.of(start));
+        add(Entry.of(new Entry.Start(start.system(), start.command(), start.seed(), start.shard(), continued)));
         Path link = Files.createSymbolicLink(out.resolve(".latest-" + tag), path.getFileName());
         Files.move(link, out.resolve("latest"), StandardCopyOption.ATOMIC_MOVE);
     }
@@ -66,8 +74,9 @@ public final class SearchDirectory implements AutoCloseable {
         }
     }
 
-    /** That of a search that was killed, which holds its lock no longer. */
-    private void removeAbandonedWork() throws IOException {
+    /** That of a search that was killed, which holds its lock no longer. Returns the tags of those that run. */
+    private List<String> removeAbandonedWork() throws IOException {
+        List<String> running = new ArrayList<>();
         try (Stream<Path> children = Files.list(path)) {
             for (Path child : children.filter(
                             one -> one.getFileName().toString().startsWith(WORK))
@@ -79,8 +88,12 @@ public final class SearchDirectory implements AutoCloseable {
                 } catch (NoSuchFileException | OverlappingFileLockException inUse) {
                     // Its search is starting, or runs in this process.
                 }
+                if (Files.exists(child.resolve(LOCK))) {
+                    running.add(child.getFileName().toString().substring(WORK.length()));
+                }
             }
         }
+        return running;
     }
 
     Path path() {
@@ -110,6 +123,17 @@ public final class SearchDirectory implements AutoCloseable {
     void add(Entry entry) throws IOException {
         journal.append(entry);
         own.add(entry, path);
+    }
+
+    /** Stores the outcome that the episodes of this invocation give it. */
+    public void end() throws IOException {
+        add(Entry.of(own.judged()));
+    }
+
+    /** Stores that this invocation could not go on. */
+    public void fail(Exception cause) throws IOException {
+        String reason = Reason.of(cause).lines().findFirst().orElse("");
+        add(Entry.of(own.cutShort(Conclusion.FAILED, "The testbed failed: " + reason)));
     }
 
     /** The page of all invocations. */

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +32,13 @@ public record SearchPage(SearchRecord search, Path home) {
         String systems = Formats.visible(
                 search.starts().stream().map(Entry.Start::system).distinct().collect(Collectors.joining(", ")), 120);
         List<Markup> findings = new ArrayList<>();
-        search.findings().forEach(one -> findings.add(finding(findings.size() + 1, one)));
+        search.findings().stream().sorted(Comparator.comparing(search::isOutdated)).forEach(one -> findings.add(finding(findings.size() + 1, one)));
         Markup main = Markup.of(
                 """
                 <header class="top"><span class="brand">Minos</span> <span>search</span> <span class="meta">{}</span></header>
                 <main><section id="verdict" class="verdict verdict-{}" aria-labelledby="verdict-heading">
                 <p class="badge"><span aria-hidden="true">{}</span> {}</p>
-                <h1 id="verdict-heading">{}</h1>{}</section>
+                <h1 id="verdict-heading">{}</h1>{}{}</section>
                 {}{}{}{}</main>
                 <footer><p>This page is computed from the files in <code>journals/</code>. Run the same command again to
                 continue the search, and <code>minos report</code> with several directories to merge them.</p></footer>
@@ -46,7 +47,8 @@ public record SearchPage(SearchRecord search, Path home) {
                 outcome.text(),
                 Formats.mark(outcome),
                 Formats.outcome(outcome),
-                search.sentence(),
+                Formats.visible(search.sentence(), 400),
+                search.remarks().stream().map(line -> Markup.of("<p>{}</p>", Formats.visible(line, 600))).toList(),
                 Markup.when(
                         outcome == Conclusion.EXPECTED,
                         Markup.of("<p>This does not prove the store correct. See below what was never reached.</p>")),
@@ -62,13 +64,14 @@ public record SearchPage(SearchRecord search, Path home) {
         Entry.Reproduction reproduction = finding.reproduction();
         return Markup.of(
                 """
-                <section class="run" id="finding-{}"><h2>Finding {}: {}</h2>
+                <section class="run" id="finding-{}"><h2>{} {}: {}</h2>
                 <p>{}</p>{}
-                <p>Seen in {}, first after {}. <a href="{}">The report of that episode</a> has its charts and logs.{}</p>
+                <p>Seen in {}, first after {}. <a href="{}">The report of that episode</a> has its charts and logs.</p>
                 <h3>Reproduction: {}</h3>
                 <p>The faults of <a href="{}">the scenario</a>, and the command that runs it:</p>{}{}{}</section>
                 """,
                 number,
+                search.isOutdated(located) ? "Earlier finding" : "Finding",
                 number,
                 Formats.visible(finding.description(), 200),
                 Formats.visible(finding.sentence(), 2000),
@@ -76,7 +79,6 @@ public record SearchPage(SearchRecord search, Path home) {
                 Formats.count(Math.max(1, search.occurrences(finding)), "episode"),
                 Formats.duration(finding.afterMillis() * 1_000_000),
                 link(located.directory(), finding.run() + "/report.html"),
-                search.isOutdated(located) ? " The latest search did not see it again." : "",
                 reproduction.text(),
                 link(located.directory(), reproduction.scenario()),
                 Markup.when(!reproduction.remark().isEmpty(), Markup.of("<p>Faults: {}.</p>", reproduction.remark())),

@@ -18,8 +18,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What entries of journals add up to. Its size depends on the kinds of faults, events and findings, and not on the
- * number of episodes. Belongs to one thread.
+ * What entries of journals add up to. Its size depends on the kinds of faults, events and findings and on the shards,
+ * and not on the number of episodes. Belongs to one thread.
  */
 public final class SearchRecord {
     /** Fewer passed episodes show too little, and so do fewer than a third of all. */
@@ -35,10 +35,6 @@ public final class SearchRecord {
     private final List<Entry.Scope> scopes = new ArrayList<>();
     private final Map<String, Located> findings = new LinkedHashMap<>();
     private final Map<String, Long> occurrences = new HashMap<>();
-    /** The number of the invocation, counted by its start. */
-    private final Map<String, Integer> lastSeenBy = new HashMap<>();
-
-    private final Map<Path, Integer> lastPassedBy = new HashMap<>();
     private final Map<String, Long> conclusions = new HashMap<>();
     private final Map<String, Long> workloads = new TreeMap<>();
     private final Map<String, Long> situations = new TreeMap<>();
@@ -46,9 +42,9 @@ public final class SearchRecord {
     private final Map<String, Long> choices = new HashMap<>();
     private final Map<String, Long> reasons = new HashMap<>();
     private final Map<String, String> examples = new HashMap<>();
-    /** Of a merge. The episodes of the other shards must not hide one whose testbed failed. */
-    private final List<String> failedShards = new ArrayList<>();
 
+    private Shards shards = new Shards(List.of());
+    private Entry.@Nullable End end;
     private boolean hasScope;
     private boolean hasFailedOver;
     private long episodes;
@@ -63,21 +59,21 @@ public final class SearchRecord {
     /** A finding, and the directory of the search that has its files. */
     public record Located(Entry.Finding finding, Path directory) {}
 
-    /** A journal that several of the directories have counts once. */
+    /** The totals of all journals, with the outcome of the latest. One that several directories have counts once. */
     public static SearchRecord read(List<Path> directories) throws IOException {
         SearchRecord all = new SearchRecord();
-        Set<Path> seen = new HashSet<>();
-        for (Path directory : directories) {
-            SearchRecord shard = new SearchRecord();
+        Set<String> seen = new HashSet<>();
+        List<Shards.Invocation> invocations = new ArrayList<>();
+        for (Path directory : directories.stream().distinct().toList()) {
             for (Journal journal : Journal.in(directory)) {
-                if (seen.add(journal.file().getFileName())) {
-                    journal.read(entry -> List.of(all, shard).forEach(sum -> sum.add(entry, directory)));
-                }
-            }
-            if (directories.size() > 1 && shard.conclusion() == Conclusion.FAILED) {
-                all.failedShards.add(directory.toString());
+                SearchRecord own = new SearchRecord();
+                List<SearchRecord> sums = seen.add(journal.name()) ? List.of(all, own) : List.of(own);
+                journal.read(entry -> sums.forEach(sum -> sum.add(entry, directory)));
+                invocations.add(new Shards.Invocation(directory, journal.name(), own));
             }
         }
+        all.shards = Shards.of(invocations);
+        all.end = all.shards.outcome();
         return all;
     }
 
@@ -95,9 +91,9 @@ public final class SearchRecord {
         }
         if (entry.episode() != null) {
             add(entry.episode());
-            if (entry.episode().conclusion().equals(Conclusion.EXPECTED.text())) {
-                lastPassedBy.put(directory, starts.size());
-            }
+        }
+        if (entry.end() != null) {
+            end = entry.end();
         }
         if (entry.finding() != null) {
             findings.merge(entry.finding().key(), new Located(entry.finding(), directory), SearchRecord::better);
@@ -129,7 +125,6 @@ public final class SearchRecord {
         episode.choices().forEach(choice -> choices.merge(choice, 1L, Long::sum));
         if (!episode.finding().isEmpty()) {
             occurrences.merge(episode.finding(), 1L, Long::sum);
-            lastSeenBy.put(episode.finding(), starts.size());
         } else if (!episode.conclusion().equals(Conclusion.EXPECTED.text())) {
             // It proves nothing, so what it reached does not count as tried.
             reasons.merge(firstOfItsKind(episode.reason()), 1L, Long::sum);
@@ -153,27 +148,56 @@ public final class SearchRecord {
     }
 
     public Conclusion conclusion() {
-        if (!occurrences.isEmpty() || !findings.isEmpty()) {
-            return Conclusion.VIOLATED;
-        }
-        if (!failedShards.isEmpty()
-                || unstartedInARow >= MAX_FAILURES_IN_A_ROW
-                || (passed() == 0 && conclusions.getOrDefault(Conclusion.FAILED.text(), 0L) > episodes / 2)) {
-            return Conclusion.FAILED;
-        }
-        return shortfall() == null ? Conclusion.EXPECTED : Conclusion.UNKNOWN;
+        return outcome().outcome();
     }
 
     public String sentence() {
+        return outcome().sentence();
+    }
+
+    /** Earlier releases stored none, so only the episodes can tell how their journals ended. */
+    Entry.End outcome() {
+        if (end != null) {
+            return end;
+        }
+        return episodes > 0 && starts.stream().allMatch(start -> start.continues() == null)
+                ? judged()
+                : cutShort(Conclusion.UNKNOWN, "The search is unfinished: it was killed, or is still running.");
+    }
+
+    /** The outcome of an invocation that did not reach its end. Its findings still count. */
+    Entry.End cutShort(Conclusion conclusion, String why) {
+        Entry.End soFar = judged();
+        return soFar.outcome() == Conclusion.VIOLATED
+                ? new Entry.End(Conclusion.VIOLATED, soFar.sentence() + " " + why)
+                : new Entry.End(conclusion, why);
+    }
+
+    /** The outcome of an invocation that ends with these episodes. */
+    Entry.End judged() {
         String in = " in " + count(episodes, "episode");
-        String failure =
-                "The testbed failed" + (failedShards.isEmpty() ? in : " in " + String.join(", ", failedShards)) + ".";
-        return switch (conclusion()) {
-            case VIOLATED -> count(findings.size(), "finding") + in + (failedShards.isEmpty() ? "." : ". " + failure);
-            case EXPECTED -> "Nothing was found" + in + "; " + passed() + " passed.";
-            case FAILED -> failure;
-            case UNKNOWN -> "Too little was tested: " + shortfall() + ".";
-        };
+        if (!occurrences.isEmpty() || !findings.isEmpty()) {
+            return new Entry.End(Conclusion.VIOLATED, count(findings.size(), "finding") + in + ".");
+        }
+        if (unstartedInARow >= MAX_FAILURES_IN_A_ROW
+                || (passed() == 0 && conclusions.getOrDefault(Conclusion.FAILED.text(), 0L) > episodes / 2)) {
+            return new Entry.End(Conclusion.FAILED, "The testbed failed" + in + ".");
+        }
+        return shortfall() == null
+                ? new Entry.End(Conclusion.EXPECTED, "Nothing was found" + in + "; " + passed() + " passed.")
+                : new Entry.End(Conclusion.UNKNOWN, "Too little was tested: " + shortfall() + ".");
+    }
+
+    /** The lines that follow the {@link #sentence} of what was {@link #read}. */
+    public List<String> remarks() {
+        List<String> lines = new ArrayList<>(shards.lines());
+        findings().stream().filter(this::isOutdated).forEach(old ->
+                lines.add("Found earlier, and not seen again by the latest search: " + old.finding().description() + "."));
+        return lines;
+    }
+
+    Shards shards() {
+        return shards;
     }
 
     /** Why too little was tested; null if it was enough. */
@@ -223,10 +247,9 @@ public final class SearchRecord {
         return occurrences.getOrDefault(finding.key(), 0L);
     }
 
-    /** Whether one directory was searched again, with passing episodes, after this finding was last seen. */
-    public boolean isOutdated(Located located) {
-        int lastSeen = lastSeenBy.getOrDefault(located.finding().key(), starts.size());
-        return lastPassedBy.getOrDefault(located.directory(), 0) > lastSeen;
+    /** Whether only invocations that have since been continued saw this finding. */
+    boolean isOutdated(Located located) {
+        return !shards.findings().contains(located.finding().key());
     }
 
     public long episodes() {

@@ -99,7 +99,7 @@ final class SearchRecordTest {
         for (List<Path> shards : List.of(List.of(good, broken), List.of(broken, good))) {
             SearchRecord merged = SearchRecord.read(shards);
             assertEquals(Conclusion.FAILED, merged.conclusion());
-            assertEquals("The testbed failed in " + broken + ".", merged.sentence());
+            assertTrue(merged.remarks().contains("Shard 1/1 in " + broken + ": The testbed failed in 1 episode."));
         }
     }
 

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -88,7 +89,9 @@ final class ReportCommand extends Subcommand {
                     + String.join(", ", systems) + ". Name the directories of one, such as " + searches.get(0) + ".");
         }
         Path page = searches.size() == 1 ? searches.get(0).resolve("report.html") : run.resolve("merged.html");
-        spec.commandLine().getErr().println(all.sentence());
+        // Text from a journal must not move the cursor.
+        Stream.concat(Stream.of(all.sentence()), all.remarks().stream().map(line -> "  " + line))
+                .forEach(line -> spec.commandLine().getErr().println(line.replaceAll("\\p{Cntrl}", "?")));
         spec.commandLine().getOut().println(SearchPage.write(all, page));
         return exitsWithVerdict ? all.conclusion().exitCode() : ExitCode.AS_EXPECTED;
     }

@@ -11,7 +11,6 @@ import dev.minos.cli.internal.support.Interruption;
 import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.cli.internal.support.Terminal;
 import dev.minos.scenario.Catalogue;
-import dev.minos.scenario.Reason;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.FaultTemplate;
@@ -254,12 +253,13 @@ public final class SearchCommand implements Callable<Integer> {
                     directory) {
                 try {
                     search.run();
+                    directory.end();
                 } catch (IOException | RuntimeException e) {
+                    directory.fail(e);
                     if (directory.own().findings().isEmpty()) {
                         directory.writePage();
                         throw e;
                     }
-                    terminal.line("The search ended early: " + Reason.of(e));
                 }
                 SearchRecord own = directory.own();
                 Path page = directory.writePage();
