@@ -192,7 +192,7 @@ final class MaelstromIT {
         minos(1, "maelstrom " + RAFT + "local-reads " + faults, "stale reads");
         Path run = latest();
         minos(1, "replay " + run, "reproduced in 1 of 1");
-        String shrunk = minos(0, "shrink --trials 3 --times 2 " + run, "rate     failed in ");
+        String shrunk = minos(0, "shrink --trials 3 --times 2 " + run, "rate     reproduced in ");
         // Either of the run's two faults is enough.
         assertTrue(shrunk.matches("(?s).*\\nplan:\\n  - '[^\\n]*n0[^\\n]*'\\nexpect:.*"), shrunk);
         minos(1, shrunk.replaceFirst("(?s).*scenario minos (run [^\n]*).*", "$1"), "stale reads");

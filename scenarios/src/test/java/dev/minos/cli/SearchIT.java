@@ -79,7 +79,7 @@ final class SearchIT {
     void aFindingReplaysIsSeenAgainAndMergesWithAShardThatTestedTooLittle() throws IOException {
         Path first = directory.resolve("first");
         String failing = search + "--nodes 2 --faults pause --stop-at-violation --replays 1 --out " + first;
-        String said = minos(1, failing, "Finding 1: linearizability violation", "failed in 1 of 1 replay");
+        String said = minos(1, failing, "Finding 1: linearizability violation", "reproduced in 1 of 1 replay");
         Matcher replay = Pattern.compile("replay +(?:\\S+=\\S+ )?minos (.*)").matcher(said);
         assertTrue(replay.find(), said);
         minos(1, replay.group(1) + " --out " + directory.resolve("replay"), "Linearizability violation");
@@ -158,7 +158,7 @@ final class SearchIT {
         minos(0, "report " + directory.resolve("s"), "1 finding in 0 episodes");
         String page = Files.readString(directory.resolve("s/report.html"));
         assertFalse(page.contains("<script>") || page.contains("javascript:"), page);
-        assertTrue(page.contains("not reproduced: failed in 0 of 3 replays"), page);
+        assertTrue(page.contains("not reproduced in 3 replays"), page);
 
         Files.writeString(journal, "\n{}\n", StandardOpenOption.APPEND);
         minos(65, "report " + directory.resolve("s"), "a.jsonl:2:");

@@ -3,6 +3,7 @@ package dev.minos.search.internal;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.shrink.Rate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -112,7 +113,7 @@ public record Entry(
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> nearest) {
         /** The faults to show, a line each. */
         public List<String> shown() {
-            return nearest.isEmpty() ? plan : nearest;
+            return nearest.isEmpty() ? plan.stream().map(FaultText::step).toList() : nearest;
         }
 
         /** What the reader must know about {@link #shown}; empty if they are simply the plan. */
@@ -128,11 +129,7 @@ public record Entry(
         }
 
         public String text() {
-            if (replays == 0) {
-                return "not replayed";
-            }
-            return (failed == 0 ? "not reproduced: " : "") + "failed in " + failed + " of " + replays
-                    + (replays == 1 ? " replay" : " replays");
+            return new Rate(failed, 0, replays).text();
         }
     }
 

@@ -219,7 +219,7 @@ public final class Scope {
         List<String> lines = new ArrayList<>();
         omitted.forEach((reason, names) -> {
             String missing =
-                    names.stream().filter(name -> !faults.contains(name)).collect(Collectors.joining(", "));
+                    names.stream().filter(name -> !faults.contains(name)).map(FaultText::name).collect(Collectors.joining(", "));
             if (!missing.isEmpty()) {
                 lines.add(missing + ": " + reason);
             }

@@ -67,7 +67,7 @@ public record SearchPage(SearchRecord search, Path home) {
                 <section class="run" id="finding-{}"><h2>{} {}: {}</h2>
                 <p>{}</p>{}
                 <p>Seen in {}, first after {}. <a href="{}">The report of that episode</a> has its charts and logs.</p>
-                <h3>Reproduction: {}</h3>
+                <h3>Scenario: {}</h3>
                 <p>The faults of <a href="{}">the scenario</a>, and the command that runs it:</p>{}{}{}</section>
                 """,
                 number,
@@ -127,8 +127,8 @@ public record SearchPage(SearchRecord search, Path home) {
         List<String> events = search.inScope(Entry.Scope::events);
         List<Markup> rows = search.inScope(Entry.Scope::faults).stream()
                 .map(fault -> Markup.of(
-                        "<tr><th scope=\"row\"><code>{}</code></th>{}{}</tr>",
-                        Formats.visible(fault, 40),
+                        "<tr><th scope=\"row\">{}</th>{}{}</tr>",
+                        Formats.visible(FaultText.name(fault), 40),
                         cell(search.situations().get(fault)),
                         events.stream()
                                 .map(event -> cell(search.situations().get(fault + " " + event)))

@@ -9,13 +9,13 @@ package dev.minos.scenario.internal.shrink;
 public record Rate(int failed, int otherwise, int replays) {
     static final Rate NONE = new Rate(0, 0, 0);
 
-    /** Such as {@code failed in 2 of 3 replays}. */
+    /** Such as {@code reproduced in 2 of 3 replays}. */
     public String text() {
         if (replays == 0) {
-            return "was not replayed";
+            return "not replayed";
         }
-        return "failed in " + failed + " of " + replays + (replays == 1 ? " replay" : " replays")
-                + (otherwise == 0 ? "" : " (and in another way in " + otherwise + ")");
+        return (failed == 0 ? "not reproduced in " : "reproduced in " + failed + " of ") + replays + (replays == 1 ? " replay" : " replays")
+                + (otherwise == 0 ? "" : " (" + otherwise + " failed in another way)");
     }
 
     int missed() {
