@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.kind.SnapshotReceipts;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
@@ -105,7 +106,7 @@ public record Trigger(
                 return fileMatcher(argument);
             }
             if (event == Event.SNAPSHOT && argument.equals("received")) {
-                return detail -> detail.startsWith("received: ");
+                return SnapshotReceipts::isReceipt;
             }
             if (argument.isEmpty() == (event == Event.LOG)) {
                 throw new IllegalArgumentException(

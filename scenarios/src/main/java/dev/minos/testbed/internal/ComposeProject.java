@@ -4,6 +4,7 @@ import dev.minos.scenario.Fitting;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
+import dev.minos.scenario.internal.fit.FaultSupport;
 import dev.minos.system.Capability;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.described.SystemDescription;
@@ -92,9 +93,10 @@ public record ComposeProject(
 
     @Override
     public Fitting fitting() {
+        SystemDescription description = store.description();
         return new Fitting(
                 store.fitting().readModes(),
-                contents.capabilities(),
+                description == null ? contents.capabilities() : FaultSupport.restricted(contents.capabilities(), description.log()),
                 Set.of(),
                 layout.nodes().size());
     }

@@ -6,6 +6,7 @@ import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.WorkloadKind;
+import dev.minos.scenario.internal.fit.FaultSupport;
 import dev.minos.scenario.internal.maelstrom.MaelstromWorkload;
 import dev.minos.system.Build;
 import dev.minos.system.MinosFactory;
@@ -122,7 +123,7 @@ public interface Store {
         @Override
         public Fitting fitting() {
             return new Fitting(
-                    description.readModes(), description.capabilities(), description.options(), description.nodes());
+                    description.readModes(), FaultSupport.restricted(description.capabilities(), description.log()), description.options(), description.nodes());
         }
 
         @Override

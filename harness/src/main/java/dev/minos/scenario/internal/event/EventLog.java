@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.fault.Events;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.Trigger.Event;
-import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.fault.internal.kind.SnapshotReceipts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -73,14 +73,14 @@ final class EventLog {
         long nanos = nanos();
         List<Watch> fired = fire(event, node, detail);
         boolean isRoutine = event == Event.LOG || (event == Event.FILE && detail.startsWith("fsync "));
-        String source = event + " " + node + " " + detail.startsWith(RunEvents.RECEIPT);
-        if (!fired.isEmpty() || event == Event.NEW_LEADER || (!isRoutine && isDue(source, nanos))) {
+        if (!fired.isEmpty() || event == Event.NEW_LEADER || (!isRoutine && isDue(event, node, detail, nanos))) {
             out.accept(line(event, node, detail).put("time", nanos));
         }
         return () -> fired.stream().anyMatch(watch -> watch.trigger.delay().isZero() && watches.contains(watch));
     }
 
-    private boolean isDue(String source, long nanos) {
+    private boolean isDue(Event event, String node, String detail, long nanos) {
+        String source = event + " " + node + " " + SnapshotReceipts.isReceipt(detail);
         return recordedNanos.merge(source, nanos, (last, now) -> now - last < BURST_NANOS ? last : now) == nanos;
     }
 

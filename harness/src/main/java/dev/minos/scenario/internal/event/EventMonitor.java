@@ -10,6 +10,7 @@ import dev.minos.fault.FaultLog;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.Trigger.Event;
+import dev.minos.fault.internal.kind.SnapshotReceipts;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.internal.file.SampleFile;
 import dev.minos.scenario.internal.output.RunFacts;
@@ -34,7 +35,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -177,18 +177,13 @@ public final class EventMonitor implements Events, AutoCloseable {
     private void logged(String node, String line) {
         log.happened(Event.LOG, node, line);
         if (snapshots.stream().anyMatch(pattern -> pattern.matcher(line).find())) {
-            boolean isReceipt = snapshots.stream().anyMatch(pattern -> showsReceipt(pattern, line));
-            log.happened(Event.SNAPSHOT, node, (isReceipt ? RunEvents.RECEIPT : "") + line);
-            if (isReceipt) {
+            String detail = SnapshotReceipts.detail(snapshots, line);
+            log.happened(Event.SNAPSHOT, node, detail);
+            if (SnapshotReceipts.isReceipt(detail)) {
                 situations.snapshotReceived();
             }
         }
         templates.add(line);
-    }
-
-    private static boolean showsReceipt(Pattern pattern, String line) {
-        Matcher matcher = pattern.matcher(line);
-        return pattern.pattern().contains(Situations.RECEIVED) && matcher.find() && matcher.group("received") != null;
     }
 
     /** A node's status; null if it did not respond. */
@@ -230,7 +225,7 @@ public final class EventMonitor implements Events, AutoCloseable {
         }
         if (trigger.event() == Event.SNAPSHOT
                 && !trigger.argument().isEmpty()
-                && snapshots.stream().noneMatch(pattern -> pattern.pattern().contains(Situations.RECEIVED))) {
+                && !SnapshotReceipts.areShownBy(snapshots)) {
             throw new CannotInjectException("no pattern of 'log.snapshot' has the group 'received'");
         }
         if (trigger.event() == Event.FILE && disks.isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.result;
 
 import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.kind.SnapshotReceipts;
 import dev.minos.scenario.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,8 +23,6 @@ public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> te
     public static final String TEMPLATES = "log-templates.json";
     /** When each node's log was seen to have grown, and to how many bytes. */
     public static final String LOG_TIMES = "log-times.jsonl";
-    /** Begins the detail of a snapshot that a node has received from another. */
-    public static final String RECEIPT = "received: ";
 
     /** How long an event without an observed end counts as in progress. */
     private static final long ASSUMED_NANOS = Duration.ofSeconds(1).toNanos();
@@ -31,7 +30,12 @@ public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> te
     private static final long SHORTEST_NANOS = Duration.ofMillis(250).toNanos();
 
     /** An event; {@code toNanos} is {@link Long#MAX_VALUE} if the run ended first. */
-    public record Event(String kind, String node, String detail, long fromNanos, long toNanos) {}
+    public record Event(String kind, String node, String detail, long fromNanos, long toNanos) {
+        /** Of a snapshot: whether the node received it from another. */
+        public boolean isReceipt() {
+            return SnapshotReceipts.isReceipt(detail);
+        }
+    }
 
     /** A fault that took effect, and the kinds of event that were in progress at any node when its injection began. */
     public record Strike(int id, String fault, Set<String> during) {

@@ -9,7 +9,7 @@ import dev.minos.fault.Events;
 import dev.minos.fault.Evidence;
 import dev.minos.fault.FaultLog;
 import dev.minos.fault.Trigger;
-import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.fault.internal.kind.SnapshotReceipts;
 import dev.minos.system.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -129,13 +130,21 @@ final class EventDetectionTest {
         try (Events.Watch watch = sampled.watch(Trigger.parse("snapshot received"))) {
             sampled.happened(Trigger.Event.SNAPSHOT, "n1", "taken");
             assertNull(watch.await(Duration.ZERO));
-            sampled.happened(Trigger.Event.SNAPSHOT, "n2", RunEvents.RECEIPT + "first");
+            sampled.happened(Trigger.Event.SNAPSHOT, "n2", "received: first");
             assertEquals("n2", watch.await(Duration.ZERO));
         }
         sampled.happened(Trigger.Event.SNAPSHOT, "n1", "taken again");
-        sampled.happened(Trigger.Event.SNAPSHOT, "n1", RunEvents.RECEIPT + "second");
+        sampled.happened(Trigger.Event.SNAPSHOT, "n1", "received: second");
 
         assertEquals(List.of("taken", "received: first", "received: second"), details);
+    }
+
+    @Test
+    void onlyTheGroupMakesALineAReceipt() {
+        List<Pattern> patterns = List.of(Pattern.compile("request"), Pattern.compile("taken|(?<received>installed)"));
+        assertEquals("received: installed", SnapshotReceipts.detail(patterns, "installed"));
+        assertEquals("taken", SnapshotReceipts.detail(patterns, "taken"));
+        assertFalse(SnapshotReceipts.isReceipt(SnapshotReceipts.detail(patterns, "received: request")));
     }
 
     @Test

@@ -4,14 +4,29 @@ import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.kind.SnapshotReceipts;
 import dev.minos.fault.internal.kind.Targets;
 import dev.minos.system.Capability;
+import dev.minos.system.LogRules;
+import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Which faults need a system's cooperation. */
 public final class FaultSupport {
+    /** A restriction, since the log rules of a {@code SystemFactory} are known only once it runs. */
+    private static final Capability NO_RECEIPTS = new Capability("no-snapshot-receipts");
+
     private FaultSupport() {}
+
+    /** The capabilities, with the restriction that follows from the log rules. */
+    public static Set<Capability> restricted(Set<Capability> capabilities, LogRules log) {
+        Set<Capability> all = new HashSet<>(capabilities);
+        if (all.contains(Capability.SNAPSHOT_LOG) && !SnapshotReceipts.areShownBy(log.snapshots())) {
+            all.add(NO_RECEIPTS);
+        }
+        return all;
+    }
 
     /** Why a system with these capabilities cannot have a fault, as the rest of a sentence about it; null if it can. */
     public static @Nullable String obstacle(Fault fault, Set<Capability> capabilities) {
@@ -35,6 +50,9 @@ public final class FaultSupport {
             return null;
         }
         String waits = "waits for the event '" + trigger.event().text() + "', and this system does not ";
+        if (trigger.event() == Trigger.Event.SNAPSHOT && !trigger.argument().isEmpty() && capabilities.contains(NO_RECEIPTS)) {
+            return waits + "mark a received one (the group 'received' in 'log.snapshot')";
+        }
         return switch (trigger.event()) {
             case ELECTION, NEW_LEADER, WRITE, COMMIT ->
                 capabilities.contains(Capability.LEADER) ? null : waits + "report its leader";

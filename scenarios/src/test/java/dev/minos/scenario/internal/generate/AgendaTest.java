@@ -26,7 +26,7 @@ final class AgendaTest {
     private static final Generator.Speed LIGHT = new Generator.Speed(SECOND, SECOND, Duration.ofMillis(300), SECOND);
     private static final Generator.Speed HEAVY = new Generator.Speed(SECOND, SECOND, Duration.ofSeconds(4), SECOND);
     private static final String TAKEN = "taking a snapshot";
-    private static final String RECEIVED = RunEvents.RECEIPT + "installing a snapshot";
+    private static final String RECEIVED = "received: installing a snapshot";
 
     private final Generator generator = generator(1);
     private RunEvents.Strike removal = new RunEvents.Strike(1, "isolate n2", Set.of());

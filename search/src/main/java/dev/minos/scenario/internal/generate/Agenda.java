@@ -126,7 +126,7 @@ final class Agenda {
                 .filter(event -> event.kind().equals(Trigger.Event.SNAPSHOT.text()))
                 .toList();
         isLagEnough = snapshots.stream()
-                .filter(event -> event.detail().startsWith(RunEvents.RECEIPT))
+                .filter(RunEvents.Event::isReceipt)
                 .anyMatch(event -> events.strikes().stream()
                         .anyMatch(removal -> removal.fault().endsWith(" " + event.node())));
         // Another job may have tried a longer lag since.
