@@ -96,7 +96,9 @@ public record ComposeProject(
         SystemDescription description = store.description();
         return new Fitting(
                 store.fitting().readModes(),
-                description == null ? contents.capabilities() : FaultSupport.restricted(contents.capabilities(), description.log()),
+                description == null
+                        ? contents.capabilities()
+                        : FaultSupport.restricted(contents.capabilities(), description.log()),
                 Set.of(),
                 layout.nodes().size());
     }

@@ -123,7 +123,10 @@ public interface Store {
         @Override
         public Fitting fitting() {
             return new Fitting(
-                    description.readModes(), FaultSupport.restricted(description.capabilities(), description.log()), description.options(), description.nodes());
+                    description.readModes(),
+                    FaultSupport.restricted(description.capabilities(), description.log()),
+                    description.options(),
+                    description.nodes());
         }
 
         @Override

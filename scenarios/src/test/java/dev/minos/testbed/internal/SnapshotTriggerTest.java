@@ -19,6 +19,8 @@ final class SnapshotTriggerTest {
                 plan: ['0s +1s on snapshot: kill it', '2s +1s on snapshot received: kill it']
                 expect: {consistent: linearizable}
                 """);
-        assertEquals(scenario.plan().steps().subList(0, kept), Places.of(system).fitted(scenario, line -> {}).plan().steps());
+        assertEquals(
+                scenario.plan().steps().subList(0, kept),
+                Places.of(system).fitted(scenario, line -> {}).plan().steps());
     }
 }

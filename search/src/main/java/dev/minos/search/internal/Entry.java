@@ -18,7 +18,11 @@ public record Entry(
      * @param shard such as {@code 1/4}
      * @param continues the journals whose outcomes this one replaces; null in those of releases that wrote no {@link End}
      */
-    public record Start(String system, String command, long seed, String shard,
+    public record Start(
+            String system,
+            String command,
+            long seed,
+            String shard,
             @JsonSetter(nulls = Nulls.SET) @Nullable List<String> continues) {
         public Start(String system, String command, long seed, String shard) {
             this(system, command, seed, shard, List.of());

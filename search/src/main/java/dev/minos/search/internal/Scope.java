@@ -218,8 +218,10 @@ public final class Scope {
         List<String> faults = faultNames();
         List<String> lines = new ArrayList<>();
         omitted.forEach((reason, names) -> {
-            String missing =
-                    names.stream().filter(name -> !faults.contains(name)).map(FaultText::name).collect(Collectors.joining(", "));
+            String missing = names.stream()
+                    .filter(name -> !faults.contains(name))
+                    .map(FaultText::name)
+                    .collect(Collectors.joining(", "));
             if (!missing.isEmpty()) {
                 lines.add(missing + ": " + reason);
             }

@@ -265,10 +265,12 @@ public final class Search {
         String gap = episodes.ended(job.use, next, result, events);
         warn(number, result);
         adaptJobs(next, result);
-        Set<FailureKind.Type> excused = interrupted ? Symptoms.EXCUSED_BY_A_SIGNAL
+        Set<FailureKind.Type> excused = result.observations().interrupted()
+                ? Symptoms.EXCUSED_BY_A_SIGNAL
                 : next.kind() == Episodes.Kind.TRIAL ? Symptoms.EXCUSED_IN_A_TRIAL : Set.of();
         List<FailureKind> symptoms = result.conclusion() == Conclusion.VIOLATED
-                ? Symptoms.without(excused, result.cause(), FailureKind.findings(run)) : List.of();
+                ? Symptoms.without(excused, result.cause(), FailureKind.findings(run))
+                : List.of();
         if (symptoms.isEmpty()) {
             boolean hasPassed = result.conclusion() == Conclusion.EXPECTED;
             Conclusion conclusion = result.conclusion() == Conclusion.VIOLATED || (hasPassed && gap != null)

@@ -32,7 +32,9 @@ public record SearchPage(SearchRecord search, Path home) {
         String systems = Formats.visible(
                 search.starts().stream().map(Entry.Start::system).distinct().collect(Collectors.joining(", ")), 120);
         List<Markup> findings = new ArrayList<>();
-        search.findings().stream().sorted(Comparator.comparing(search::isOutdated)).forEach(one -> findings.add(finding(findings.size() + 1, one)));
+        search.findings().stream()
+                .sorted(Comparator.comparing(search::isOutdated))
+                .forEach(one -> findings.add(finding(findings.size() + 1, one)));
         Markup main = Markup.of(
                 """
                 <header class="top"><span class="brand">Minos</span> <span>search</span> <span class="meta">{}</span></header>
@@ -48,7 +50,9 @@ public record SearchPage(SearchRecord search, Path home) {
                 Formats.mark(outcome),
                 Formats.outcome(outcome),
                 Formats.visible(search.sentence(), 400),
-                search.remarks().stream().map(line -> Markup.of("<p>{}</p>", Formats.visible(line, 600))).toList(),
+                search.remarks().stream()
+                        .map(line -> Markup.of("<p>{}</p>", Formats.visible(line, 600)))
+                        .toList(),
                 Markup.when(
                         outcome == Conclusion.EXPECTED,
                         Markup.of("<p>This does not prove the store correct. See below what was never reached.</p>")),

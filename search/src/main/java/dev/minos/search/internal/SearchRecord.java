@@ -191,8 +191,10 @@ public final class SearchRecord {
     /** The lines that follow the {@link #sentence} of what was {@link #read}. */
     public List<String> remarks() {
         List<String> lines = new ArrayList<>(shards.lines());
-        findings().stream().filter(this::isOutdated).forEach(old ->
-                lines.add("Found earlier, and not seen again by the latest search: " + old.finding().description() + "."));
+        findings().stream()
+                .filter(this::isOutdated)
+                .forEach(old -> lines.add("Found earlier, and not seen again by the latest search: "
+                        + old.finding().description() + "."));
         return lines;
     }
 

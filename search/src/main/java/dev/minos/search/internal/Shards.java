@@ -42,7 +42,8 @@ record Shards(List<Invocation> latest) {
                 }
             }
         }
-        return new Shards(all.stream().filter(one -> passedOver.add(one.journal())).toList());
+        return new Shards(
+                all.stream().filter(one -> passedOver.add(one.journal())).toList());
     }
 
     /** The N of {@code I/N}. */
@@ -55,8 +56,12 @@ record Shards(List<Invocation> latest) {
             return latest.get(0).own().outcome();
         }
         Conclusion worst = Conclusion.worst(Stream.concat(
-                latest.stream().map(one -> one.own().conclusion()), missing().map(shard -> Conclusion.UNKNOWN)).toList());
-        String in = " in " + Formats.count(latest.stream().mapToLong(one -> one.own().episodes()).sum(), "episode") + ".";
+                        latest.stream().map(one -> one.own().conclusion()),
+                        missing().map(shard -> Conclusion.UNKNOWN))
+                .toList());
+        String in = " in "
+                + Formats.count(
+                        latest.stream().mapToLong(one -> one.own().episodes()).sum(), "episode") + ".";
         String sentence = switch (worst) {
             case EXPECTED -> "Nothing was found" + in;
             case VIOLATED -> Formats.count(findings().size(), "finding") + in;
@@ -68,15 +73,18 @@ record Shards(List<Invocation> latest) {
 
     /** Their keys. */
     Set<String> findings() {
-        return latest.stream().flatMap(one -> one.own().findings().stream())
-                .map(located -> located.finding().key()).collect(Collectors.toSet());
+        return latest.stream()
+                .flatMap(one -> one.own().findings().stream())
+                .map(located -> located.finding().key())
+                .collect(Collectors.toSet());
     }
 
     /** The outcome of each, if there are several. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         if (latest.size() > 1) {
-            latest.forEach(one -> lines.add("Shard " + one.shard() + " in " + one.directory() + ": " + one.own().sentence()));
+            latest.forEach(one -> lines.add("Shard " + one.shard() + " in " + one.directory() + ": "
+                    + one.own().sentence()));
             missing().forEach(shard -> lines.add("Shard " + shard + " is missing."));
         }
         return lines;
@@ -84,7 +92,9 @@ record Shards(List<Invocation> latest) {
 
     private Stream<String> missing() {
         List<String> present = latest.stream().map(Invocation::shard).toList();
-        return present.stream().map(Shards::count).distinct()
+        return present.stream()
+                .map(Shards::count)
+                .distinct()
                 .flatMap(count -> IntStream.rangeClosed(1, count).mapToObj(number -> number + "/" + count))
                 .filter(shard -> !present.contains(shard))
                 .limit(MOST_MISSING_SHOWN);

@@ -26,11 +26,13 @@ final class EntryTest {
                 "plan":["0s +1200ms until 30 writes within 120s: isolate n1",\
                 "instead 0s +100ms on snapshot received after 50ms within 9s: kill it",\
                 "then 200ms +1s pause n2","3s +0s snapshot all"]""";
-        assertEquals(List.of(
-                "isolate n1 for 1.2 s, and until the store has acknowledged 30 writes",
-                "in its place, 50 ms after the event 'snapshot received', kill it for 100 ms",
-                "once that is healed, 200 ms later, pause n2 for 1.0 s",
-                "3.0 s into the fault phase, snapshot all"), read(plan).shown());
+        assertEquals(
+                List.of(
+                        "isolate n1 for 1.2 s, and until the store has acknowledged 30 writes",
+                        "in its place, 50 ms after the event 'snapshot received', kill it for 100 ms",
+                        "once that is healed, 200 ms later, pause n2 for 1.0 s",
+                        "3.0 s into the fault phase, snapshot all"),
+                read(plan).shown());
     }
 
     @Test

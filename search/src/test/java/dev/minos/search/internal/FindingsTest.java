@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class FindingsTest {
-    private static final FailureKind KIND = new FailureKind(FailureKind.Type.ANOMALY, "consistent/order", "a violation", "consistent");
+    private static final FailureKind KIND =
+            new FailureKind(FailureKind.Type.ANOMALY, "consistent/order", "a violation", "consistent");
 
     @Test
     void aFindingWhoseFilesCannotBeReadIsKeptAndTheSearchGoesOn(@TempDir Path out) throws Exception {

@@ -60,7 +60,10 @@ final class ShardsTest {
     void aJournalWithoutAValidEndIsUnfinishedAndKeepsItsFindings() throws IOException {
         try (SearchDirectory killed = begin("a", "1/1", PASSES)) {
             assertTrue(read(killed.path()).sentence().contains("unfinished"));
-            Files.writeString(Journal.in(killed.path()).get(0).file(), "{\"end\":{\"sentence\":\"\"}}", StandardOpenOption.APPEND);
+            Files.writeString(
+                    Journal.in(killed.path()).get(0).file(),
+                    "{\"end\":{\"sentence\":\"\"}}",
+                    StandardOpenOption.APPEND);
             assertEquals(UNKNOWN, read(killed.path()).conclusion());
         }
         assertEquals(EXPECTED, read(search("a", "1/1", EXPECTED)).conclusion());
@@ -120,7 +123,8 @@ final class ShardsTest {
     }
 
     private Path search(String name, String shard, Conclusion outcome) throws IOException {
-        try (SearchDirectory directory = begin(name, shard, outcome == VIOLATED ? FINDING : outcome == UNKNOWN ? "" : PASSES)) {
+        try (SearchDirectory directory =
+                begin(name, shard, outcome == VIOLATED ? FINDING : outcome == UNKNOWN ? "" : PASSES)) {
             if (outcome == FAILED) {
                 directory.fail(new IOException("No cluster."));
             } else {
@@ -134,7 +138,8 @@ final class ShardsTest {
     private SearchDirectory begin(String name, String shard, String lines) throws IOException {
         List<Entry> entries = new ArrayList<>();
         new Journal(Files.writeString(out.resolve("lines"), lines)).read(entries::add);
-        SearchDirectory directory = new SearchDirectory(out.resolve(name), new Entry.Start("store", "minos search", 1, shard));
+        SearchDirectory directory =
+                new SearchDirectory(out.resolve(name), new Entry.Start("store", "minos search", 1, shard));
         for (Entry entry : entries) {
             directory.add(entry);
         }

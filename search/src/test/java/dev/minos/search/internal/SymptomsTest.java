@@ -10,7 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class SymptomsTest {
-    private static final FailureKind LOST = new FailureKind(Type.LOST_WRITES, "lost-writes", "acknowledged writes are lost", null);
+    private static final FailureKind LOST =
+            new FailureKind(Type.LOST_WRITES, "lost-writes", "acknowledged writes are lost", null);
     private static final FailureKind ORDER = new FailureKind(Type.ANOMALY, "consistent/order", "", "consistent");
     private static final FailureKind CRASH = new FailureKind(Type.CRASH_LINE, "crash/a", "", null);
     private static final FailureKind EXIT = new FailureKind(Type.EXIT, "exit/1", "", null);
@@ -22,7 +23,8 @@ final class SymptomsTest {
     void aShortElectionTimeoutExcusesOnlyALackOfProgress() {
         for (Type type : Type.values()) {
             FailureKind kind = new FailureKind(type, "key", "", null);
-            assertEquals(type == Type.STALL || type == Type.NO_RECOVERY ? List.of() : List.of(kind),
+            assertEquals(
+                    type == Type.STALL || type == Type.NO_RECOVERY ? List.of() : List.of(kind),
                     Symptoms.without(Symptoms.EXCUSED_IN_A_TRIAL, Cause.SYSTEM_FAILURE, List.of(kind, STALL)));
         }
     }
@@ -30,7 +32,9 @@ final class SymptomsTest {
     @Test
     void anExcusedSymptomDoesNotHideAnotherCause() {
         assertEquals(List.of(STALL), Symptoms.without(Symptoms.EXCUSED_IN_A_TRIAL, Cause.ANOMALY, List.of(STALL)));
-        assertEquals(List.of(LOST), Symptoms.without(Symptoms.EXCUSED_BY_A_SIGNAL, Cause.SYSTEM_FAILURE, List.of(LOST, EXIT)));
+        assertEquals(
+                List.of(LOST),
+                Symptoms.without(Symptoms.EXCUSED_BY_A_SIGNAL, Cause.SYSTEM_FAILURE, List.of(LOST, EXIT)));
     }
 
     @Test

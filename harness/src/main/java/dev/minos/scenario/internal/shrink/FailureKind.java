@@ -50,7 +50,8 @@ public record FailureKind(
         STALL
     }
 
-    static final FailureKind LOST_WRITES = new FailureKind(Type.LOST_WRITES, "lost-writes", "acknowledged writes are lost", null);
+    static final FailureKind LOST_WRITES =
+            new FailureKind(Type.LOST_WRITES, "lost-writes", "acknowledged writes are lost", null);
 
     private static final List<ReadMode.Role> STRONGEST_FIRST =
             List.of(ReadMode.Role.STRONGEST, ReadMode.Role.LEADER_LOCAL, ReadMode.Role.OTHER, ReadMode.Role.NODE_LOCAL);
@@ -106,7 +107,8 @@ public record FailureKind(
             return List.of();
         }
         List<FailureKind> kinds = new ArrayList<>();
-        if (verdict.cause() == Cause.LOST_WRITES || verdict.lostWrites() > 0
+        if (verdict.cause() == Cause.LOST_WRITES
+                || verdict.lostWrites() > 0
                 || verdict.recorded().lostWrites().modes().stream().anyMatch(WriteModeResult::violated)) {
             kinds.add(LOST_WRITES);
         }
@@ -115,7 +117,9 @@ public record FailureKind(
         kinds.addAll(StoreFailures.kinds(
                 failures.isEmpty() && kinds.isEmpty() ? EarlierReleases.failures(verdict.sentence()) : failures,
                 run.nodes()));
-        return kinds.isEmpty() ? List.of(StoreFailures.other(verdict.sentence())) : kinds.stream().distinct().toList();
+        return kinds.isEmpty()
+                ? List.of(StoreFailures.other(verdict.sentence()))
+                : kinds.stream().distinct().toList();
     }
 
     /** The strongest mode comes first, because what violates it also shows in the weaker ones. */
@@ -148,16 +152,22 @@ public record FailureKind(
     private static FailureKind family(ModeResult result, String anomaly) {
         String mode = result.mode();
         if (result.violatesBound() && !result.expectation().isStrict()) {
-            return new FailureKind(Type.STALENESS_BOUND, mode + "/staleness-bound", "staleness bound violated in " + mode + " reads", mode);
+            return new FailureKind(
+                    Type.STALENESS_BOUND,
+                    mode + "/staleness-bound",
+                    "staleness bound violated in " + mode + " reads",
+                    mode);
         }
         if (INVENTED_VALUES.contains(anomaly)) {
             return new FailureKind(
-                    Type.ANOMALY, mode + "/invented-value",
+                    Type.ANOMALY,
+                    mode + "/invented-value",
                     mode + " reads return a value that had not been written, or whose write had failed",
                     mode);
         }
         if (result.subject().linearizability()) {
-            return new FailureKind(Type.ANOMALY, mode + "/order", "linearizability violation in " + mode + " reads", mode);
+            return new FailureKind(
+                    Type.ANOMALY, mode + "/order", "linearizability violation in " + mode + " reads", mode);
         }
         String family = CYCLE.matcher(anomaly).matches() ? "dependency-cycle" : anomaly;
         return new FailureKind(Type.ANOMALY, mode + "/" + family, "guarantee '" + mode + "' violated: " + family, mode);

@@ -14,7 +14,9 @@ public record Rate(int failed, int otherwise, int replays) {
         if (replays == 0) {
             return "not replayed";
         }
-        return (failed == 0 ? "not reproduced in " : "reproduced in " + failed + " of ") + replays + (replays == 1 ? " replay" : " replays")
+        return (failed == 0 ? "not reproduced in " : "reproduced in " + failed + " of ")
+                + replays
+                + (replays == 1 ? " replay" : " replays")
                 + (otherwise == 0 ? "" : " (" + otherwise + " failed in another way)");
     }
 

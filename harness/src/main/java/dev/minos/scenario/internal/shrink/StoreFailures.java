@@ -31,8 +31,14 @@ final class StoreFailures {
                 .distinct()
                 .sorted(Comparator.comparing(FailureKind::type).thenComparing(FailureKind::key))
                 .toList();
-        Type earliest = kinds.stream().filter(kind -> !kind.isWrongData()).map(FailureKind::type).findFirst().orElse(Type.OTHER);
-        return kinds.stream().filter(kind -> kind.isWrongData() || kind.type() == earliest).toList();
+        Type earliest = kinds.stream()
+                .filter(kind -> !kind.isWrongData())
+                .map(FailureKind::type)
+                .findFirst()
+                .orElse(Type.OTHER);
+        return kinds.stream()
+                .filter(kind -> kind.isWrongData() || kind.type() == earliest)
+                .toList();
     }
 
     private static FailureKind kind(Clause failure, Path nodes) {
@@ -47,7 +53,8 @@ final class StoreFailures {
             case CHANGED_KEY -> FailureKind.LOST_WRITES;
             case NO_RECOVERY ->
                 new FailureKind(Type.NO_RECOVERY, "no-recovery", "the cluster does not recover after its faults", null);
-            case STALL -> new FailureKind(Type.STALL, "stall", "the cluster stalls although a majority is connected", null);
+            case STALL ->
+                new FailureKind(Type.STALL, "stall", "the cluster stalls although a majority is connected", null);
             default -> other(failure.sentence());
         };
     }

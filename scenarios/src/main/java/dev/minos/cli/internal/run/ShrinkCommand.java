@@ -123,8 +123,8 @@ public final class ShrinkCommand extends Subcommand {
     private int conclude(Reproduction result, RunDirectory directory, RunDirectory original, PrintWriter terminal)
             throws IOException {
         if (!result.isReproduced()) {
-            terminal.println("The failure was "
-                    + result.rate().text() + " with all its faults. Try a larger --times" + (time == null ? "." : " or --time."));
+            terminal.println("The failure was " + result.rate().text() + " with all its faults. Try a larger --times"
+                    + (time == null ? "." : " or --time."));
             return ExitCode.UNKNOWN;
         }
         terminal.println("scenario " + ReplayLine.of(result.write(directory.path()), original.path()));

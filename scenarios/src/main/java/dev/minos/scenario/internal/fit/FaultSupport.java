@@ -50,7 +50,9 @@ public final class FaultSupport {
             return null;
         }
         String waits = "waits for the event '" + trigger.event().text() + "', and this system does not ";
-        if (trigger.event() == Trigger.Event.SNAPSHOT && !trigger.argument().isEmpty() && capabilities.contains(NO_RECEIPTS)) {
+        if (trigger.event() == Trigger.Event.SNAPSHOT
+                && !trigger.argument().isEmpty()
+                && capabilities.contains(NO_RECEIPTS)) {
             return waits + "mark a received one (the group 'received' in 'log.snapshot')";
         }
         return switch (trigger.event()) {
