@@ -41,7 +41,7 @@ sealed interface Subject {
         @Override
         public boolean explains(Path run, Path home) throws IOException {
             return FailureKind.findings(run).stream()
-                    .anyMatch(kind -> kind.isWrongData() || kind.type() == FailureKind.Type.DIVERGED);
+                    .anyMatch(kind -> kind.isWrongData() || kind.category() == FailureKind.Category.DIVERGED);
         }
     }
 

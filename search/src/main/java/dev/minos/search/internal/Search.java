@@ -265,7 +265,7 @@ public final class Search {
         String gap = episodes.ended(job.use, next, result, events);
         warn(number, result);
         adaptJobs(next, result);
-        Set<FailureKind.Type> excused = result.observations().interrupted()
+        Set<FailureKind.Category> excused = result.observations().interrupted()
                 ? Symptoms.EXCUSED_BY_A_SIGNAL
                 : next.kind() == Episodes.Kind.TRIAL ? Symptoms.EXCUSED_IN_A_TRIAL : Set.of();
         List<FailureKind> symptoms = result.conclusion() == Conclusion.VIOLATED

@@ -2,7 +2,7 @@ package dev.minos.search.internal;
 
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.internal.shrink.FailureKind;
-import dev.minos.scenario.internal.shrink.FailureKind.Type;
+import dev.minos.scenario.internal.shrink.FailureKind.Category;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,18 +16,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class Symptoms {
     /** A store may be unable to keep a leader with too short an election timeout. */
-    static final Set<Type> EXCUSED_IN_A_TRIAL = Set.of(Type.NO_RECOVERY, Type.STALL);
+    static final Set<Category> EXCUSED_IN_A_TRIAL = Set.of(Category.NO_RECOVERY, Category.STALL);
     /** A signal to the process group may have hit the nodes too, and it cuts the final checks short. */
-    static final Set<Type> EXCUSED_BY_A_SIGNAL =
-            Set.of(Type.CRASH_LINE, Type.EXIT, Type.OTHER, Type.DIVERGED, Type.NO_RECOVERY, Type.STALL);
+    static final Set<Category> EXCUSED_BY_A_SIGNAL = Set.of(
+            Category.CRASH_LINE,
+            Category.EXIT,
+            Category.OTHER,
+            Category.DIVERGED,
+            Category.NO_RECOVERY,
+            Category.STALL);
 
     /** The key of the finding of each symptom that has been seen. */
     private final Map<String, String> findings = new HashMap<>();
 
     /** The symptoms that count. An episode with another cause than a failure of its nodes always keeps one. */
-    static List<FailureKind> without(Set<Type> excused, Cause cause, List<FailureKind> symptoms) {
-        List<FailureKind> kept =
-                symptoms.stream().filter(kind -> !excused.contains(kind.type())).toList();
+    static List<FailureKind> without(Set<Category> excused, Cause cause, List<FailureKind> symptoms) {
+        List<FailureKind> kept = symptoms.stream()
+                .filter(kind -> !excused.contains(kind.category()))
+                .toList();
         return kept.isEmpty() && cause != Cause.SYSTEM_FAILURE ? symptoms : kept;
     }
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class FindingsTest {
     private static final FailureKind KIND =
-            new FailureKind(FailureKind.Type.ANOMALY, "consistent/order", "a violation", "consistent");
+            new FailureKind(FailureKind.Category.ANOMALY, "consistent/order", "a violation", "consistent");
 
     @Test
     void aFindingWhoseFilesCannotBeReadIsKeptAndTheSearchGoesOn(@TempDir Path out) throws Exception {

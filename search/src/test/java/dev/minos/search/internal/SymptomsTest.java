@@ -5,26 +5,26 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.internal.shrink.FailureKind;
-import dev.minos.scenario.internal.shrink.FailureKind.Type;
+import dev.minos.scenario.internal.shrink.FailureKind.Category;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class SymptomsTest {
     private static final FailureKind LOST =
-            new FailureKind(Type.LOST_WRITES, "lost-writes", "acknowledged writes are lost", null);
-    private static final FailureKind ORDER = new FailureKind(Type.ANOMALY, "consistent/order", "", "consistent");
-    private static final FailureKind CRASH = new FailureKind(Type.CRASH_LINE, "crash/a", "", null);
-    private static final FailureKind EXIT = new FailureKind(Type.EXIT, "exit/1", "", null);
-    private static final FailureKind STALL = new FailureKind(Type.STALL, "stall", "", null);
+            new FailureKind(Category.LOST_WRITES, "lost-writes", "acknowledged writes are lost", null);
+    private static final FailureKind ORDER = new FailureKind(Category.ANOMALY, "consistent/order", "", "consistent");
+    private static final FailureKind CRASH = new FailureKind(Category.CRASH_LINE, "crash/a", "", null);
+    private static final FailureKind EXIT = new FailureKind(Category.EXIT, "exit/1", "", null);
+    private static final FailureKind STALL = new FailureKind(Category.STALL, "stall", "", null);
 
     private final Symptoms seen = new Symptoms();
 
     @Test
     void aShortElectionTimeoutExcusesOnlyALackOfProgress() {
-        for (Type type : Type.values()) {
-            FailureKind kind = new FailureKind(type, "key", "", null);
+        for (Category category : Category.values()) {
+            FailureKind kind = new FailureKind(category, "key", "", null);
             assertEquals(
-                    type == Type.STALL || type == Type.NO_RECOVERY ? List.of() : List.of(kind),
+                    category == Category.STALL || category == Category.NO_RECOVERY ? List.of() : List.of(kind),
                     Symptoms.without(Symptoms.EXCUSED_IN_A_TRIAL, Cause.SYSTEM_FAILURE, List.of(kind, STALL)));
         }
     }

@@ -35,15 +35,18 @@ import org.jspecify.annotations.Nullable;
  * @param mode the violated read mode or guarantee; null for other failures
  */
 public record FailureKind(
-        Type type, String key, String description, @Nullable String mode) {
+        Category category,
+        String key,
+        String description,
+        @Nullable String mode) {
     /** First what clients see. The rest go from cause to consequence: a node logs a crash, exits, and stays away. */
-    public enum Type {
+    public enum Category {
         LOST_WRITES,
         ANOMALY,
         STALENESS_BOUND,
         CRASH_LINE,
         EXIT,
-        /** Any failure that has no type of its own. */
+        /** Any failure that has no category of its own. */
         OTHER,
         DIVERGED,
         NO_RECOVERY,
@@ -51,7 +54,7 @@ public record FailureKind(
     }
 
     static final FailureKind LOST_WRITES =
-            new FailureKind(Type.LOST_WRITES, "lost-writes", "acknowledged writes are lost", null);
+            new FailureKind(Category.LOST_WRITES, "lost-writes", "acknowledged writes are lost", null);
 
     private static final List<ReadMode.Role> STRONGEST_FIRST =
             List.of(ReadMode.Role.STRONGEST, ReadMode.Role.LEADER_LOCAL, ReadMode.Role.OTHER, ReadMode.Role.NODE_LOCAL);
@@ -60,11 +63,11 @@ public record FailureKind(
 
     /** Whether clients saw it: an anomaly, or lost writes. */
     public boolean isWrongData() {
-        return mode != null || type == Type.LOST_WRITES;
+        return mode != null || category == Category.LOST_WRITES;
     }
 
     public boolean isCrash() {
-        return type == Type.CRASH_LINE || type == Type.EXIT;
+        return category == Category.CRASH_LINE || category == Category.EXIT;
     }
 
     /** Whether the anomaly shows this failure. Lost writes show as anomalies of the modes that forbid them. */
@@ -153,24 +156,25 @@ public record FailureKind(
         String mode = result.mode();
         if (result.violatesBound() && !result.expectation().isStrict()) {
             return new FailureKind(
-                    Type.STALENESS_BOUND,
+                    Category.STALENESS_BOUND,
                     mode + "/staleness-bound",
                     "staleness bound violated in " + mode + " reads",
                     mode);
         }
         if (INVENTED_VALUES.contains(anomaly)) {
             return new FailureKind(
-                    Type.ANOMALY,
+                    Category.ANOMALY,
                     mode + "/invented-value",
                     mode + " reads return a value that had not been written, or whose write had failed",
                     mode);
         }
         if (result.subject().linearizability()) {
             return new FailureKind(
-                    Type.ANOMALY, mode + "/order", "linearizability violation in " + mode + " reads", mode);
+                    Category.ANOMALY, mode + "/order", "linearizability violation in " + mode + " reads", mode);
         }
         String family = CYCLE.matcher(anomaly).matches() ? "dependency-cycle" : anomaly;
-        return new FailureKind(Type.ANOMALY, mode + "/" + family, "guarantee '" + mode + "' violated: " + family, mode);
+        return new FailureKind(
+                Category.ANOMALY, mode + "/" + family, "guarantee '" + mode + "' violated: " + family, mode);
     }
 
     /**

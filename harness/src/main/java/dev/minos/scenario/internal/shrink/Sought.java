@@ -27,7 +27,7 @@ public record Sought(Set<String> modes, boolean isWrongData, Criterion criterion
     /** A failure of this kind, with or without others beside it. */
     public static Sought of(FailureKind kind) {
         // A run that stopped at the first stale read of the mode would never reach its bound.
-        String mode = kind.type() == FailureKind.Type.STALENESS_BOUND ? null : kind.mode();
+        String mode = kind.category() == FailureKind.Category.STALENESS_BOUND ? null : kind.mode();
         return new Sought(
                 mode == null ? Set.of() : Set.of(mode),
                 kind.isWrongData(),

@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.shrink;
 
 import dev.minos.scenario.Clause;
-import dev.minos.scenario.internal.shrink.FailureKind.Type;
+import dev.minos.scenario.internal.shrink.FailureKind.Category;
 import dev.minos.system.NodeOutput;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -24,20 +24,20 @@ final class StoreFailures {
 
     private StoreFailures() {}
 
-    /** Lost writes, and of the other failures those of the earliest type; the later types follow from it. */
+    /** Lost writes, and of the other failures those of the earliest category; the later categories follow from it. */
     static List<FailureKind> kinds(List<Clause> failures, Path nodes) {
         List<FailureKind> kinds = failures.stream()
                 .map(failure -> kind(failure, nodes))
                 .distinct()
-                .sorted(Comparator.comparing(FailureKind::type).thenComparing(FailureKind::key))
+                .sorted(Comparator.comparing(FailureKind::category).thenComparing(FailureKind::key))
                 .toList();
-        Type earliest = kinds.stream()
+        Category earliest = kinds.stream()
                 .filter(kind -> !kind.isWrongData())
-                .map(FailureKind::type)
+                .map(FailureKind::category)
                 .findFirst()
-                .orElse(Type.OTHER);
+                .orElse(Category.OTHER);
         return kinds.stream()
-                .filter(kind -> kind.isWrongData() || kind.type() == earliest)
+                .filter(kind -> kind.isWrongData() || kind.category() == earliest)
                 .toList();
     }
 
@@ -45,16 +45,17 @@ final class StoreFailures {
         return switch (failure.kind()) {
             case CRASH_LINE -> {
                 String line = masked(failure.logged());
-                yield new FailureKind(Type.CRASH_LINE, "crash/" + line, "a node logs a crash: " + line, null);
+                yield new FailureKind(Category.CRASH_LINE, "crash/" + line, "a node logs a crash: " + line, null);
             }
             case EXIT -> exit(failure, nodes);
-            case DIVERGED -> new FailureKind(Type.DIVERGED, "diverged", "the replicas do not converge", null);
+            case DIVERGED -> new FailureKind(Category.DIVERGED, "diverged", "the replicas do not converge", null);
             // One long run with the same faults shows this as lost writes, so a scenario file can reproduce it.
             case CHANGED_KEY -> FailureKind.LOST_WRITES;
             case NO_RECOVERY ->
-                new FailureKind(Type.NO_RECOVERY, "no-recovery", "the cluster does not recover after its faults", null);
+                new FailureKind(
+                        Category.NO_RECOVERY, "no-recovery", "the cluster does not recover after its faults", null);
             case STALL ->
-                new FailureKind(Type.STALL, "stall", "the cluster stalls although a majority is connected", null);
+                new FailureKind(Category.STALL, "stall", "the cluster stalls although a majority is connected", null);
             default -> other(failure.sentence());
         };
     }
@@ -62,7 +63,7 @@ final class StoreFailures {
     /** A workload may fail in any words. What follows a colon is the occurrence, such as a node's line. */
     static FailureKind other(String sentence) {
         String text = masked(sentence.split(": ", 2)[0]);
-        return new FailureKind(Type.OTHER, "failure/" + text, text.isEmpty() ? "the store failed" : text, null);
+        return new FailureKind(Category.OTHER, "failure/" + text, text.isEmpty() ? "the store failed" : text, null);
     }
 
     private static FailureKind exit(Clause exit, Path nodes) {
@@ -70,7 +71,7 @@ final class StoreFailures {
         // After a silent exit the last line is an arbitrary one.
         String first = ERROR.matcher(last.split(" \\| ", 2)[0]).find() ? last.split(" \\| ", 2)[0] : last;
         String how = exit.exitCode() + (ERROR.matcher(first).find() ? ": " + masked(first) : "");
-        return new FailureKind(Type.EXIT, "exit/" + how, "a node exits with code " + how, null);
+        return new FailureKind(Category.EXIT, "exit/" + how, "a node exits with code " + how, null);
     }
 
     private static String masked(String line) {
