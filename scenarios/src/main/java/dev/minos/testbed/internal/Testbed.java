@@ -19,25 +19,29 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Selects scenarios by name, fits them to a place, and runs a single one for a program. */
 public final class Testbed {
     private Testbed() {}
 
-    /** One suite is itself; all other names become a suite of their own. */
+    /** One suite is itself; all other names become a suite of their own, in which suites share their scenarios. */
     public static Suite suite(List<String> names, Place place) throws IOException {
         Suite known = names.size() == 1 ? Catalogue.suite(names.get(0)).orElse(null) : null;
         if (known != null) {
             return known;
         }
-        List<Scenario> scenarios = new ArrayList<>();
+        Set<Scenario> all = new LinkedHashSet<>();
         for (String name : names) {
-            scenarios.addAll(named(name, place));
+            all.addAll(named(name, place));
         }
-        if (scenarios.stream().map(Scenario::name).distinct().count() < scenarios.size()) {
+        List<Scenario> scenarios = List.copyOf(all);
+        if (Set.copyOf(names).size() < names.size()
+                || scenarios.stream().map(Scenario::name).distinct().count() < scenarios.size()) {
             throw new UnusableException("A scenario is named twice.");
         }
         String name = scenarios.size() == 1 ? scenarios.get(0).name() : "custom";
@@ -61,10 +65,10 @@ public final class Testbed {
         return new UnusableException("There is no scenario or suite '" + name + "'." + Suggestion.of(name, known));
     }
 
-    /** Of a built-in suite there is the part that fits; whoever names scenarios wants all of them. */
-    public static Suite fitted(Suite suite, Place place, Consumer<String> told) {
-        boolean mayLeaveOut =
-                suite.scenarios().size() > 1 && Catalogue.suite(suite.name()).isPresent();
+    /** Skips the scenarios that do not fit if all {@code names} are built-in suites, and otherwise refuses them. */
+    public static Suite fitted(Suite suite, List<String> names, Place place, Consumer<String> told) {
+        boolean mayLeaveOut = suite.scenarios().size() > 1
+                && names.stream().allMatch(name -> Catalogue.suite(name).isPresent());
         List<Scenario> fitted = new ArrayList<>();
         Map<String, String> skipped = new LinkedHashMap<>();
         String lastReason = "";
@@ -109,8 +113,8 @@ public final class Testbed {
                     system + " has 'network: namespace', which a JUnit test cannot provide: use 'minos run --system "
                             + system + "'.");
         }
-        Suite suite =
-                fitted(new Suite(scenario.name(), scenario.description(), List.of(scenario)), place, told::println);
+        Suite suite = fitted(
+                new Suite(scenario.name(), scenario.description(), List.of(scenario)), List.of(), place, told::println);
         RunDirectory directory = RunDirectory.create(out, suite.name(), Instant.now(), seed);
         Clusters clusters = new Clusters(place, seed, Links.AS_NEEDED, told::println);
         ScenarioRun.Setup setup =

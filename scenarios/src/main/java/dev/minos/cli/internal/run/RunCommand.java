@@ -212,12 +212,12 @@ public final class RunCommand extends Subcommand {
         // Inside namespaces the same was told before.
         Consumer<String> told =
                 NamespaceTestbed.inside() ? line -> {} : spec.commandLine().getErr()::println;
-        Suite fitted = Testbed.fitted(suite, place, told);
+        Suite fitted = Testbed.fitted(suite, names, place, told);
         if (clients != null) {
             fitted.scenarios().stream()
                     .filter(scenario -> scenario.breaks() && !scenario.isLivenessJudged())
-                    .forEach(scenario -> told.accept(
-                            scenario.name() + " without the availability check, which needs a client at every node"));
+                    .forEach(scenario -> told.accept(scenario.name()
+                            + " runs without the availability check, which needs a client at every node"));
         }
         return fitted;
     }

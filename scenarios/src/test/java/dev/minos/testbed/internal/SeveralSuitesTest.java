@@ -1,0 +1,47 @@
+package dev.minos.testbed.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.minos.scenario.Catalogue;
+import dev.minos.scenario.Suite;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class SeveralSuitesTest {
+    @Test
+    void aSharedScenarioRunsOnce() throws IOException {
+        assertEquals(
+                1,
+                suite("standard", "machine", "quick").scenarios().stream()
+                        .filter(scenario -> scenario.name().equals("healthy"))
+                        .count());
+    }
+
+    @Test
+    void suitesSkipWhatDoesNotFitButANamedScenarioIsRefused() throws IOException {
+        assertEquals(Set.of("log"), suite("quick", "logs").skipped().keySet());
+        assertThrows(UnusableException.class, () -> suite("quick", "log"));
+    }
+
+    @Test
+    void differentScenariosMayNotShareAName(@TempDir Path directory) throws IOException {
+        String other = Catalogue.source("halves").replace("name: halves", "name: healthy");
+        Path file = Files.writeString(directory.resolve("mine.yaml"), other);
+
+        assertEquals(
+                "A scenario is named twice.",
+                assertThrows(UnusableException.class, () -> suite("quick", file.toString()))
+                        .getMessage());
+    }
+
+    private static Suite suite(String... names) throws IOException {
+        Place place = Places.of(Places.MINOS);
+        return Testbed.fitted(Testbed.suite(List.of(names), place), List.of(names), place, line -> {});
+    }
+}
