@@ -101,7 +101,7 @@ public final class Progress implements AutoCloseable {
                 Locale.ROOT,
                 "%-16s %3d s%s  %6d op/s  %s%s",
                 scenario,
-                elapsed,
+                state.age().toSeconds(),
                 timeLeft(expected, elapsed),
                 rate,
                 leaderText(),

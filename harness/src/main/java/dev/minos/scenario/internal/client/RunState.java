@@ -16,6 +16,7 @@ public final class RunState {
     private static final Duration SIGNAL_PATIENCE = Duration.ofMillis(500);
 
     private final LongAdder operations = new LongAdder();
+    private final long createdNanos = System.nanoTime();
     private final Meter meter = new Meter();
     private volatile Pace pace = new Pace(null);
     private volatile LongSupplier clock = System::nanoTime;
@@ -144,6 +145,11 @@ public final class RunState {
     /** The cluster serves and clients start: from now on the scenario's times count. */
     public void begin() {
         begunNanos = System.nanoTime();
+    }
+
+    /** The time that the run's files and its report give to this moment; it includes the start of the cluster. */
+    public Duration age() {
+        return Duration.ofNanos(System.nanoTime() - createdNanos);
     }
 
     /** How long the scenario has been going on; nothing before it began. */

@@ -27,11 +27,13 @@ final class FaultsSection {
                 """
                 <section class="faults"><h3>Faults</h3>
                 <div class="scroll" tabindex="0" role="group" aria-label="Faults"><table>
-                <thead><tr><th scope="col">fault</th><th scope="col" class="n">start</th><th scope="col" class="n">duration</th>
+                <thead><tr><th scope="col">fault</th>{}<th scope="col" class="n">duration</th>
                 <th scope="col">status</th>{}
                 {}<th scope="col">evidence</th></tr></thead>
                 <tbody>{}</tbody></table></div></section>
                 """,
+                Terms.number(
+                        "start", "Time since the scenario began. A plan counts from the end of the warm-up instead."),
                 Terms.number("write outage", "Longest time without an acknowledged write because of this fault."),
                 Terms.number("recovery time", "Time until the slowest kind of operation was served steadily again."),
                 faults.stream().map(this::row).toList());
