@@ -190,7 +190,7 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
         Map<String, Expectation> expectations = expectations(mapping, workload, leftOut);
         Plan plan = plan(scenario, obstacles, leftOut);
         if (ReadMode.withRole(readModes, Role.NODE_LOCAL).isEmpty()) {
-            leftOut.add("the final comparison of replicas");
+            leftOut.add("the final comparison of replicas (it needs a node-local read mode)");
         }
         String until = scenario.until();
         Scenario fitted = ScenarioBuilder.of(scenario, draft -> {

@@ -147,6 +147,7 @@ class CheckCommandTest {
         expect("violation", "linearizable");
         assertEquals(0, check(directory.toString()));
         assertTrue(out.toString().contains("  As expected; "), out.toString());
+        assertTrue(out.toString().contains("(expected)  (") && !out.toString().contains("VIOLATED"), out.toString());
         expect("linearizable", "linearizable");
         assertEquals(1, check(directory.toString()));
         expect("any", "violation");

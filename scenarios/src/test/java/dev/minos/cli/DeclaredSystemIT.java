@@ -98,7 +98,12 @@ final class DeclaredSystemIT {
 
     @Test
     void aFilesModesAreReadAndReportedUnderTheirOwnNames() throws IOException {
-        assertEquals(ExitCode.AS_EXPECTED, run(SCENARIO, file("primary.yaml", FILE)), output);
+        String bounded = SCENARIO + "max-staleness: {strongest: 1h}";
+        assertEquals(ExitCode.AS_EXPECTED, run(bounded, file("primary.yaml", FILE)), output);
+        assertTrue(output.matches("(?s).* outcome\n.*\nmode .*\nprimary .*\ncached .*\nwrites .*"), output);
+        assertTrue(output.contains(" holds (the scenario's max-staleness) in brief\n\nreport "), output);
+        assertTrue(Files.readString(directory.resolve("runs/latest/report.html"))
+                .contains("The bound of <code>primary</code> is that of brief: the scenario"));
         assertEquals(
                 "linearizable",
                 json("verdict.json").at("/modes/primary/verdict").asText());
@@ -118,6 +123,11 @@ final class DeclaredSystemIT {
                 "linearizable",
                 json("verdict.json").at("/modes/cached/expectation").asText());
         assertEquals("cached", json("run.json").at("/readModes/1/name").asText());
+        String anomaly = json("verdict.json")
+                .at("/modes/cached/anomalies/0/description")
+                .asText()
+                .substring(1);
+        assertEquals(1, output.lines().filter(line -> line.contains(anomaly)).count(), output);
     }
 
     @Test

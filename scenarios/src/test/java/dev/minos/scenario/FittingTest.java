@@ -167,7 +167,9 @@ final class FittingTest {
         Fitting.Fitted fitted = with(Set.of("default"), "election-timeout").of(SCENARIO);
         assertEquals(
                 Map.of("default", Expectation.LINEARIZABLE), fitted.scenario().expectations());
-        assertTrue(fitted.leftOut().contains("the final comparison of replicas"), fitted::toString);
+        assertTrue(
+                fitted.leftOut().contains("the final comparison of replicas (it needs a node-local read mode)"),
+                fitted::toString);
         Fitting stale = with(Set.of("stale"));
         assertThrows(Fitting.UnfitException.class, () -> stale.of(SCENARIO));
     }

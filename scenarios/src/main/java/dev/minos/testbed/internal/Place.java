@@ -95,7 +95,7 @@ public interface Place {
         require(scenario, fault -> Services.problem(fault, services()));
         Fitting.Fitted fitted = fitting().of(scenario, this::obstacle);
         if (!fitted.leftOut().isEmpty()) {
-            told.accept(scenario.name() + " without " + String.join(", ", fitted.leftOut()));
+            told.accept(scenario.name() + " runs on this system without " + String.join(", ", fitted.leftOut()));
         }
         return fitted.scenario();
     }

@@ -8,6 +8,7 @@ import dev.minos.history.Outcome;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.verdict.SustainedService;
 import dev.minos.scenario.promise.WatchPromise;
 import dev.minos.system.Reply;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,10 +34,13 @@ import org.jspecify.annotations.Nullable;
  * The share of time in which each mode of a run was served, as docs/design/measures.md defines it, and its latency.
  * Operations without a mode count as {@link Workload#WRITE}. Not modified once it is read.
  *
- * <p>It reads the lines of {@code history.jsonl} itself: a {@code History} keeps the node that responded, and a side is
- * that of the node to which the client sent its request.
+ * <p>It reads the lines of {@code history.jsonl} itself: a {@code History} keeps only the node that responded, and
+ * not the one to which the client sent its request.
  */
 public final class Availability {
+    /** How long service must last after a fault to count as sustained. */
+    public static final long SUSTAINED_NANOS = SustainedService.HOLD_NANOS;
+
     /** Of no run: it has no modes. */
     public static final Availability NONE = new Availability(List.of(), List.of(), 0, 0);
 
@@ -49,7 +54,8 @@ public final class Availability {
     private final List<FaultPhase> faults;
     private final long begunNanos;
     private final long endNanos;
-    private final Map<String, Map<String, Outages>> byModeAndNode = new TreeMap<>();
+    private final List<FaultPhase> partitions = new ArrayList<>();
+    private final Map<String, Map<String, Service>> byModeAndNode = new TreeMap<>();
     private final Map<String, Histogram> latencyMicros = new HashMap<>();
     private final List<Long> electedNanos = new ArrayList<>();
     private long lastNanos;
@@ -100,7 +106,43 @@ public final class Availability {
         }
     }
 
-    private record Invocation(String mode, Outages outages, long nanos) {}
+    /**
+     * What the clients of one mode got at one node. Clients follow redirects across a partition.
+     *
+     * @param byOwnSide takes a response from across a partition for a failure
+     * @param servedIn the partitions during which a request was sent and then served by the node's side
+     */
+    private record Service(Outages byAnyNode, Outages byOwnSide, Set<FaultPhase> servedIn) {
+        long servedNanos(@Nullable FaultPhase partition, long from, long to) {
+            if (partition == null) {
+                return byAnyNode.servedNanos(from, to);
+            }
+            // If a side served nothing, the time until its clients noticed is no service.
+            long served = byOwnSide.servedNanos(from, to);
+            return servedIn.contains(partition) || served == byOwnSide.observedNanos(from, to) ? served : 0;
+        }
+    }
+
+    private record Invocation(String mode, String node, Service service, long nanos) {
+        void failed() {
+            service.byAnyNode.failed(nanos);
+            service.byOwnSide.failed(nanos);
+        }
+
+        void succeeded(long completedNanos, String responder, List<FaultPhase> partitions) {
+            service.byAnyNode.succeeded(nanos, completedNanos);
+            for (FaultPhase partition : partitions) {
+                if (partition.covers(completedNanos) && partition.separates(node, responder)) {
+                    service.byOwnSide.failed(nanos);
+                    return;
+                }
+                if (partition.covers(completedNanos) && partition.covers(nanos)) {
+                    service.servedIn.add(partition);
+                }
+            }
+            service.byOwnSide.succeeded(nanos, completedNanos);
+        }
+    }
 
     private record Kept(List<String> stamp, Availability availability) {}
 
@@ -126,12 +168,14 @@ public final class Availability {
         List<FaultPhase> phases = FaultPhase.of(FaultWindow.read(files.faults(), Long.MAX_VALUE), run.nodes());
         long ended = run.endedNanos() > 0 ? run.endedNanos() : Long.MAX_VALUE;
         Availability read = new Availability(run.nodes(), phases, run.begunNanos(), ended);
+        read.partitions.addAll(FaultPhase.of(FaultWindow.certain(files.faults()), run.nodes()));
+        read.partitions.removeIf(phase -> phase.minority().isEmpty());
         RunEvents.events(directory.resolve(RunEvents.FILE)).stream()
                 .filter(event -> event.kind().equals(Trigger.Event.NEW_LEADER.text()))
                 .forEach(event -> read.electedNanos.add(event.fromNanos()));
         Map<String, Invocation> pending = new HashMap<>();
         RunFiles.lines(files.history(), event -> read.add(event, pending));
-        pending.values().forEach(request -> request.outages.failed(request.nanos));
+        pending.values().forEach(Invocation::failed);
         return read;
     }
 
@@ -177,17 +221,19 @@ public final class Availability {
                     history.outcome(i) == Outcome.OK || history.refused(i) || Reply.MISMATCH.equals(history.error(i));
             of.lastNanos = Math.max(of.lastNanos, history.completedNanos(i));
             if (served) {
-                requests.get(i).outages.succeeded(history.invokedNanos(i), history.completedNanos(i));
+                requests.get(i).succeeded(history.completedNanos(i), "", List.of());
             } else {
-                requests.get(i).outages.failed(history.invokedNanos(i));
+                requests.get(i).failed();
             }
         }
         return of;
     }
 
     private Invocation invoke(String mode, String node, long nanos) {
-        Map<String, Outages> byNode = byModeAndNode.computeIfAbsent(mode, first -> new HashMap<>());
-        return new Invocation(mode, byNode.computeIfAbsent(node, first -> new Outages(nanos)), nanos);
+        Service service = byModeAndNode
+                .computeIfAbsent(mode, first -> new HashMap<>())
+                .computeIfAbsent(node, first -> new Service(new Outages(nanos), new Outages(nanos), new HashSet<>()));
+        return new Invocation(mode, node, service, nanos);
     }
 
     private void add(JsonNode event, Map<String, Invocation> pending) {
@@ -208,12 +254,12 @@ public final class Availability {
             return;
         }
         if (type.equals("ok") || event.path("error").asText().equals(Reply.MISMATCH)) {
-            request.outages.succeeded(request.nanos, nanos);
+            request.succeeded(nanos, event.path("node").asText(), partitions);
             latencyMicros
                     .computeIfAbsent(request.mode, first -> new Histogram(2))
                     .recordValue(Math.max(0, nanos - request.nanos) / 1000);
         } else {
-            request.outages.failed(request.nanos);
+            request.failed();
         }
     }
 
@@ -226,45 +272,49 @@ public final class Availability {
             return between(mode, begunNanos, endNanos);
         }
         Share sum = Share.NONE;
-        for (FaultPhase phase : faults) {
-            if (scope != Scope.FAULTS && phase.isMostlyElection(electedNanos)) {
-                continue;
+        for (FaultPhase phase : scope == Scope.FAULTS ? faults : partitions) {
+            if (scope == Scope.FAULTS) {
+                sum = sum.plus(between(mode, phase.fromNanos(), phase.toNanos()));
+            } else if (!phase.isMostlyElection(electedNanos)) {
+                Set<String> side = scope == Scope.MAJORITY ? phase.majority() : phase.minority();
+                sum = sum.plus(share(mode, side, phase, phase.fromNanos(), phase.toNanos()));
             }
-            Collection<String> at =
-                    scope == Scope.FAULTS ? nodes : scope == Scope.MAJORITY ? phase.majority() : phase.minority();
-            sum = sum.plus(share(mode, at, phase.fromNanos(), phase.toNanos()));
         }
         return sum;
     }
 
     /** How many partitions do not count for the sides, because an election took most of their time. */
     public long shortPartitions() {
-        return faults.stream()
+        return partitions.stream()
                 .filter(phase -> phase.isMostlyElection(electedNanos))
                 .count();
     }
 
     /** At all nodes, between two times of the run's clock. */
     public Share between(String mode, long fromNanos, long toNanos) {
-        return share(mode, nodes, fromNanos, toNanos);
+        return share(mode, nodes, null, fromNanos, toNanos);
     }
 
-    private Share share(String mode, Collection<String> at, long from, long until) {
+    private Share share(String mode, Collection<String> at, @Nullable FaultPhase partition, long from, long until) {
         long to = Math.max(from, Math.min(until, Math.min(endNanos, lastNanos)));
         Share sum = new Share(0, 0, at.size() * (to - from));
         for (String node : at) {
-            Outages outages = byModeAndNode.getOrDefault(mode, Map.of()).get(node);
-            if (outages != null) {
-                sum = sum.plus(new Share(outages.servedNanos(from, to), outages.observedNanos(from, to), 0));
+            Service service = byModeAndNode.getOrDefault(mode, Map.of()).get(node);
+            if (service != null) {
+                long observed = service.byAnyNode.observedNanos(from, to);
+                sum = sum.plus(new Share(service.servedNanos(partition, from, to), observed, 0));
             }
         }
         return sum;
     }
 
-    /** Of the successful requests, accurate to 1 %; negative if there is none. */
-    public double latencyMillis(String mode, double percentile) {
-        Histogram micros = latencyMicros.get(mode);
-        return micros == null ? -1 : micros.getValueAtPercentile(percentile) / 1e3;
+    /** Of the successful requests of all these runs, accurate to 1 %; negative if there is none. */
+    public static double latencyMillis(List<Availability> runs, String mode, double percentile) {
+        Histogram micros = new Histogram(2);
+        runs.stream()
+                .flatMap(run -> Stream.ofNullable(run.latencyMicros.get(mode)))
+                .forEach(micros::add);
+        return micros.getTotalCount() == 0 ? -1 : micros.getValueAtPercentile(percentile) / 1e3;
     }
 
     /** Adds the field {@code availability} of {@code verdict.json}. */
@@ -279,7 +329,8 @@ public final class Availability {
                         .put("observedMillis", share.observedNanos / 1_000_000)
                         .put("wholeMillis", share.wholeNanos / 1_000_000);
             }
-            json.put("p50Millis", orNull(latencyMillis(mode, 50))).put("p99Millis", orNull(latencyMillis(mode, 99)));
+            json.put("p50Millis", orNull(latencyMillis(List.of(this), mode, 50)))
+                    .put("p99Millis", orNull(latencyMillis(List.of(this), mode, 99)));
         }
     }
 

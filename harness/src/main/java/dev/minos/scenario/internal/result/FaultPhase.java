@@ -36,11 +36,21 @@ record FaultPhase(long fromNanos, long toNanos, Set<String> majority, Set<String
         return phases;
     }
 
+    boolean covers(long nanos) {
+        return fromNanos <= nanos && nanos < toNanos;
+    }
+
+    /** Whether one node is on the majority side and the other on a minority side. */
+    boolean separates(String one, String other) {
+        return (majority.contains(one) && minority.contains(other))
+                || (minority.contains(one) && majority.contains(other));
+    }
+
     /** Whether it was a partition that ended so soon after an election that its sides would measure the schedule. */
     boolean isMostlyElection(List<Long> electedNanos) {
         return !majority.isEmpty()
                 && electedNanos.stream()
-                        .filter(nanos -> fromNanos <= nanos && nanos < toNanos)
+                        .filter(this::covers)
                         .min(Long::compare)
                         .filter(nanos -> nanos - fromNanos > toNanos - nanos)
                         .isPresent();

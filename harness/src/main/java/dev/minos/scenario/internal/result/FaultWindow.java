@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.result;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.fault.internal.kind.Impact;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,8 +41,24 @@ public record FaultWindow(
 
     /** The faults of a {@code faults.jsonl} in their order; {@code endNanos} closes those that were never healed. */
     public static List<FaultWindow> read(Path file, long endNanos) throws IOException {
+        return joined(steps(file, endNanos));
+    }
+
+    /** The same faults while they were certainly active: from the end of the injection to the start of the healing. */
+    static List<FaultWindow> certain(Path file) throws IOException {
+        List<JsonNode> lines = RunFiles.lines(file);
+        for (JsonNode line : lines) {
+            JsonNode begun = line instanceof ObjectNode fields ? fields.remove("begun") : null;
+            if (begun != null && line.path("phase").asText().equals("healed")) {
+                ((ObjectNode) line).set("time", begun);
+            }
+        }
+        return joined(lines.stream().map(line -> of(line, Long.MAX_VALUE)).toList());
+    }
+
+    private static List<FaultWindow> joined(List<FaultWindow> steps) {
         Map<Integer, FaultWindow> faults = new LinkedHashMap<>();
-        for (FaultWindow step : steps(file, endNanos)) {
+        for (FaultWindow step : steps) {
             if (faults.containsKey(step.id) || !step.phase.equals("healed")) {
                 faults.merge(step.id, step, FaultWindow::endedBy);
             }

@@ -13,6 +13,7 @@ import dev.minos.scenario.MinosVersion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.Workload;
@@ -85,6 +86,15 @@ public record RunInfo(
     public static RunInfo read(Path directory) throws IOException {
         String name = String.valueOf(directory.toAbsolutePath().normalize().getFileName());
         return of(RunFiles.object(new RunDirectory(directory).run()), name);
+    }
+
+    /** Of a run that has just ended; only its name if the file cannot be read. */
+    public static RunInfo of(RunResult result) {
+        try {
+            return read(result.directory());
+        } catch (IOException e) {
+            return named(result.scenario().name());
+        }
     }
 
     /** Of a history without the files of a run. */
@@ -243,6 +253,7 @@ public record RunInfo(
             ArrayNode rates = root.put("loadPercent", percent).putArray("rates");
             scenario.workload().groups().forEach(group -> rates.add(Pace.rate(group.rate(), percent)));
         }
+        scenario.nodeOptions().keySet().stream().sorted().forEach(root.putArray("nodeOptions")::add);
         root.put("java", Runtime.version().toString())
                 .put("version", MinosVersion.current())
                 .put("command", setup.command());
@@ -267,6 +278,19 @@ public record RunInfo(
                 json.put("maxStaleness", Durations.text(mode.maxStaleness()));
             }
         }
+    }
+
+    /** Where the mode's staleness bound comes from, if it has one. */
+    public String boundSource(String mode) {
+        if (json.path("maxStaleness").has(mode)) {
+            return "the scenario's max-staleness";
+        }
+        String setBy = Stream.of("leader-lease", "election-timeout")
+                .filter(RunFiles.texts(json.path("nodeOptions"))::contains)
+                .findFirst()
+                .map(option -> ", from the scenario's " + option)
+                .orElse("");
+        return system.equals("minos") ? "the nodes' lease" + setBy : "the system's claim";
     }
 
     public boolean isOfRegisters() {

@@ -6,6 +6,7 @@ import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.status.NodeTrack;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,6 +42,21 @@ public final class ViolationText {
             }
         }
         return lines;
+    }
+
+    /** These lines without what the run says elsewhere: the anomaly that its sentence quotes, and its staleness bounds. */
+    public static List<String> below(RunResult result, List<String> lines) {
+        List<String> rest = new ArrayList<>(lines);
+        rest.removeIf(line -> line.strip().startsWith("staleness bound: "));
+        result.modes().stream()
+                .flatMap(mode -> mode.anomalies().stream().limit(1))
+                .filter(first -> result.sentence().contains(first.description().replaceFirst("^The ", "")))
+                .forEach(quoted -> {
+                    String named = AnomalyText.plain(quoted.name() + ": " + quoted.description());
+                    rest.replaceAll(line -> line.replace(named, AnomalyText.plain(quoted.name() + ":")));
+                    rest.removeIf(line -> line.strip().equals(quoted.description()));
+                });
+        return rest;
     }
 
     /** The anomalies of one mode, without indentation. */

@@ -13,7 +13,7 @@ public final class SustainedService {
     /** The result while service is not sustained. */
     public static final long NOT_YET = -1;
 
-    private static final long HOLD_NANOS = Duration.ofSeconds(3).toNanos();
+    public static final long HOLD_NANOS = Duration.ofSeconds(3).toNanos();
     private static final long SLICE_NANOS = Duration.ofMillis(500).toNanos();
     private static final long OUTAGE_NANOS = Duration.ofSeconds(1).toNanos();
     private static final double SHARE = 0.9;

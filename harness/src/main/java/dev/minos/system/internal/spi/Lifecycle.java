@@ -122,7 +122,7 @@ public record Lifecycle(StatusSource source) {
     private String state(String node) {
         try {
             NodeStatus status = source.status(node);
-            return status.role() + (status.ready() ? "" : " (not ready)");
+            return (status.role().equals("unknown") ? "up" : status.role()) + (status.ready() ? "" : " (not ready)");
         } catch (IOException e) {
             return String.valueOf(e.getMessage());
         }

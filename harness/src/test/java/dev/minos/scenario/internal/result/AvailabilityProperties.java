@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -25,7 +26,7 @@ final class AvailabilityProperties {
     private static final int NODES = 4;
     private static final List<String> MODES = List.of("a", "b", "write");
 
-    private record Request(String mode, int node, int invoked, int completed, boolean served) {}
+    private record Request(String mode, int node, int invoked, int completed, boolean served, int responder) {}
 
     private record Fault(int from, int to, boolean cuts, List<String> links) {}
 
@@ -44,7 +45,12 @@ final class AvailabilityProperties {
         }
 
         List<List<Set<Scope>>> scopes =
-                IntStream.range(0, ENDED).mapToObj(tick -> scopes(faults, tick)).toList();
+                IntStream.range(0, TICKS).mapToObj(tick -> scopes(faults, tick)).toList();
+        List<Integer> changes = Stream.concat(
+                        Stream.of(0, NEVER), faults.stream().flatMap(one -> Stream.of(one.from, one.to)))
+                .distinct()
+                .sorted()
+                .toList();
         for (String mode : MODES) {
             for (Scope scope : Scope.values()) {
                 Share expected = Share.NONE;
@@ -53,14 +59,38 @@ final class AvailabilityProperties {
                     List<Request> own = requests.stream()
                             .filter(one -> one.mode.equals(mode) && one.node == at && one.invoked < ENDED)
                             .toList();
-                    for (int tick = 0; tick < ENDED; tick++) {
-                        expected =
-                                scopes.get(tick).get(node).contains(scope) ? expected.plus(share(own, tick)) : expected;
+                    for (int phase = 1; phase < changes.size(); phase++) {
+                        int from = changes.get(phase - 1);
+                        int to = changes.get(phase);
+                        if (from < ENDED && scopes.get(from).get(node).contains(scope)) {
+                            boolean isSide = scope == Scope.MAJORITY || scope == Scope.MINORITY;
+                            expected = expected.plus(isSide ? ofSide(own, scopes, from, to) : share(own, from, to));
+                        }
                     }
                 }
                 assertEquals(expected, availability.share(mode, scope), mode + " " + scope);
             }
         }
+    }
+
+    private static Share ofSide(List<Request> requests, List<List<Set<Scope>>> scopes, int from, int to) {
+        List<Request> own = new ArrayList<>();
+        for (Request one : requests) {
+            boolean served = one.served
+                    && scopes.get(one.completed)
+                            .get(one.node)
+                            .equals(scopes.get(one.completed).get(one.responder));
+            own.add(new Request(one.mode, one.node, one.invoked, one.completed, served, one.responder));
+        }
+        Share share = share(own, from, to);
+        boolean servedAny = own.stream().anyMatch(one -> one.served && from <= one.invoked && one.completed < to);
+        return servedAny || share.percent() == 100 ? share : new Share(0, share.observedNanos(), share.wholeNanos());
+    }
+
+    private static Share share(List<Request> own, int from, int to) {
+        return IntStream.range(from, Math.min(to, ENDED))
+                .mapToObj(tick -> share(own, tick))
+                .reduce(Share.NONE, Share::plus);
     }
 
     private static Share share(List<Request> own, int tick) {
@@ -126,14 +156,15 @@ final class AvailabilityProperties {
             int client = random.nextInt(pending.length);
             Request open = pending[client];
             if (open == null) {
-                open = new Request(MODES.get(random.nextInt(3)), client % homes, tick, NEVER, false);
+                open = new Request(MODES.get(random.nextInt(3)), client % homes, tick, NEVER, false, -1);
                 files.invoke(tick * TICK, client, open.mode, "n" + open.node);
                 pending[client] = open;
             } else {
                 String outcome = List.of("ok", "ok", "mismatch", "fail", "info").get(random.nextInt(5));
-                files.complete(tick * TICK, client, outcome, "n" + random.nextInt(NODES));
+                int responder = random.nextInt(NODES);
+                files.complete(tick * TICK, client, outcome, "n" + responder);
                 boolean served = outcome.equals("ok") || outcome.equals("mismatch");
-                requests.add(new Request(open.mode, open.node, open.invoked, tick, served));
+                requests.add(new Request(open.mode, open.node, open.invoked, tick, served, responder));
                 pending[client] = null;
             }
         }

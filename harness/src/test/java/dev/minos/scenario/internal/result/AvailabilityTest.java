@@ -51,7 +51,11 @@ final class AvailabilityTest {
                 files.complete(at, 1, cut ? "info" : "ok", "n0");
             }
             files.invoke(at, 2, "far", "n1");
-            files.complete(at, 2, "ok", "n0");
+            files.complete(at, 2, "ok", "n2");
+            files.invoke(at, 3, "redirected", "n0");
+            files.complete(at, 3, "ok", "n1");
+            files.invoke(at, 4, "local", "n0");
+            files.complete(at, 4, "ok", "n0");
         }
         if (!fault.isEmpty()) {
             files.fault(1, "installed", fault, 2_000 * MS, links);
@@ -74,6 +78,27 @@ final class AvailabilityTest {
         assertEquals(List.of("60 %", "0 %", "no client", "0 %"), row(run, "fails"));
         assertEquals(row(run, "fails"), row(run, "hangs"));
         assertEquals(List.of("100 %", "100 %", "100 %", "no client"), row(run, "far"));
+    }
+
+    @Test
+    void aSideCountsOnlyWhatItsOwnNodesServed() throws IOException {
+        Path run = run("isolate n0", ISOLATE_N0);
+
+        assertEquals(List.of("100 %", "100 %", "no client", "0 %"), row(run, "redirected"));
+        assertEquals(List.of("100 %", "100 %", "no client", "100 %"), row(run, "local"));
+    }
+
+    @Test
+    void aSideGetsNoCreditForTheInjectionTheHealingOrAWaitingRequest() throws IOException {
+        RunFilesFixture files = new RunFilesFixture(3, 6_000 * MS);
+        for (long[] millis : new long[][] {{0, 10}, {1_100, 1_200}, {2_100, 4_100}, {4_200, 4_300}, {5_900, 6_000}}) {
+            files.invoke(millis[0] * MS, 0, "write", "n0");
+            files.complete(millis[1] * MS, 0, "ok", "n0");
+        }
+        files.fault(1, "installed", "isolate n0", 2_000 * MS, ISOLATE_N0).put("begun", 1_000 * MS);
+        files.fault(1, "healed", "isolate n0", 5_000 * MS, ISOLATE_N0).put("begun", 4_000 * MS);
+
+        assertEquals(List.of("75 %", "62.5 %", "no client", "0 %"), row(files.write(directory), "write"));
     }
 
     @Test

@@ -34,11 +34,12 @@ final class RunFilesFixture {
                 .put("error", outcome);
     }
 
-    void fault(int id, String phase, String fault, long nanos, List<String> links) {
+    ObjectNode fault(int id, String phase, String fault, long nanos, List<String> links) {
         ObjectNode line =
                 object().put("id", id).put("phase", phase).put("fault", fault).put("time", nanos);
         links.forEach(line.putArray("links")::add);
         faults.add(line);
+        return line;
     }
 
     private ObjectNode event(long nanos, int process, String type, String node) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -83,8 +84,9 @@ public final class ModeComparison {
                 .flatMap(run -> modes.stream().flatMap(mode -> run.finding(mode).stream()))
                 .anyMatch(finding -> finding.kind().isTolerated());
         return Markup.of(
-                "<p class=\"note\">{}Availability is the share of time in which a mode was served: overall, during faults, and on each side of a partition, unless an election took most of it.</p>",
-                tolerated ? "◇ marks a violation that the scenario expects or allows; it is not a failure. " : "");
+                "<p class=\"note\">{}Availability is the share of time in which a mode was served: overall, during faults, and on each side of a partition, unless an election took most of it. A side counts only what its own nodes served.{}</p>",
+                tolerated ? "◇ marks a violation that the scenario expects or allows; it is not a failure. " : "",
+                modes.stream().map(this::boundSource).toList());
     }
 
     /** The most important finding, then the others, each with the number of its scenarios. */
@@ -141,13 +143,31 @@ public final class ModeComparison {
     }
 
     /** Scenarios may have different bounds. This is a violated one, or else that of the run with the stalest read. */
-    private String bound(String mode) {
+    private Optional<Map.Entry<RunOverview, ModeResult>> bounded(String mode) {
         return runs.stream()
-                .flatMap(run -> Stream.ofNullable(run.judgement().mode(mode)))
-                .max(Comparator.comparing(ModeResult::violatesBound)
+                .flatMap(run -> Stream.ofNullable(run.judgement().mode(mode)).map(result -> Map.entry(run, result)))
+                .max(Map.Entry.comparingByValue(Comparator.comparing(ModeResult::violatesBound)
                         .thenComparingDouble(result -> result.staleness() == null
                                 ? -1
-                                : result.staleness().maxMillis()))
+                                : result.staleness().maxMillis())));
+    }
+
+    private Markup boundSource(String mode) {
+        return bounded(mode)
+                .filter(shown -> measuresStaleness() && shown.getValue().bound() != null)
+                .map(Map.Entry::getKey)
+                .filter(run -> !run.info().system().isEmpty())
+                .map(run -> Markup.of(
+                        " The bound of <code>{}</code> is that of {}: {}.",
+                        Formats.visible(mode, 40),
+                        run.name(),
+                        run.info().boundSource(mode)))
+                .orElse(Markup.NONE);
+    }
+
+    private String bound(String mode) {
+        return bounded(mode)
+                .map(Map.Entry::getValue)
                 .map(result -> result.bound() != null
                         ? "bound " + result.bound().text()
                         : figures(mode).stale() > 0 ? "no bound" : "")

@@ -48,7 +48,7 @@ public record RunOverview(String anchor, RunInfo info, RunVerdict judgement, Map
         String text = judgement.recorded().conditions().reached().text();
         return Markup.when(
                 isAsExpected() && !text.isEmpty(),
-                Markup.of("<p class=\"note\">The pass rests on {}.</p>", Formats.visible(text, 600)));
+                Markup.of("<p class=\"note\">The test covered {}.</p>", Formats.visible(text, 600)));
     }
 
     /** Empty if the mode was not checked in this run. */

@@ -25,8 +25,10 @@ final class Terms {
             number(Scope.FAULTS.title, "Availability at all nodes while a fault was active."),
             number(
                     Scope.MAJORITY.title,
-                    "Availability during partitions, on the side with more than half of the nodes."),
-            number(Scope.MINORITY.title, "Availability during partitions, on the other sides."));
+                    "Availability during partitions, on the side with more than half of the nodes, counting only its own responses."),
+            number(
+                    Scope.MINORITY.title,
+                    "Availability during partitions, on the other sides. A request that was redirected to the majority counts as not served."));
 
     static final Markup OUTAGE = number("longest outage", "Longest time without a successful response.");
 

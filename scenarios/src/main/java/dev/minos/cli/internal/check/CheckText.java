@@ -5,6 +5,7 @@ import dev.minos.checker.Counterexample;
 import dev.minos.checker.measure.ModeConsistency;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.result.AnomalyText;
+import dev.minos.scenario.internal.result.ModeStatus;
 import dev.minos.scenario.internal.result.OperationPicture;
 import dev.minos.scenario.internal.result.RunVerdict;
 import java.io.PrintWriter;
@@ -36,13 +37,17 @@ public record CheckText(PrintWriter out) {
     }
 
     private void print(JudgedHistory judged, JudgedMode mode, int width) {
-        String expected =
-                judged.isOfRun() ? ", expected: " + mode.result().expectation().text() : "";
+        ModeStatus status = judged.verdict().status(mode.result());
+        boolean isTolerated = judged.isOfRun() && status.kind().isTolerated();
+        String word = isTolerated ? AnomalyText.plain(status.text()) : word(judged, mode);
+        String expected = judged.isOfRun() && !isTolerated
+                ? ", expected: " + mode.result().expectation().text()
+                : "";
         String name = name(mode.mode());
         long tenths = Math.round(10 * mode.result().size().millis());
         String engines = mode.engines().isEmpty() ? (mode.unknown() ? "no engine" : judged.model()) : mode.engines();
-        out.println("  " + (width == 0 ? "" : name + " ".repeat(width - name.length() + 2)) + word(judged, mode) + "  ("
-                + tenths / 10 + "." + tenths % 10 + " ms, " + engines + expected + ")");
+        out.println("  " + (width == 0 ? "" : name + " ".repeat(width - name.length() + 2)) + word + "  (" + tenths / 10
+                + "." + tenths % 10 + " ms, " + engines + expected + ")");
         if (mode.unknown()) {
             out.println("    " + mode.reason());
         }

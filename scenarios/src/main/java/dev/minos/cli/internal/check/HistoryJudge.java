@@ -29,6 +29,7 @@ import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.maelstrom.EchoWorkload;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.result.Verdicts;
@@ -156,6 +157,12 @@ public record HistoryJudge(
                 && (run.isFinished() || verdict.conclusion() == Conclusion.EXPECTED)) {
             notes.add("the run itself ended differently (" + run.stored().outcome() + "): "
                     + run.stored().sentence());
+        }
+        for (ModeResult result : results) {
+            if (own != null && result.bound() != null) {
+                notes.add("the bound of " + result.mode() + " reads is "
+                        + RunInfo.read(directory).boundSource(result.mode()));
+            }
         }
         if (depth == Depth.MEASURES && results.stream().allMatch(result -> result.measures() == null)) {
             notes.add("--measure applies only to reads of registers, and this is '" + found.model() + "'");

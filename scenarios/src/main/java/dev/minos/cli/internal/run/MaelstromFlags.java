@@ -265,7 +265,7 @@ public final class MaelstromFlags {
                 .toList();
         kinds.stream()
                 .filter(kind -> kind.faults(nodes()).isEmpty())
-                .forEach(kind -> told.accept(workload + " without " + kind.text() + ", which needs two nodes"));
+                .forEach(kind -> told.accept(workload + " runs without " + kind.text() + ", which needs two nodes"));
         return kinds;
     }
 

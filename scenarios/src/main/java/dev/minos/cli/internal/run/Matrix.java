@@ -1,7 +1,7 @@
 package dev.minos.cli.internal.run;
 
 import dev.minos.checker.Anomaly;
-import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.Cause;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.WriteModeResult;
@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Scenario × read mode and scenario × write mode, for the terminal. */
@@ -24,6 +25,8 @@ final class Matrix {
     private static final String PLAIN = "\033[0m";
 
     private static final int MIN_WIDTH = 16;
+    private static final Set<Cause> SHOWN =
+            Set.of(Cause.NONE, Cause.ANOMALY, Cause.LOST_WRITES, Cause.VIOLATION_NOT_SHOWN);
 
     private final boolean colours;
 
@@ -31,7 +34,7 @@ final class Matrix {
         this.colours = colours;
     }
 
-    /** The table, and under it a line for everything that was not as expected. */
+    /** The table, and under it the reasons that it does not show and that later scenarios have scrolled away. */
     String of(List<RunResult> results, Map<String, String> skipped) {
         List<String> modes = columns(results);
         Map<String, Integer> widths = new HashMap<>();
@@ -58,13 +61,9 @@ final class Matrix {
         skipped.forEach((name, reason) ->
                 text.append(pad(name, first) + "  " + paint(YELLOW, "skipped") + ": " + reason + "\n"));
         text.append(writeModes(results, first));
-        for (RunResult result : results) {
-            if (result.conclusion() != Conclusion.EXPECTED) {
-                text.append('\n')
-                        .append(result.scenario().name())
-                        .append(": ")
-                        .append(result.sentence())
-                        .append('\n');
+        for (RunResult result : results.subList(0, Math.max(0, results.size() - 1))) {
+            if (!SHOWN.contains(result.cause())) {
+                text.append("\n" + result.scenario().name() + ": " + result.sentence() + "\n");
             }
         }
         return text.toString();
@@ -123,7 +122,7 @@ final class Matrix {
     }
 
     /** The modes in the order of each result. A mode that earlier results lack goes before the next one that they have. */
-    private static List<String> columns(List<RunResult> results) {
+    static List<String> columns(List<RunResult> results) {
         List<String> columns = new ArrayList<>();
         for (RunResult result : results) {
             int next = columns.size();

@@ -1,77 +1,109 @@
 package dev.minos.cli.internal.run;
 
 import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.ModeResult.StaleReads;
 import dev.minos.scenario.RunResult;
+import dev.minos.scenario.StalenessBound;
+import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.result.Availability;
+import dev.minos.scenario.internal.result.Availability.Scope;
+import dev.minos.scenario.internal.result.Availability.Share;
+import dev.minos.scenario.internal.result.RunInfo;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** The terminal's comparison of the read modes of one run: staleness, latency and availability. */
+/** The terminal's comparison of the read modes over one run or several: staleness, latency and availability. */
 final class ModeTable {
-    private static final String ROW = "%11s %13s %16s %9s %9s  %9s";
+    private static final String ROW = "%11s %13s %9s %9s  %9s";
 
-    private ModeTable() {}
+    private final List<RunResult> results;
+    private final List<Availability> runs;
 
-    /** No lines if the run measured no read mode. */
-    static List<String> of(RunResult result) {
-        Availability availability = Availability.of(result);
-        List<ModeResult> modes = result.modes().stream()
-                .filter(mode -> result.scenario().workload().readModes().contains(mode.mode()))
-                .filter(mode -> availability.modes().contains(mode.mode()))
-                .toList();
-        int width = modes.stream().mapToInt(mode -> mode.mode().length()).reduce("mode".length(), Math::max);
-        List<Availability.Scope> scopes = Stream.of(Availability.Scope.values())
-                .filter(scope -> scope == Availability.Scope.OVERALL
-                        || modes.stream()
-                                .anyMatch(mode ->
-                                        availability.share(mode.mode(), scope).wholeNanos() > 0))
-                .toList();
-        String format = "  %-" + width + "s  " + ROW + " %13s".repeat(scopes.size() - 1);
-        List<String> lines = new ArrayList<>();
-        for (ModeResult mode : modes) {
-            List<String> cells = new ArrayList<>(List.of(mode.mode(), stale(mode.staleness())));
-            cells.add(greatest(mode.staleness()));
-            cells.add(mode.bound() == null ? "-" : mode.bound().text());
-            cells.add(millis(availability.latencyMillis(mode.mode(), 50)));
-            cells.add(millis(availability.latencyMillis(mode.mode(), 99)));
-            for (Availability.Scope scope : scopes) {
-                cells.add(availability.share(mode.mode(), scope).text(scope));
-            }
-            lines.add(format.formatted(cells.toArray()));
+    ModeTable(List<RunResult> results) {
+        this.results = results;
+        this.runs = results.stream().map(Availability::of).toList();
+    }
+
+    /** No lines if no read mode was measured. */
+    List<String> rows() {
+        List<String> modes = new ArrayList<>(Matrix.columns(results));
+        modes.removeIf(mode -> results.stream()
+                .noneMatch(result -> result.scenario().workload().readModes().contains(mode)));
+        modes.add(Workload.WRITE);
+        modes.removeIf(mode -> runs.stream().noneMatch(run -> run.modes().contains(mode)));
+        if (modes.stream().allMatch(Workload.WRITE::equals)) {
+            return List.of();
         }
-        if (!lines.isEmpty()) {
-            List<String> head = new ArrayList<>(
-                    List.of("mode", "stale reads", "max staleness", "bound", "p50", "p99", "available"));
-            scopes.stream().skip(1).forEach(scope -> head.add(scope.title));
-            lines.add(0, format.formatted(head.toArray()));
-            long omitted = availability.shortPartitions();
-            if (omitted > 0) {
-                lines.add("  the sides of " + omitted + (omitted == 1 ? " partition" : " partitions")
-                        + " are not compared: the election took most of the time");
-            }
+        int width = modes.stream().mapToInt(String::length).reduce("writes".length(), Math::max);
+        List<Scope> scopes = Stream.of(Scope.values())
+                .filter(scope ->
+                        scope == Scope.OVERALL || share(modes.get(0), scope).wholeNanos() > 0)
+                .toList();
+        String format = "%-" + width + "s  " + ROW + "  %13s".repeat(scopes.size() - 1);
+        List<String> head = new ArrayList<>(List.of("mode", "stale reads", "max staleness", "p50", "p99", "available"));
+        scopes.stream().skip(1).forEach(scope -> head.add(scope.title));
+        List<String> lines = new ArrayList<>(List.of(format.formatted(head.toArray())));
+        for (String mode : modes) {
+            List<String> cells = new ArrayList<>(List.of(mode.equals(Workload.WRITE) ? "writes" : mode));
+            cells.addAll(staleness(mode));
+            cells.add(millis(Availability.latencyMillis(runs, mode, 50)));
+            cells.add(millis(Availability.latencyMillis(runs, mode, 99)));
+            scopes.forEach(scope -> cells.add(share(mode, scope).text(scope)));
+            lines.add(format.formatted(cells.toArray()));
         }
         return lines;
     }
 
-    private static String stale(ModeResult.@Nullable StaleReads reads) {
-        if (reads == null || reads.reads() == 0) {
-            return "-";
+    /** Each staleness bound that was checked, with its source, and the partitions that the table leaves out. */
+    List<String> notes() {
+        Map<String, List<String>> bounds = new LinkedHashMap<>();
+        for (RunResult result : results) {
+            for (ModeResult mode : result.modes()) {
+                StalenessBound bound = mode.bound();
+                if (bound != null && bound.status() != StalenessBound.Status.UNCHECKED) {
+                    String source = RunInfo.of(result).boundSource(mode.mode());
+                    String text = mode.mode() + " staleness: bound " + bound.text() + " (" + source + ")";
+                    bounds.computeIfAbsent(text, first -> new ArrayList<>())
+                            .add(result.scenario().name());
+                }
+            }
         }
-        double percent = 100.0 * reads.stale() / reads.reads();
-        return percent == 0 ? "0 %" : percent < 0.1 ? "< 0.1 %" : String.format(Locale.ROOT, "%.1f %%", percent);
+        List<String> lines = new ArrayList<>();
+        bounds.forEach((text, names) ->
+                lines.add(text + " in " + (names.size() == 1 ? names.get(0) : names.size() + " scenarios")));
+        long omitted = runs.stream().mapToLong(Availability::shortPartitions).sum();
+        if (omitted > 0) {
+            lines.add("the sides of " + omitted + (omitted == 1 ? " partition" : " partitions")
+                    + " are not compared: the election took most of the time");
+        }
+        return lines;
     }
 
-    private static String greatest(ModeResult.@Nullable StaleReads reads) {
-        if (reads == null || reads.reads() == 0) {
-            return "-";
+    private Share share(String mode, Scope scope) {
+        return runs.stream().map(run -> run.share(mode, scope)).reduce(Share.NONE, Share::plus);
+    }
+
+    /** The share of stale reads, and the greatest staleness. */
+    private List<String> staleness(String name) {
+        List<StaleReads> all = results.stream()
+                .flatMap(result -> result.modes().stream())
+                .filter(mode -> mode.mode().equals(name))
+                .flatMap(mode -> Stream.ofNullable(mode.staleness()))
+                .toList();
+        long reads = all.stream().mapToLong(StaleReads::reads).sum();
+        long stale = all.stream().mapToLong(StaleReads::stale).sum();
+        if (stale == 0) {
+            return reads == 0 ? List.of("-", "-") : List.of("0 %", "0");
         }
-        double millis = reads.maxMillis();
-        return reads.stale() == 0
-                ? "0"
-                : millis < 1000 ? millis(millis) : String.format(Locale.ROOT, "%.1f s", millis / 1000);
+        double percent = 100.0 * stale / reads;
+        double millis = all.stream().mapToDouble(StaleReads::maxMillis).max().orElseThrow();
+        return List.of(
+                percent < 0.1 ? "< 0.1 %" : String.format(Locale.ROOT, "%.1f %%", percent),
+                millis < 1000 ? millis(millis) : String.format(Locale.ROOT, "%.1f s", millis / 1000));
     }
 
     private static String millis(double value) {

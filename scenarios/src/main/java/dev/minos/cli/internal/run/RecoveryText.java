@@ -1,6 +1,7 @@
 package dev.minos.cli.internal.run;
 
 import dev.minos.scenario.Window;
+import dev.minos.scenario.internal.result.Availability;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -11,29 +12,50 @@ final class RecoveryText {
 
     private RecoveryText() {}
 
-    /** Empty when nothing was broken. */
-    static String of(List<Window> windows) {
+    /**
+     * Empty when nothing was broken.
+     *
+     * @param endNanos when the clients stopped
+     */
+    static String of(List<Window> windows, long endNanos) {
         if (windows.isEmpty()) {
             return "";
         }
-        Window slowest = windows.stream()
-                .max(Comparator.comparingLong(window -> window.recovery().slowestNanos()))
-                .orElseThrow();
         long stall = windows.stream()
                 .mapToLong(window -> window.recovery().stallNanos())
                 .max()
                 .orElse(0);
-        String without = String.format(Locale.ROOT, "longest write outage %.1f s; ", stall / 1e9);
-        return without
+        String outage = "longest write outage " + seconds(stall);
+        Window open = windows.stream()
+                .filter(window -> !window.recovered())
+                .max(Comparator.comparingLong(window -> calmNanos(window, windows, endNanos)))
+                .orElse(null);
+        long calm = open == null ? 0 : calmNanos(open, windows, endNanos);
+        if (open != null && calm >= Availability.SUSTAINED_NANOS) {
+            return outage + "; no sustained service in the " + seconds(calm) + " after '" + fault(open) + "'";
+        }
+        return outage
                 + windows.stream()
-                        .filter(window -> !window.recovered())
-                        .findFirst()
-                        .map(window -> "no sustained service after '" + fault(window) + "'")
-                        .orElseGet(() -> String.format(
-                                Locale.ROOT,
-                                "slowest recovery %.1f s (after '%s')",
-                                slowest.recovery().slowestNanos() / 1e9,
-                                fault(slowest)));
+                        .filter(Window::recovered)
+                        .max(Comparator.comparingLong(
+                                window -> window.recovery().slowestNanos()))
+                        .map(last -> "; slowest recovery "
+                                + seconds(last.recovery().slowestNanos()) + " (after '" + fault(last) + "')")
+                        .orElse("")
+                + (open == null ? "" : "; the run ended too soon to measure recovery from '" + fault(open) + "'");
+    }
+
+    /** How long the clients ran without any fault after this one; negative if another was still active. */
+    private static long calmNanos(Window healed, List<Window> windows, long endNanos) {
+        return windows.stream()
+                        .filter(other -> other.toNanos() > healed.toNanos())
+                        .mapToLong(Window::fromNanos)
+                        .reduce(endNanos, Math::min)
+                - healed.toNanos();
+    }
+
+    private static String seconds(long nanos) {
+        return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
     }
 
     private static String fault(Window window) {

@@ -15,6 +15,7 @@ import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.Suite;
 import dev.minos.scenario.SuiteRun;
 import dev.minos.scenario.Swarm;
+import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.ViolationText;
 import dev.minos.system.UnexplainedResponses;
 import dev.minos.system.internal.maelstrom.NodeProgram;
@@ -112,7 +113,7 @@ final class Running {
         LiveRuns live = new LiveRuns(suite, seed, directory.path());
         SuiteRun fresh = new SuiteRun(suite, isWatched ? setup.watchedBy(live::began) : setup, directory, result -> {
             live.ended(result);
-            tell(result);
+            tell(result, suite);
         });
         SuiteRun run = style.reusesClusters() ? fresh.reusingClusters() : fresh;
         live.stopsBy(run::interrupt);
@@ -163,6 +164,13 @@ final class Running {
         terminal.println();
         terminal.print(new Matrix(people.colours()).of(results, suite.skipped()));
         terminal.println();
+        ModeTable comparison = new ModeTable(results);
+        List<String> rows = comparison.rows();
+        if (!rows.isEmpty()) {
+            rows.forEach(terminal::println);
+            comparison.notes().forEach(note -> terminal.println("  " + note));
+            terminal.println();
+        }
         Path page = page(suite, directory);
         terminal.println("recheck  minos check " + directory.path());
         terminal.flush();
@@ -174,30 +182,37 @@ final class Running {
         return page;
     }
 
-    private void tell(RunResult result) {
-        terminal.printf("%-16s %s%n", result.scenario().name(), result.sentence());
+    private void tell(RunResult result, Suite suite) {
+        String format = result.conclusion() == Conclusion.EXPECTED ? "%-16s %s%n" : "%n%s: %s%n";
+        terminal.printf(format, result.scenario().name(), result.sentence());
         String basis = result.conditions().reached().text();
         if (result.conclusion() == Conclusion.EXPECTED && !basis.isEmpty()) {
-            terminal.printf("%-16s rests on %s%n", "", basis);
+            terminal.printf("%-16s the test covered %s%n", "", basis);
         }
-        String recovery = RecoveryText.of(result.windows());
+        String recovery = RecoveryText.of(result.windows(), RunInfo.of(result).endedNanos());
         if (!recovery.isEmpty()) {
             terminal.printf("%-16s %s%n", "", recovery);
         }
         ConditionsText.of(result).forEach(line -> terminal.printf("%-16s %s%n", "", line));
-        ModeTable.of(result).forEach(terminal::println);
         tellNodeFailure(result);
         tellUnexplained(result.unexplained());
-        ViolationText.lines(result.modes(), result.directory()).forEach(terminal::println);
+        ViolationText.below(result, ViolationText.lines(result.modes(), result.directory()))
+                .forEach(terminal::println);
+        if (suite.scenarios().size() > 1) {
+            new ModeTable(List.of(result)).rows().forEach(row -> terminal.println("  " + row));
+        }
         terminal.flush();
     }
 
-    /** Also beside an anomaly, which the verdict names instead. A signal ends the nodes, too, and is no failure. */
+    /** Also beside an anomaly, without what the verdict says. A signal ends the nodes, too, and is no failure. */
     private void tellNodeFailure(RunResult result) {
         Path file = new RunDirectory(result.directory()).nodes().resolve(NodeProgram.FAILURE_FILE);
         try {
             if (result.cause() != Cause.INTERRUPTED && Files.exists(file)) {
-                Files.readAllLines(file).forEach(line -> terminal.println("  " + line));
+                String text = Files.readString(file);
+                String first = text.substring(0, text.indexOf(". ") + 1);
+                String news = result.sentence().contains(first) ? text.substring(first.length()) : text;
+                news.stripLeading().lines().forEach(line -> terminal.println("  " + line));
             }
         } catch (IOException e) {
             terminal.println("  " + Reason.of(e));

@@ -107,6 +107,6 @@ final class MaelstromSearchTest {
         List<String> told = new ArrayList<>();
 
         assertEquals(1, own.fitted(scenario, told::add).plan().steps().size());
-        assertEquals(List.of("mine without 'isolate busiest'"), told);
+        assertEquals(List.of("mine runs on this system without 'isolate busiest'"), told);
     }
 }
