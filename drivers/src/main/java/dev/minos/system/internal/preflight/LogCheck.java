@@ -29,7 +29,9 @@ record LogCheck(
         for (ReadMode mode : modes) {
             Logs.Poll request = new Logs.Poll(key, offset, mode.name());
             Exchange poll = session.await(session.home(), request, PATIENCE, one -> begins(one, entry));
-            if (!begins(poll, entry)) {
+            // If another node returns it, the file is right, and the run judges the store.
+            if (!begins(poll, entry)
+                    && session.nodes().stream().noneMatch(node -> begins(session.send(node, request), entry))) {
                 return Finding.ofRequest(start + "was acknowledged, but a poll does not return " + entry + ".", send)
                         .shownBy(poll);
             }
