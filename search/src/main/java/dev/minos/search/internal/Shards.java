@@ -86,6 +86,8 @@ record Shards(List<Invocation> latest) {
             latest.forEach(one -> lines.add("Shard " + one.shard() + " in " + one.directory() + ": "
                     + one.own().sentence()));
             missing().forEach(shard -> lines.add("Shard " + shard + " is missing."));
+        } else if (missing().findAny().isPresent()) {
+            lines.add("This is the result of shard " + latest.get(0).shard() + " alone.");
         }
         return lines;
     }
