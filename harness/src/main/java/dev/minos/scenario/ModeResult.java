@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param measures how far from linearizable they were; null if not measured
  * @param subject what was checked
  * @param bound whether the mode kept its staleness bound; null if it has none
+ * @param claims the checks of what the mode promises whatever is expected of it, such as sequential consistency
  */
 public record ModeResult(
         String mode,
@@ -35,11 +36,43 @@ public record ModeResult(
         List<Anomaly> anomalies,
         Map<String, List<String>> details,
         Subject subject,
-        @Nullable StalenessBound bound) {
+        @Nullable StalenessBound bound,
+        List<Check> claims) {
     public ModeResult {
+        claims = List.copyOf(claims);
         violations = List.copyOf(violations);
         anomalies = List.copyOf(anomalies);
         details = Collections.unmodifiableMap(new LinkedHashMap<>(details));
+    }
+
+    /** The result of a mode whose claims were not checked. */
+    public ModeResult(
+            String mode,
+            Word verdict,
+            Expectation expectation,
+            Size size,
+            @Nullable String reason,
+            List<Violation> violations,
+            @Nullable StaleReads staleness,
+            @Nullable ModeConsistency measures,
+            List<Anomaly> anomalies,
+            Map<String, List<String>> details,
+            Subject subject,
+            @Nullable StalenessBound bound) {
+        this(
+                mode,
+                verdict,
+                expectation,
+                size,
+                reason,
+                violations,
+                staleness,
+                measures,
+                anomalies,
+                details,
+                subject,
+                bound,
+                List.of());
     }
 
     /** The result of a mode without a staleness bound. */
@@ -233,7 +266,8 @@ public record ModeResult(
                         anomalies,
                         details,
                         subject,
-                        bound);
+                        bound,
+                        claims);
     }
 
     /** This result with that of its staleness bound. */
@@ -250,7 +284,8 @@ public record ModeResult(
                 anomalies,
                 details,
                 subject,
-                other);
+                other,
+                claims);
     }
 
     /** Whether its staleness bound is violated. Its violations and anomalies are then those of the bound. */
@@ -258,9 +293,14 @@ public record ModeResult(
         return bound != null && bound.status() == StalenessBound.Status.VIOLATED;
     }
 
-    /** Whether the expectation is met and no staleness bound is violated; an undecided mode that matters is not. */
+    /** Whether its staleness bound or one of its {@link #claims} is violated, which no expectation allows. */
+    public boolean violatesClaim() {
+        return violatesBound() || claims.stream().anyMatch(claim -> claim.status() == Check.Status.FAILED);
+    }
+
+    /** Whether the expectation is met and no claim is violated; an undecided mode that matters is not. */
     public boolean met() {
-        if (violatesBound()) {
+        if (violatesClaim()) {
             return false;
         }
         return switch (expectation) {

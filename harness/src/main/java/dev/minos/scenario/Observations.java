@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * @param interrupted whether the user stopped the run before its end
  * @param remark sentences that are appended to the verdict; may be empty
  * @param reasons what the clauses of {@code storeFailures} and {@code untested} mean; a clause may have none
+ * @param checks how the checks ended that are not those of a read mode
  */
 public record Observations(
         List<String> storeFailures,
@@ -19,7 +20,8 @@ public record Observations(
         List<String> untested,
         boolean interrupted,
         String remark,
-        List<Clause> reasons) {
+        List<Clause> reasons,
+        List<Check> checks) {
     /** Nothing of note. */
     public static final Observations NONE = new Observations(List.of(), List.of(), List.of(), false, "");
 
@@ -28,6 +30,18 @@ public record Observations(
         testbedFailures = List.copyOf(testbedFailures);
         untested = List.copyOf(untested);
         reasons = List.copyOf(reasons);
+        checks = List.copyOf(checks);
+    }
+
+    /** Observations that list no checks. */
+    public Observations(
+            List<String> storeFailures,
+            List<String> testbedFailures,
+            List<String> untested,
+            boolean interrupted,
+            String remark,
+            List<Clause> reasons) {
+        this(storeFailures, testbedFailures, untested, interrupted, remark, reasons, List.of());
     }
 
     /** Observations whose clauses are all of the kind {@link Clause.Kind#OTHER}. */
@@ -76,7 +90,8 @@ public record Observations(
                 joined(untested, more.untested),
                 interrupted || more.interrupted,
                 (remark + " " + more.remark).strip(),
-                joined(reasons, more.reasons));
+                joined(reasons, more.reasons),
+                joined(checks, more.checks));
     }
 
     private static <T> List<T> joined(List<T> some, List<T> more) {

@@ -7,7 +7,8 @@ import java.util.TreeMap;
 /**
  * The impact of one fault on clients.
  *
- * @param stallNanos the longest time, from its beginning until the first acknowledgement after its end, in which
+ * @param stallNanos the longest time, from its beginning until a write has been acknowledged after its end and the
+ *     next fault has begun or the clients have stopped, in which
  *     nothing that changes keys was acknowledged anywhere
  * @param afterNanos by kind of request, how long after the fault had been healed sustained service began: three seconds
  *     without an outage and with nearly the success rate from before the first fault. A kind that did not recover

@@ -18,7 +18,9 @@ import dev.minos.scenario.internal.result.Verdicts;
 import dev.minos.scenario.internal.reuse.ClusterLease;
 import dev.minos.scenario.internal.run.LiveRun;
 import dev.minos.scenario.internal.run.RunDisplays;
+import dev.minos.scenario.internal.run.RunDisplays.ProgressSources;
 import dev.minos.scenario.internal.run.RunExecution;
+import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.Observed;
 import dev.minos.scenario.internal.verdict.RunningTally;
@@ -37,6 +39,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -282,9 +285,20 @@ public final class ScenarioRun {
         // A signal is its normal end, and may keep faults from being healed.
         List<String> testbedFailures = state.interrupted() ? List.of() : found.testbedFailures();
         Observations seen = new Observations(
-                found.storeFailures(), testbedFailures, found.untested(), false, tally.text() + ".", found.reasons());
+                found.storeFailures(),
+                testbedFailures,
+                found.untested(),
+                false,
+                tally.text() + ".",
+                found.reasons(),
+                found.checks());
         Traffic traffic = tally.traffic().until(observed.online().stop());
-        return Verdicts.of(modes, recorded(observed, traffic, seen.and(tally.stalls())));
+        return Verdicts.of(
+                modes,
+                recorded(
+                        observed,
+                        traffic,
+                        seen.and(Objects.requireNonNull(liveness).listed(tally.stalls()))));
     }
 
     private RunRecord recorded(Observed observed, Traffic traffic, Observations seen) {
@@ -312,8 +326,8 @@ public final class ScenarioRun {
     /** Times in which the cluster should have gone on and did not. */
     private Observations stalls(Observed observed) {
         if (liveness == null || observed.begunNanos() == 0 || (state.interrupted() && liveness.isAsserted())) {
-            return Observations.NONE;
+            return Checks.listed(Checks.LIVENESS, Observations.NONE, "the run was interrupted");
         }
-        return Liveness.of(observed, facts.scenario().workload(), liveness);
+        return liveness.listed(Liveness.of(observed, facts.scenario().workload(), liveness));
     }
 }

@@ -59,7 +59,7 @@ public final class ScenarioYaml {
             lines.add("time: " + Durations.text(scenario.timing().time()));
         }
         lines.add("quiet: " + Durations.text(scenario.timing().quiet()));
-        if (!scenario.timing().recoverWithin().equals(Timing.RECOVER_WITHIN)) {
+        if (scenario.timing().statesRecovery()) {
             lines.add("recover-within: " + Durations.text(scenario.timing().recoverWithin()));
         }
         if (scenario.timing().endless()) {

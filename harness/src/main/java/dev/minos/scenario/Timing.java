@@ -10,8 +10,15 @@ import java.time.Duration;
  * @param quiet after everything has been healed
  * @param recoverWithin the longest time in which no write need be acknowledged although a majority is up and connected
  * @param endless whether it runs until it is stopped, checked online and not kept in memory
+ * @param statesRecovery whether the scenario has chosen {@code recoverWithin}, which then also bounds a failover
  */
-public record Timing(Duration warmUp, Duration time, Duration quiet, Duration recoverWithin, boolean endless) {
+public record Timing(
+        Duration warmUp,
+        Duration time,
+        Duration quiet,
+        Duration recoverWithin,
+        boolean endless,
+        boolean statesRecovery) {
     /** The duration of an endless run: longer than any machine lasts. */
     public static final Duration ENDLESS = Duration.ofDays(3650);
 
@@ -31,13 +38,18 @@ public record Timing(Duration warmUp, Duration time, Duration quiet, Duration re
         }
     }
 
+    /** A time to recover counts as stated if it is not the default. */
+    public Timing(Duration warmUp, Duration time, Duration quiet, Duration recoverWithin, boolean endless) {
+        this(warmUp, time, quiet, recoverWithin, endless, !recoverWithin.equals(RECOVER_WITHIN));
+    }
+
     /** The timing of a finite run, with the default time to recover. */
     public Timing(Duration warmUp, Duration time, Duration quiet) {
         this(warmUp, time, quiet, RECOVER_WITHIN, false);
     }
 
     Timing withTime(Duration other) {
-        return new Timing(warmUp, other, quiet, recoverWithin, endless);
+        return new Timing(warmUp, other, quiet, recoverWithin, endless, statesRecovery);
     }
 
     /**

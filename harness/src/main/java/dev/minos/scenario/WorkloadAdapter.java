@@ -89,6 +89,11 @@ record WorkloadAdapter(WorkloadProvider provider, WorkloadDefinition definition)
     }
 
     @Override
+    public @Nullable WorkloadState state(History history, Workload workload) {
+        return definition.state.apply(history, workload);
+    }
+
+    @Override
     public Set<Capability> needs() {
         return definition.needs;
     }

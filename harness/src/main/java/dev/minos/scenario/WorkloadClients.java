@@ -32,6 +32,7 @@ public interface WorkloadClients {
 
     /**
      * Makes the final reads, after all faults are healed and all clients have stopped. The checker sees what is recorded.
+     * A workload with a {@link WorkloadDefinition#state} needs none: Minos reads that state afterwards.
      *
      * @return liveness failures of the system, a phrase each, such as a read that still fails; any of them fails the run
      */

@@ -47,6 +47,7 @@ public final class WorkloadDefinition {
     Predicate<Guarantee> requiredBy = Guarantee::impliesLinearizability;
     BiFunction<History, List<Window>, @Nullable String> untested = (history, windows) -> null;
     Function<History, String> remark = history -> "";
+    BiFunction<History, Workload, @Nullable WorkloadState> state = (history, workload) -> null;
     boolean isLinearizable;
     boolean isOfRegisters;
     boolean takesFreshKeys;
@@ -87,6 +88,12 @@ public final class WorkloadDefinition {
     /** Creates the clients of one run, which perform the generated operations and own the run's state. */
     public WorkloadDefinition clients(Function<WorkloadRun, WorkloadClients> factory) {
         clients = factory;
+        return this;
+    }
+
+    /** What the clients have stored, for Minos' final checks. Without it, {@link WorkloadClients#finish} must read. */
+    public WorkloadDefinition state(BiFunction<History, Workload, WorkloadState> factory) {
+        state = factory::apply;
         return this;
     }
 

@@ -65,6 +65,11 @@ public interface WorkloadKind {
     /** Checks one mode, with the contract of {@link WorkloadDefinition.Checker}. */
     CheckResult check(History history, CheckContext context);
 
+    /** What the clients of this history have stored; null if the workload makes its own final reads. */
+    default @Nullable WorkloadState state(History history, Workload workload) {
+        return null;
+    }
+
     /** One sentence for {@code minos list workloads}. */
     default String description() {
         return "";

@@ -31,7 +31,7 @@ final class RunStateTest {
         Set<String> writes = Set.of(Workload.WRITE);
         RunningTally tally = new RunningTally(
                 List.of("n1"),
-                new TrafficKinds(writes, writes, Set.of()),
+                new TrafficKinds(writes, Set.of()),
                 new Liveness.Rule(writes, Duration.ofSeconds(15), true));
         tally.begin(0, new MachineLoad(() -> 0));
         state.tellOf(tally, () -> Duration.ofSeconds(60).toNanos());

@@ -19,6 +19,7 @@ import dev.minos.history.Recorder;
 import dev.minos.scenario.FakeStore.Bug;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.Clients;
+import dev.minos.scenario.internal.client.ReadBack;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
 import dev.minos.scenario.internal.workload.LockWorkload;
@@ -29,6 +30,7 @@ import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -177,11 +179,22 @@ final class WorkloadKindsTest {
                 assertTrue(clients.stop(DEADLINE), "clients stop");
                 assertEquals(List.of(), clients.failures());
                 // A wrong store may never come to an end that all agree on.
-                wrong = bug == Bug.NONE || bug == Bug.CUTS_PAGES_SHORT ? clients.finish() : List.of();
+                wrong = bug == Bug.NONE || bug == Bug.CUTS_PAGES_SHORT ? finish(clients, shift) : List.of();
                 assertEquals(List.of(), clients.failures());
             }
             return new Ran(recorder.snapshot(), file, wrong);
         }
+    }
+
+    private static List<String> finish(Clients clients, ClientContext context) throws InterruptedException {
+        List<String> wrong = new ArrayList<>(clients.finish());
+        WorkloadState state = Objects.requireNonNull(
+                context.workload().kind().state(context.recorder().snapshot(), context.workload()));
+        ReadBack.Result read =
+                new ReadBack(context, state, ReadBack.Scope.EVERY_NODE, context.closingLog()).run(ReadBack.READING);
+        assertEquals(LostWrites.NONE, read.lost());
+        wrong.addAll(context.failures(read));
+        return wrong;
     }
 
     @SuppressWarnings("deprecation")

@@ -247,7 +247,7 @@ final class OneVerdictTest {
         JsonNode verdict = JSON.readTree(directory.resolve("verdict.json").toFile());
 
         assertEquals(
-                "storeFailures testbedFailures untested interrupted remark reasons",
+                "storeFailures testbedFailures untested interrupted remark reasons checks",
                 names(verdict.path("observations")));
         assertEquals(
                 "reads stale p50Millis p99Millis maxMillis maxVersions", names(verdict.at("/modes/stale/staleness")));

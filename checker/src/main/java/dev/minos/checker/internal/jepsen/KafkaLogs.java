@@ -7,6 +7,7 @@ import static dev.minos.checker.internal.jepsen.LogOperation.POLL;
 import static dev.minos.checker.internal.jepsen.LogOperation.SEND;
 
 import dev.minos.checker.internal.invariant.Invariant;
+import dev.minos.checker.internal.invariant.Invariant.Result;
 import dev.minos.checker.internal.invariant.Tally;
 import dev.minos.checker.internal.jepsen.KeyLog.Sighting;
 import dev.minos.history.History;
@@ -106,8 +107,8 @@ public final class KafkaLogs implements Invariant {
                 return violation;
             }
             if (untested > 0) {
-                return Result.unknown("no final poll began after the acknowledgement of "
-                        + Proof.count(untested, "message") + "; the test must end with polls of every key");
+                return Result.unknown("no poll returned " + Proof.count(untested, "acknowledged message")
+                        + ", and no later poll is marked as a final poll, which would prove a loss");
             }
             return acknowledged == 0 ? Result.unknown("no send was acknowledged") : Result.valid("");
         }

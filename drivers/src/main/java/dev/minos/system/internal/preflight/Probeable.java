@@ -1,13 +1,12 @@
 package dev.minos.system.internal.preflight;
 
-import dev.minos.system.internal.spi.FromSystemFile;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A system whose description can be checked once it has started. */
-public interface Probeable extends FromSystemFile {
+public interface Probeable {
     /**
      * Runs the {@link Preflight}; returns whether it ran to its end.
      *

@@ -1,21 +1,26 @@
 package dev.minos.scenario.internal.client;
 
 import dev.minos.fault.Need;
+import dev.minos.history.Outcome;
 import dev.minos.history.Recorder;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadRun;
+import dev.minos.scenario.WorkloadState;
+import dev.minos.scenario.internal.state.OpaqueState;
+import dev.minos.scenario.internal.state.RangeState;
 import dev.minos.scenario.internal.status.FailureSource;
 import dev.minos.scenario.internal.verdict.LeaderOnlyReads;
+import dev.minos.scenario.internal.verdict.WorkloadCheck;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
+import dev.minos.system.Request;
 import dev.minos.system.SystemUnderTest;
-import dev.minos.system.internal.spi.ForwardingSystem;
-import dev.minos.system.internal.spi.FromSystemFile;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,6 +48,11 @@ public final class ClientContext implements WorkloadRun {
     private final Map<String, Clause.Kind> meanings = new ConcurrentHashMap<>();
     /** Whether a {@linkplain #require required} check has run out of time. */
     private volatile boolean isOverdue;
+
+    private final Set<String> earlyWriters = ConcurrentHashMap.newKeySet();
+    private final Map<String, Set<String>> rejectionsByMode = new ConcurrentHashMap<>();
+    private volatile boolean isUndisturbed = true;
+    private volatile boolean hasReadEveryNode;
 
     /** @param writeOnceInterval {@link WriteOnceKeys#NEVER} unless the run searches for lost writes */
     public ClientContext(
@@ -74,7 +84,15 @@ public final class ClientContext implements WorkloadRun {
             RunState state,
             Set<Need> needs,
             Duration settleWithin) {
-        this(workload, system, recorder, state, needs, settleWithin, WriteOnceKeys.NEVER, new OtherReads(null));
+        this(
+                workload,
+                system,
+                recorder,
+                state,
+                needs,
+                settleWithin,
+                WriteOnceKeys.NEVER,
+                new OtherReads(null, () -> 0));
     }
 
     public Recorder recorder() {
@@ -99,27 +117,38 @@ public final class ClientContext implements WorkloadRun {
         return otherReads;
     }
 
-    /** The modes of replicas that no client uses, but whose final reads must be linearizable because they claim it. */
-    public List<String> unusedStrictModes() {
-        return replicaModes().stream()
-                .filter(mode -> workload.kind().isOfRegisters() && !state.isEndless())
-                .filter(mode -> !workload.readModes().contains(mode) && claimsLinearizability(mode))
-                .toList();
-    }
-
-    public boolean claimsLinearizability(String mode) {
-        return guarantee(mode).impliesLinearizability();
-    }
-
     public Guarantee guarantee(String mode) {
-        return ReadMode.named(workload.systemModes(), mode)
-                .map(ReadMode::guarantee)
-                .orElse(Guarantee.NONE);
+        return WorkloadCheck.claim(workload, mode);
     }
 
-    /** Whether final reads in this mode belong in the history, and not among the {@link OtherReads}. */
-    boolean isInHistory(String mode) {
-        return workload.readModes().contains(mode) || unusedStrictModes().contains(mode);
+    /** The workload's read modes, the strongest first. If it has none, the system's strongest. */
+    public List<String> modesByStrength() {
+        List<ReadMode.Role> order = List.of(
+                ReadMode.Role.STRONGEST, ReadMode.Role.LEADER_LOCAL, ReadMode.Role.OTHER, ReadMode.Role.NODE_LOCAL);
+        List<String> modes = workload.modes().stream()
+                .filter(workload.readModes()::contains)
+                .sorted(Comparator.comparing((String mode) -> !guarantee(mode).impliesLinearizability())
+                        .thenComparing(mode -> workload.role(mode) == ReadMode.Role.NODE_LOCAL)
+                        .thenComparing(mode -> guarantee(mode) == Guarantee.NONE)
+                        .thenComparing(mode -> order.indexOf(workload.role(mode))))
+                .toList();
+        return modes.isEmpty() ? List.of(workload.strongestMode()) : modes;
+    }
+
+    /** What the nodes do until this is called shows how the healthy cluster behaves. */
+    public void disturb() {
+        isUndisturbed = false;
+    }
+
+    void responded(String node, Request request, Reply reply) {
+        if (isUndisturbed && reply.outcome() == Outcome.OK && request.changes()) {
+            earlyWriters.add(node);
+        }
+    }
+
+    /** The nodes that accepted a write before the first fault. */
+    Set<String> earlyWriters() {
+        return earlyWriters;
     }
 
     @Override
@@ -174,7 +203,7 @@ public final class ClientContext implements WorkloadRun {
     }
 
     /** A workload's set-up has its full time even after a crash, or its failure would count against the testbed. */
-    private boolean isDecided() {
+    public boolean isDecided() {
         return isOverdue || (state.clientsShallStop() && hasFailed());
     }
 
@@ -183,7 +212,11 @@ public final class ClientContext implements WorkloadRun {
      * the history. Their failures are not returned, since they did not have their time.
      */
     public List<String> require(Supplier<@Nullable String> check) throws InterruptedException {
-        String found = settle(check);
+        return overdue(settle(check));
+    }
+
+    /** The failure of a check that has had its time, unless an earlier one has cut that time short. */
+    public List<String> overdue(@Nullable String found) {
         if (found == null || isOverdue) {
             return List.of();
         }
@@ -202,10 +235,15 @@ public final class ClientContext implements WorkloadRun {
     }
 
     /** See {@link LeaderOnlyReads#rejections}. */
-    public Set<String> rejectionsByDesign(String mode) {
-        return ForwardingSystem.find(system, FromSystemFile.class).isPresent() && !state.isEndless()
-                ? LeaderOnlyReads.rejections(recorder.snapshot(), mode, system.unexplained())
-                : Set.of();
+    boolean rejectsByDesign(String mode, Reply failure) {
+        return !system.capabilities().contains(Capability.MINOS_NODE)
+                && !state.isEndless()
+                && workload.role(mode) != ReadMode.Role.NODE_LOCAL
+                && rejectionsByMode
+                        .computeIfAbsent(
+                                mode,
+                                same -> LeaderOnlyReads.rejections(recorder.snapshot(), mode, system.unexplained()))
+                        .contains(LeaderOnlyReads.kindOf(failure.error()));
     }
 
     /** The node-local modes through which replicas are compared. One that the clients have used is known to work. */
@@ -229,7 +267,7 @@ public final class ClientContext implements WorkloadRun {
         return meaning(Clause.Kind.NO_RECOVERY, WorkloadRun.super.notRecovered(what));
     }
 
-    private String meaning(Clause.Kind kind, String sentence) {
+    public String meaning(Clause.Kind kind, String sentence) {
         meanings.put(sentence, kind);
         return sentence;
     }
@@ -242,11 +280,33 @@ public final class ClientContext implements WorkloadRun {
     @Override
     public List<String> readFromEveryNode(List<String> keys, Function<Reply, @Nullable Object> result)
             throws InterruptedException {
-        return new FinalReads(this, keys, result).read();
+        hasReadEveryNode = true;
+        return overdue(new ReadBack(this, OpaqueState.ofKeys(keys, result, ""), ReadBack.Scope.EVERY_NODE, closingLog));
+    }
+
+    /** Whether the workload's own final reads have asked every node. */
+    public boolean hasReadEveryNode() {
+        return hasReadEveryNode;
     }
 
     @Override
     public List<String> compareReplicas() throws InterruptedException {
-        return system.capabilities().contains(Capability.RANGE) ? require(new NodeStates(this)::difference) : List.of();
+        WorkloadState all = new OpaqueState(List.of("all keys"), (key, mode) -> RangeState.scan("", mode), "");
+        return system.capabilities().contains(Capability.RANGE)
+                ? overdue(new ReadBack(this, all, ReadBack.Scope.REPLICAS, closingLog))
+                : List.of();
+    }
+
+    private List<String> overdue(ReadBack reads) throws InterruptedException {
+        return failures(reads.run(ReadBack.READING));
+    }
+
+    /** What the nodes did not do in time. */
+    public List<String> failures(ReadBack.Result read) {
+        List<String> found = Stream.concat(
+                        Stream.ofNullable(read.refusal()).map(this::notRecovered),
+                        Stream.ofNullable(read.divergence()).map(this::replicasDiffer))
+                .toList();
+        return found.isEmpty() || overdue(found.get(0)).isEmpty() ? List.of() : found;
     }
 }

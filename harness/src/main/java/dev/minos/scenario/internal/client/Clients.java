@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.client;
 
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.ClientGroup;
+import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.internal.verdict.Thrown;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,8 @@ public final class Clients implements AutoCloseable {
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
     /** Null if they could not be created or set up. */
     private @Nullable WorkloadClients workload;
+
+    private int successors;
 
     private Clients(ClientContext context, Session closing) {
         this.context = context;
@@ -123,6 +127,24 @@ public final class Clients implements AutoCloseable {
                     session.close();
                 }
             });
+        }
+    }
+
+    /** Has a new client at each node repeat an operation until the check passes, and returns its failure. */
+    public List<String> repeat(OperationKind operation, Supplier<@Nullable String> check) throws InterruptedException {
+        ClientGroup group = new ClientGroup(1, 0, Map.of(operation, 1));
+        List<WorkloadClients.Client> late = new ArrayList<>();
+        try (closing) {
+            for (String node : context.system().members()) {
+                late.add(Objects.requireNonNull(workload)
+                        .client(closing.successor(closing.number() + ++successors, group, node)));
+            }
+            return context.require(() -> {
+                late.forEach(client -> client.perform(operation));
+                return check.get();
+            });
+        } finally {
+            late.forEach(WorkloadClients.Client::close);
         }
     }
 

@@ -1,105 +1,231 @@
 package dev.minos.scenario.internal.client;
 
+import dev.minos.fault.internal.support.Threads;
+import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.WorkloadState;
+import dev.minos.scenario.internal.claim.Claims;
+import dev.minos.scenario.internal.client.KeyReads.Source;
+import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
-import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads registers after the clients have stopped, and keeps each node's latest response. Every read is
- * recorded, so a later response cannot undo what an earlier one proved. The tasks of
- * {@link #inParallel} may call {@link #drain}; everything else belongs to one thread.
+ * Reads a workload's state after its clients have stopped, and decides loss, convergence and recovery.
+ *
+ * <p>The nodes first share the keys, so that even a slow store has each of them read once. Then every node is asked for
+ * every key in every mode. A key that a node refuses, lacks a write of, or disagrees on is asked for again until the
+ * nodes' time is up, because a replica may lag. What is still wrong in a round that began after that time is the result.
+ * Every attempt is recorded, so a later response cannot undo what an earlier one proved.
+ *
+ * <p>{@link #run} belongs to one thread and is called once. It asks each node on a thread of its own.
  */
 public final class ReadBack {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    /** For each node's first reads in one mode. */
+    public static final Duration READING = Duration.ofSeconds(30);
+    /** For a write to reappear where reads are not meant to lag. */
+    private static final Duration REAPPEARING = Duration.ofSeconds(10);
 
-    private final ClientContext context;
-    private final List<ClientLog> logs = new ArrayList<>();
-    private final Map<Request.Read, Map<String, @Nullable Object>> latest = new ConcurrentHashMap<>();
-    private final Set<Failed> failed = ConcurrentHashMap.newKeySet();
+    private static final long SHORTEST_PAUSE_MILLIS = 25;
+    private static final long LONGEST_PAUSE_MILLIS = 1000;
 
-    private record Failed(String key, String mode, String node) {}
-
-    public ReadBack(ClientContext context, ClientLog log) {
-        this.context = context;
-        logs.add(log);
-    }
-
-    /** By node, what it last returned; null for absent. The caller may change the map. */
-    public Map<String, @Nullable Object> latest(String key, String mode) {
-        return latest.computeIfAbsent(
-                new Request.Read(key, mode), read -> Collections.synchronizedMap(new HashMap<>()));
-    }
-
-    /** Whether such a read has ever failed. */
-    public boolean hasFailed(String key, String mode, String node) {
-        return failed.contains(new Failed(key, mode, node));
+    /** Which nodes must return a key. */
+    public enum Scope {
+        /** All, in the workload's modes and in those that show replicas. */
+        EVERY_NODE,
+        /** One, in the strongest mode. The others are asked if it lacks a write. */
+        ANY_NODE,
+        /** All, only in the modes that show replicas, and outside the history. */
+        REPLICAS
     }
 
     /**
-     * Reads the keys that it takes from the queue, and puts back those that fail. Gives up at two failures in a row; one may
-     * be a dead connection.
-     *
-     * @return the last reply if it is a failure
+     * @param undecided the keys whose writes were neither found nor proved lost
+     * @param isWithheld whether the store is the reason for one of those, and not only a lack of time
+     * @param unread the modes in which some node was not asked for some key
+     * @param refusal a read that still fails; like {@code divergence}, null if there is none
+     * @param violation of its mode's claim, by a read outside the history
      */
-    public @Nullable Reply drain(Queue<String> keys, String node, String mode, ClientLog log, BooleanSupplier goesOn) {
-        if (keys.isEmpty()) {
-            return null;
-        }
-        boolean isInHistory = context.isInHistory(mode);
-        Reply failure = null;
-        try (SystemClient client = context.system().client(node, TIMEOUT)) {
-            for (int failures = 0; failures < 2 && goesOn.getAsBoolean() && !context.isInterrupted(); ) {
-                String key = keys.poll();
-                if (key == null) {
-                    break;
-                }
-                Request read = new Request.Read(key, mode);
-                Reply reply = isInHistory
-                        ? log.record(read, node, () -> client.execute(read))
-                        : context.otherReads().execute(read, node, client);
-                failure = reply.outcome() == Outcome.OK ? null : reply;
-                if (failure == null) {
-                    failures = 0;
-                    latest(key, mode).put(node, reply.value());
-                } else {
-                    failures++;
-                    failed.add(new Failed(key, mode, node));
-                    keys.add(key);
-                }
+    public record Result(
+            LostWrites lost,
+            List<String> undecided,
+            boolean isWithheld,
+            List<String> unread,
+            @Nullable String refusal,
+            @Nullable String divergence,
+            @Nullable String violation) {}
+
+    private final ClientContext context;
+    private final WorkloadState state;
+    private final Scope scope;
+    private final ClientLog log;
+    private final List<KeyReads> keys = new ArrayList<>();
+    private final List<Source> sources = new ArrayList<>();
+    /** By mode, the keys whose reads belong in the history. */
+    private final Map<String, Set<String>> ownKeys = new HashMap<>();
+
+    private final Map<String, Session> sessions = new LinkedHashMap<>();
+    private final Map<Source, Long> leftNanos = new ConcurrentHashMap<>();
+    private final Queue<String> violations = new ConcurrentLinkedQueue<>();
+    private volatile long progressNanos;
+
+    /** @param log of the history that the state was made from */
+    public ReadBack(ClientContext context, WorkloadState state, Scope scope, ClientLog log) {
+        this.context = context;
+        this.state = state;
+        this.scope = scope;
+        this.log = log;
+        Map<String, Set<String>> modesByKey = new LinkedHashMap<>();
+        for (String mode : scope == Scope.REPLICAS
+                ? Stream.ofNullable(context.workload().nodeLocalMode()).toList()
+                : context.modesByStrength()) {
+            List<String> own = state.keys(mode);
+            own.forEach(key -> modesByKey
+                    .computeIfAbsent(key, none -> new LinkedHashSet<>())
+                    .add(mode));
+            if (scope != Scope.REPLICAS && context.workload().readModes().contains(mode)) {
+                ownKeys.put(mode, Set.copyOf(own));
             }
         }
-        return failure;
+        List<String> replicas = context.replicaModes();
+        Set<String> modes = new LinkedHashSet<>();
+        modesByKey.forEach((key, own) -> {
+            own.addAll(replicas);
+            List<String> asked =
+                    own.stream().limit(scope == Scope.ANY_NODE ? 1 : own.size()).toList();
+            keys.add(new KeyReads(context, state, scope, key, asked));
+            modes.addAll(asked);
+        });
+        for (String node : context.system().members()) {
+            sessions.put(node, Session.closing(context, node, new SplittableRandom(0)));
+            modes.forEach(mode -> sources.add(new Source(mode, node)));
+        }
     }
 
-    /** Runs the task for every item at once, each as a process of its own in the history. */
-    public <T> void inParallel(List<T> items, BiConsumer<T, ClientLog> task) throws InterruptedException {
-        while (logs.size() < items.size()) {
-            logs.add(logs.get(0).newProcess());
+    /** @param reading how long each node is asked for new keys in each mode */
+    public Result run(Duration reading) throws InterruptedException {
+        try {
+            share(reading);
+            sources.forEach(source ->
+                    leftNanos.put(source, scope == Scope.ANY_NODE && !hasTime(source) ? 0 : reading.toNanos()));
+            round(keys);
+            settle();
+            return result();
+        } finally {
+            sessions.values().forEach(Session::close);
         }
+    }
+
+    /** Reads each key once at some node, only for the check of the history. */
+    public void sample(Duration reading) throws InterruptedException {
+        try {
+            share(reading);
+        } finally {
+            sessions.values().forEach(Session::close);
+        }
+    }
+
+    private void share(Duration reading) throws InterruptedException {
+        sources.forEach(source -> leftNanos.put(source, reading.toNanos()));
+        Map<String, Queue<KeyReads>> byMode = keys.stream()
+                .collect(Collectors.groupingBy(
+                        KeyReads::strongestMode, Collectors.toCollection(ConcurrentLinkedQueue::new)));
+        atEveryNode(source -> byMode.getOrDefault(source.mode(), new ArrayDeque<>()));
+    }
+
+    private void settle() throws InterruptedException {
+        progressNanos = System.nanoTime();
+        long latestStart = progressNanos + READING.toNanos();
+        long pause = SHORTEST_PAUSE_MILLIS;
+        for (List<KeyReads> open = open(keys); !open.isEmpty() && !context.isInterrupted(); open = open(open)) {
+            KeyReads slowest = Collections.max(open, Comparator.comparing(this::patience));
+            if (System.nanoTime() - Math.min(progressNanos, latestStart)
+                    >= patience(slowest).toNanos()) {
+                round(open);
+                return;
+            }
+            // Waiting on one key keeps these reads from swamping the history.
+            Thread.sleep(pause);
+            round(List.of(slowest));
+            pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
+            if (open(List.of(slowest)).isEmpty()) {
+                round(open);
+                pause = SHORTEST_PAUSE_MILLIS;
+            }
+        }
+    }
+
+    /** In a run that has failed, only a loss is still worth waiting for. */
+    private List<KeyReads> open(List<KeyReads> some) {
+        boolean isDecided = context.isDecided();
+        return some.stream()
+                .filter(key -> isDecided ? key.mayBeLost() : sources.stream().anyMatch(source -> isDue(key, source)))
+                .toList();
+    }
+
+    private Duration patience(KeyReads key) {
+        String mode = key.strongestMode();
+        boolean isPrompt = scope == Scope.ANY_NODE
+                || context.guarantee(mode).impliesLinearizability()
+                || context.workload().role(mode) == ReadMode.Role.LEADER_LOCAL;
+        return isPrompt && key.seemsLost() && key.refusal() == null && key.divergence() == null
+                ? Collections.min(List.of(REAPPEARING, context.settleWithin()))
+                : context.settleWithin();
+    }
+
+    private boolean isDue(KeyReads key, Source source) {
+        return (hasTime(source) && key.awaits(source) && !key.hasFailed(source)) || key.needs(source);
+    }
+
+    private boolean hasTime(Source source) {
+        return leftNanos.getOrDefault(source, 0L) > 0;
+    }
+
+    private void round(List<KeyReads> some) throws InterruptedException {
+        some.forEach(KeyReads::beginRound);
+        // A key that always fails must not hide those behind it.
+        atEveryNode(source -> some.stream()
+                .sorted(Comparator.comparing(key -> key.hasFailed(source)))
+                .collect(Collectors.toCollection(ArrayDeque::new)));
+    }
+
+    /** Each source is a new process of the history: it reads from the start again, and owes no other a newer value. */
+    private void atEveryNode(Function<Source, Queue<KeyReads>> work) throws InterruptedException {
         List<Callable<Object>> calls = new ArrayList<>();
-        for (T item : items) {
-            ClientLog log = logs.get(calls.size());
-            calls.add(Executors.callable(() -> task.accept(item, log)));
-        }
-        ExecutorService threads = Executors.newCachedThreadPool(work -> new Thread(work, "read-back"));
+        sessions.forEach((node, session) -> {
+            Map<Source, ClientLog> logs = new LinkedHashMap<>();
+            sources.stream()
+                    .filter(source -> source.node().equals(node))
+                    .forEach(source -> logs.put(source, log.newProcess()));
+            calls.add(Executors.callable(
+                    () -> logs.forEach((source, own) -> drain(work.apply(source), source, session, own))));
+        });
+        ExecutorService threads = Executors.newCachedThreadPool(Threads.named("read-back"));
         try {
             for (Future<?> done : threads.invokeAll(calls)) {
                 done.get();
@@ -112,5 +238,87 @@ public final class ReadBack {
         } finally {
             threads.shutdownNow();
         }
+    }
+
+    /** Gives up at two failures in a row: one may be a dead connection, and each may take a whole timeout. */
+    private void drain(Queue<KeyReads> queue, Source source, Session session, ClientLog own) {
+        int failures = 0;
+        long deadline = System.nanoTime() + READING.toNanos();
+        for (KeyReads key = queue.poll(); key != null && !context.isInterrupted(); key = queue.poll()) {
+            if (!isDue(key, source)) {
+                continue;
+            }
+            long start = System.nanoTime();
+            boolean hasResponded = ask(key, source, session, own);
+            leftNanos.merge(source, start - System.nanoTime(), Long::sum);
+            failures = hasResponded ? 0 : failures + 1;
+            if (!hasResponded) {
+                queue.add(key);
+            }
+            // A slow node that is still wrong need not prove that for every key.
+            if (failures == 2 || (start - deadline > 0 && !hasTime(source) && key.needs(source))) {
+                session.close();
+                return;
+            }
+        }
+    }
+
+    /** Returns whether the node has responded with the key's value, or with a refusal that a retry would not change. */
+    private boolean ask(KeyReads key, Source source, Session session, ClientLog own) {
+        WorkloadState.Read read = state.read(context, key.key, source.mode());
+        boolean isInHistory = ownKeys.getOrDefault(source.mode(), Set.of()).contains(key.key);
+        long invokedNanos = context.otherReads().now();
+        Reply reply = isInHistory
+                ? own.record(read.invocation(), source.node(), () -> read.send().apply(session), read.result())
+                : context.otherReads().read(read, session);
+        if (reply.outcome() != Outcome.OK) {
+            boolean isByDesign = context.rejectsByDesign(source.mode(), reply);
+            key.failed(source, new KeyReads.Failure(reply, isByDesign));
+            return reply.isUnsupported() || (isByDesign && !key.awaits(source));
+        }
+        Object value = read.value().apply(reply);
+        List<Operation> lacks = state.lacks(key.key, value);
+        if (key.responded(source, value, lacks)) {
+            progressNanos = System.nanoTime();
+        }
+        if (!isInHistory && violations.isEmpty()) {
+            List<?> unwritten = state.unwritten(read.invocation(), read.result().apply(reply));
+            Stream.ofNullable(Claims.ofFinalRead(context.workload(), source.mode(), unwritten, lacks, invokedNanos))
+                    .forEach(wrong -> violations.add("the final " + source.mode() + " read of " + key.key + " at "
+                            + source.node() + " " + wrong));
+        }
+        return true;
+    }
+
+    private Result result() {
+        boolean isCutShort = context.isInterrupted();
+        List<LostWrites.Key> lost = keys.stream()
+                .filter(key -> !isCutShort)
+                .map(KeyReads::loss)
+                .filter(Objects::nonNull)
+                .sorted(Comparator.comparing(
+                                (LostWrites.Key key) -> -key.operations().size())
+                        .thenComparing(LostWrites.Key::key))
+                .toList();
+        Set<String> proved = lost.stream().map(LostWrites.Key::key).collect(Collectors.toSet());
+        List<KeyReads> undecided = keys.stream()
+                .filter(key -> !key.wasRead() || (key.seemsLost() && !proved.contains(key.key)))
+                .toList();
+        return new Result(
+                new LostWrites(lost),
+                undecided.stream().map(key -> key.key).toList(),
+                undecided.stream().anyMatch(key -> sources.stream().anyMatch(key::hasFailed)),
+                sources.stream()
+                        .filter(source -> keys.stream().anyMatch(key -> key.awaits(source)))
+                        .map(Source::mode)
+                        .distinct()
+                        .toList(),
+                first(KeyReads::refusal),
+                first(KeyReads::divergence),
+                violations.peek());
+    }
+
+    private @Nullable String first(Function<KeyReads, @Nullable String> finding) {
+        return keys.stream().map(finding).filter(Objects::nonNull).findFirst().orElse(null);
     }
 }

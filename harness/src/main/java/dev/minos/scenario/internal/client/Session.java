@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.client;
 
 import dev.minos.scenario.ClientGroup;
 import dev.minos.scenario.ClientSession;
+import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.Workload;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
@@ -47,6 +48,20 @@ final class Session implements ClientSession, AutoCloseable {
                 new Shared(context, number, group, random, timeout, new HashMap<>()), context.log(number), node);
     }
 
+    /** That of a further client after all others have stopped. */
+    Session successor(int number, ClientGroup group, String home) {
+        return new Session(
+                new Shared(
+                        shared.context(),
+                        number,
+                        group,
+                        shared.random().split(),
+                        shared.timeout(),
+                        shared.connections()),
+                log.newProcess(),
+                home);
+    }
+
     /** The session of set-up and final reads. */
     static Session closing(ClientContext context, String node, SplittableRandom random) {
         Workload workload = context.workload();
@@ -86,9 +101,11 @@ final class Session implements ClientSession, AutoCloseable {
 
     @Override
     public Reply send(Request request) {
-        return shared.connections()
+        Reply reply = shared.connections()
                 .computeIfAbsent(node, name -> shared.context().system().client(name, shared.timeout()))
                 .execute(request);
+        shared.context().responded(node, request, reply);
+        return reply;
     }
 
     @Override

@@ -124,7 +124,8 @@ public final class ScenarioReader {
                 needsTime || yaml.has("time") ? Fields.positive(yaml, "time") : open,
                 yaml.duration("quiet", Duration.ofSeconds(2)),
                 yaml.has("recover-within") ? Fields.positive(yaml, "recover-within") : Timing.RECOVER_WITHIN,
-                yaml.truth("endless"));
+                yaml.truth("endless"),
+                yaml.has("recover-within"));
     }
 
     private static @Nullable String until(YamlMap yaml, Workload workload) {

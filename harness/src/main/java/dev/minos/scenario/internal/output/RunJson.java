@@ -70,6 +70,9 @@ public final class RunJson {
         root.set("observations", RunFiles.fields(result.observations()));
         lostWrites(root.putObject("lostWrites"), result.lostWrites());
         RunVerdict.of(result).writeModes(root);
+        RunVerdict.of(result)
+                .checks()
+                .forEach(check -> root.withArrayProperty("checks").add(RunFiles.fields(check)));
         ArrayNode unexplained = root.putArray("unexplainedResponses");
         result.unexplained().forEach(one -> unexplained.add(RunFiles.fields(one)));
         ObjectNode modes = root.putObject("modes");
@@ -160,6 +163,7 @@ public final class RunJson {
             json.set("staleness", RunFiles.fields(stale));
         }
         RunVerdict.writeBound(json, mode);
+        mode.claims().forEach(claim -> json.withArrayProperty("claims").add(RunFiles.fields(claim)));
         if (mode.measures() != null) {
             MeasuresJson.write(json.putObject("measures"), mode.measures());
         }

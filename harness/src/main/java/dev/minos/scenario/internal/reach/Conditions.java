@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.reach;
 
 import dev.minos.fault.Fault;
+import dev.minos.fault.internal.kind.SnapshotReceipts;
 import dev.minos.fault.internal.kind.Targets;
 import dev.minos.history.History;
 import dev.minos.scenario.Condition;
@@ -8,7 +9,6 @@ import dev.minos.scenario.Condition.Kind;
 import dev.minos.scenario.Reached;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Step;
-import dev.minos.scenario.Timing;
 import dev.minos.scenario.internal.verdict.FaultTimeline.Span;
 import dev.minos.scenario.internal.verdict.Vacuity;
 import dev.minos.system.Capability;
@@ -186,8 +186,7 @@ public final class Conditions {
                         : has(Capability.LEADER) ? null : "the system reports no leader";
             case SNAPSHOT ->
                 !system.isExternal()
-                                && system.logRules().snapshots().stream()
-                                        .anyMatch(pattern -> pattern.pattern().contains(Situations.RECEIVED))
+                                && SnapshotReceipts.areShownBy(system.logRules().snapshots())
                         ? null
                         : "no log line is known to show one";
             case CAS_RACE -> has(Capability.CAS) ? null : "the system has no CAS";
@@ -209,8 +208,7 @@ public final class Conditions {
      * of a stall under a default that its owner never chose.
      */
     public List<Span> excused() {
-        boolean isBounded =
-                has(Capability.MINOS_NODE) || !scenario.timing().recoverWithin().equals(Timing.RECOVER_WITHIN);
+        boolean isBounded = has(Capability.MINOS_NODE) || scenario.timing().statesRecovery();
         return has(Capability.NO_FAILOVER) || (scenario.asksFor(Kind.FAILOVER) && !isBounded)
                 ? situations.vacancies()
                 : List.of();

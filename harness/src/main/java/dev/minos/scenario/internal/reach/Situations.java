@@ -2,7 +2,6 @@ package dev.minos.scenario.internal.reach;
 
 import dev.minos.fault.FaultLog;
 import dev.minos.fault.internal.kind.Impact;
-import dev.minos.fault.internal.kind.SnapshotReceipts;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.ClientSession.Invocation;
@@ -27,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts each {@link Kind} of situation from a run's statuses, faults and responses. Safe for use by many threads. */
 public final class Situations {
-    /** The name of the group that marks a received snapshot in a pattern of {@code log.snapshot}. */
-    public static final String RECEIVED = SnapshotReceipts.GROUP;
-
     private static final long OPEN = Long.MAX_VALUE;
     /** Only an endless run has more. */
     private static final int MOST_VACANCIES = 10_000;

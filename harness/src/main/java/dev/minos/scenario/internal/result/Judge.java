@@ -13,17 +13,20 @@ import dev.minos.checker.measure.ReadStaleness;
 import dev.minos.checker.measure.Staleness;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
+import dev.minos.scenario.Check;
 import dev.minos.scenario.CheckContext;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.claim.Claims;
 import dev.minos.scenario.internal.verdict.BoundCheck;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.ReadMode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +48,8 @@ public record Judge(
     public static final String WARNINGS = "warnings";
 
     private static final Duration MEASURING = Duration.ofSeconds(20);
+    /** Most refutations of sequential consistency take no search. */
+    private static final Duration REFUTING = Duration.ofSeconds(5);
     /** More of them show nothing new, and a page that draws hundreds is unreadable. */
     private static final int MOST_VIOLATIONS = 10;
 
@@ -77,14 +82,17 @@ public record Judge(
         CheckResult own = WorkloadCheck.check(workload.kind(), history, WorkloadCheck.context(workload, mode, options));
         ModeResult.Size size = size(own, workload.keys(), workload.kind().word(), System.nanoTime() - started);
         BoundCheck bounded = BoundCheck.of(workload, mode, history, own, options);
-        CheckResult check = bounded.shown();
+        Claims claims = new Claims(workload, mode, history, bounded.shown());
+        List<Check> claimed = claims.check(
+                own, expectation, options.withTimeout(Collections.min(List.of(options.timeout(), REFUTING))));
+        CheckResult check = claims.shown();
         ModeResult result = result(
-                        mode, subject(workload, mode, check.details()), expectation, Figures.asDetail(check), size)
+                        mode, subject(workload, mode, own.details()), expectation, Figures.asDetail(check), size)
                 .withBound(bounded.bound());
         Verdict verdict = own.verdict();
         String vacuous = check.validity() == Validity.UNKNOWN ? WorkloadCheck.vacuity(workload, history, mode) : null;
         if (verdict == null || !isOfRegisters()) {
-            return new Checked(result, check, vacuous);
+            return new Checked(completed(result, null, null, claimed), check, vacuous);
         }
         History reads = history.withReadsOf(mode);
         ModeResult.StaleReads stale = orNull(() -> staleReads(reads, mode));
@@ -92,7 +100,7 @@ public record Judge(
         ModeConsistency measures = limits == null || stale == null || vacuous != null
                 ? null
                 : orNull(() -> Consistency.measure(mode, reads, limits, verdict));
-        return new Checked(measured(result, stale, measures), check, vacuous);
+        return new Checked(completed(result, stale, measures, claimed), check, vacuous);
     }
 
     /** Whether a mode's check is one of linearizability, on the history without the reads of other modes. */
@@ -187,6 +195,14 @@ public record Judge(
 
     public static ModeResult measured(
             ModeResult mode, ModeResult.@Nullable StaleReads stale, @Nullable ModeConsistency measures) {
+        return completed(mode, stale, measures, mode.claims());
+    }
+
+    private static ModeResult completed(
+            ModeResult mode,
+            ModeResult.@Nullable StaleReads stale,
+            @Nullable ModeConsistency measures,
+            List<Check> claims) {
         return new ModeResult(
                 mode.mode(),
                 mode.verdict(),
@@ -199,7 +215,8 @@ public record Judge(
                 mode.anomalies(),
                 mode.details(),
                 mode.subject(),
-                mode.bound());
+                mode.bound(),
+                claims);
     }
 
     /** @param keys counts, like {@code checker}, only for a check that does not work key by key */

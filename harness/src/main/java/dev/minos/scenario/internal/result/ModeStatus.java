@@ -4,6 +4,7 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.WriteModeResult;
+import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
 
 /**
@@ -46,9 +47,9 @@ public record ModeStatus(String label, Kind kind) {
             return mode.checked() > 0 && mode.checked() == mode.acknowledged() ? HOLDS : UNKNOWN;
         }
 
-        /** What the violation of this mode is. No expectation allows that of a staleness bound. */
+        /** What the violation of this mode is. No expectation allows that of a claim. */
         public static Kind ofViolation(ModeResult mode) {
-            return mode.violatesBound() ? UNEXPECTED : ofViolation(mode.expectation());
+            return mode.violatesClaim() ? UNEXPECTED : ofViolation(mode.expectation());
         }
 
         /** What a violation is under this expectation. */
@@ -75,6 +76,9 @@ public record ModeStatus(String label, Kind kind) {
                     // The expectation `any` does not allow lost writes: they fail a run that is not there to show them.
                     Kind ofLoss = run == Conclusion.VIOLATED ? Kind.UNEXPECTED : Kind.EXPECTED;
                     yield new ModeStatus("lost writes", kind == Kind.ALLOWED ? ofLoss : kind);
+                }
+                if (mode.claims().stream().anyMatch(Checks::hasFailed)) {
+                    yield new ModeStatus(mode.anomalies().get(0).name().replace('-', ' '), kind);
                 }
                 if (mode.violatesBound()) {
                     yield new ModeStatus("staleness bound violated", kind);

@@ -3,12 +3,15 @@ package dev.minos.scenario.internal.result;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.scenario.Cause;
+import dev.minos.scenario.Check;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.StalenessBound;
 import dev.minos.scenario.WriteModeResult;
+import dev.minos.scenario.internal.verdict.Checks;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The verdict of a run or of a history, with what it was derived from. {@link Verdicts#of} makes it. */
@@ -45,6 +48,14 @@ public record RunVerdict(
     /** The warnings of the modes' checks, a sentence each. */
     public List<String> warnings() {
         return Verdicts.warnings(modes);
+    }
+
+    /** Every check: those of each mode, and then those of the run. Releases before 0.5.0 recorded none of the latter. */
+    public List<Check> checks() {
+        return Stream.concat(
+                        modes.stream().flatMap(mode -> Checks.of(mode).stream()),
+                        recorded.observations().checks().stream())
+                .toList();
     }
 
     public long lostWrites() {

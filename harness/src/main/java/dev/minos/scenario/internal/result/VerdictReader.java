@@ -6,6 +6,7 @@ import dev.minos.checker.Counterexample.Role;
 import dev.minos.checker.KeyResult.Decision;
 import dev.minos.checker.online.OnlineVerdict;
 import dev.minos.scenario.Cause;
+import dev.minos.scenario.Check;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.LostWrites;
@@ -174,7 +175,8 @@ record VerdictReader(Set<String> nodeLocal) {
                         json.path("level").textValue(),
                         !isOtherGuarantee,
                         nodeLocal.contains(name)),
-                json.has("stalenessBound") ? bound(json.path("stalenessBound")) : null);
+                json.has("stalenessBound") ? bound(json.path("stalenessBound")) : null,
+                each(json.path("claims"), claim -> RunFiles.record(claim, Check.class)));
     }
 
     private static StalenessBound bound(JsonNode json) {

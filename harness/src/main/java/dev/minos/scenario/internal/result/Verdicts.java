@@ -12,6 +12,7 @@ import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.StalenessBound;
 import dev.minos.scenario.WriteModeResult;
+import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.system.internal.spi.MaelstromTasks;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -211,6 +212,10 @@ public final class Verdicts {
     private static String violated(ModeResult mode) {
         Anomaly first = mode.anomalies().get(0);
         ModeResult.Subject subject = mode.subject();
+        if (mode.claims().stream().anyMatch(Checks::hasFailed)) {
+            return "guarantee violated in " + subject.title() + ". Anomaly " + first.name() + ": "
+                    + first.description();
+        }
         if (mode.expectation() == Expectation.LINEARIZABLE) {
             return "linearizability violation in " + subject.title() + ": "
                     + first.description().replaceFirst("^The ", "the ");

@@ -34,7 +34,7 @@ public final class ViolationText {
     public static List<String> lines(List<ModeResult> modes, Path directory) {
         List<String> lines = new ArrayList<>();
         for (ModeResult mode : modes) {
-            if ((mode.expectation() != Expectation.ANY || mode.violatesBound())
+            if ((mode.expectation() != Expectation.ANY || mode.violatesClaim())
                     && !mode.anomalies().isEmpty()) {
                 separate(lines);
                 of(mode, directory).forEach(line -> lines.add(line.isEmpty() ? line : "  " + line));

@@ -36,6 +36,8 @@ final class ChangedKeys {
         final String name;
         /** The values of indeterminate writes; null for an indeterminate delete. */
         final Set<@Nullable Object> pending = new HashSet<>();
+        /** The values that clients have tried to store with plain writes, whatever the outcome. */
+        final Set<Object> written = new HashSet<>();
         /** How a transaction reads it; null if no transaction wrote it. */
         Transaction.@Nullable Kind readKind;
 
@@ -59,8 +61,10 @@ final class ChangedKeys {
                     outcome = reply.outcome();
                     return reply;
                 } finally {
+                    Request plain = request instanceof Request.Once once ? once.write() : request;
+                    noteValue(plain);
                     if (request.changes() && outcome != Outcome.FAIL) {
-                        note(request instanceof Request.Once once ? once.write() : request, outcome == Outcome.OK);
+                        note(plain, outcome == Outcome.OK);
                     }
                 }
             }
@@ -70,6 +74,14 @@ final class ChangedKeys {
                 client.close();
             }
         };
+    }
+
+    private synchronized void noteValue(Request request) {
+        if (request instanceof Request.Write write) {
+            key(write.key()).written.add(write.value());
+        } else if (request instanceof Request.Cas cas) {
+            key(cas.key()).written.add(cas.value());
+        }
     }
 
     private synchronized void note(Request request, boolean isAcknowledged) {

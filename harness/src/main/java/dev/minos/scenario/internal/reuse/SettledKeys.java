@@ -18,9 +18,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,16 +40,16 @@ final class SettledKeys {
 
     /**
      * @param read the linearizable read of the key as it is stored
-     * @param pending what indeterminate requests may still store
+     * @param changes what its episode wrote, and what indeterminate requests may still store
      */
     private record Settled(
             String episode,
             String key,
             Request read,
             @Nullable Object value,
-            Set<@Nullable Object> pending) {
+            ChangedKeys.Key changes) {
         boolean allows(@Nullable Object other) {
-            return Objects.equals(value, other) || pending.contains(other);
+            return Objects.equals(value, other) || changes.pending.contains(other);
         }
 
         String sentence(String reader, @Nullable Object other) {
@@ -79,7 +78,7 @@ final class SettledKeys {
         }
         List<Settled> unread = new ArrayList<>();
         for (ChangedKeys.Key key : changed.sample(PER_EPISODE, random)) {
-            unread.add(new Settled(episode.name(), key.name, keys.stored(read(key, mode)), null, key.pending));
+            unread.add(new Settled(episode.name(), key.name, keys.stored(read(key, mode)), null, key));
         }
         // These reads become the truth for later episodes, so this episode's check must see them.
         boolean isChecked = ReusePolicy.hasPlainRegisters(episode)
@@ -87,7 +86,7 @@ final class SettledKeys {
         Reader settling = new Reader(system, run, isChecked ? run.closingLog() : null);
         for (String node : system.members()) {
             settling.read(node, List.copyOf(unread), null, (key, reply) -> {
-                settled.add(new Settled(key.episode, key.key, key.read, value(reply), key.pending));
+                settled.add(new Settled(key.episode, key.key, key.read, value(reply), key.changes));
                 return unread.remove(key);
             });
         }
@@ -125,7 +124,7 @@ final class SettledKeys {
         List<Settled> unread = new ArrayList<>(sample);
         List<String> violations = new ArrayList<>();
         String withheld = reader.run.settle(() -> {
-            Stream.ofNullable(reader.firstWrong(List.copyOf(unread), null, unread::remove))
+            Stream.ofNullable(reader.firstWrong(List.copyOf(unread), null, (key, reply) -> unread.remove(key)))
                     .forEach(violations::add);
             if (unread.isEmpty() || !violations.isEmpty()) {
                 return null;
@@ -137,17 +136,29 @@ final class SettledKeys {
         });
         return new Rereads(
                 violations,
-                violations.isEmpty() ? lagging(reader, sample) : List.of(),
+                violations.isEmpty() ? lagging(reader, sample, violations) : List.of(),
                 Stream.ofNullable(withheld).toList());
     }
 
-    /** Replicas are read under the same condition, and have the same time, as in the final reads. */
-    private static List<String> lagging(Reader reader, List<Settled> sample) throws InterruptedException {
+    /**
+     * Replicas are read under the same condition, and have the same time, as in the final reads.
+     *
+     * @param violations gets a value that no lag explains
+     */
+    private static List<String> lagging(Reader reader, List<Settled> sample, List<String> violations)
+            throws InterruptedException {
         List<Settled> plain =
                 sample.stream().filter(key -> key.read instanceof Request.Read).toList();
         for (String local : reader.run.replicaModes()) {
-            String wrong = reader.run.settle(() -> reader.firstWrong(plain, local, key -> {}));
-            if (wrong != null) {
+            String wrong = reader.run.settle(() -> reader.firstWrong(plain, local, (key, reply) -> {
+                Object value = value(reply);
+                boolean mayLag = !reader.run.guarantee(local).impliesLinearizability()
+                        && (value == null || key.changes.written.contains(value));
+                if (!mayLag && !key.allows(value) && violations.isEmpty()) {
+                    violations.add(key.sentence("a " + local + " read", value));
+                }
+            }));
+            if (wrong != null && violations.isEmpty()) {
                 return List.of(
                         wrong + ", even after " + reader.run.settleWithin().toSeconds() + " s");
             }
@@ -182,11 +193,11 @@ final class SettledKeys {
             @Nullable ClientLog log) {
         /** @param local a node-local mode; null for the linearizable one */
         @Nullable
-        String firstWrong(List<Settled> keys, @Nullable String local, Consumer<Settled> onReturned) {
+        String firstWrong(List<Settled> keys, @Nullable String local, BiConsumer<Settled, Reply> onReturned) {
             List<String> wrong = new ArrayList<>();
             for (String node : system.members()) {
                 read(node, keys, local, (key, reply) -> {
-                    onReturned.accept(key);
+                    onReturned.accept(key, reply);
                     if (!key.allows(value(reply))) {
                         String mode = local == null ? key.read.mode() : local;
                         wrong.add(key.sentence("a " + mode + " read at " + node, value(reply)));

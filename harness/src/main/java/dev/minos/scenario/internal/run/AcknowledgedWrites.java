@@ -1,17 +1,14 @@
 package dev.minos.scenario.internal.run;
 
-import dev.minos.history.Operation;
 import dev.minos.history.RecordedEvent;
 import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.WorkloadKind;
+import dev.minos.scenario.internal.verdict.TrafficKinds;
 import dev.minos.scenario.promise.WatchPromise;
-import dev.minos.system.Transaction;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the writes that were both invoked and acknowledged since the last reset. A write that was already in flight
@@ -34,25 +31,15 @@ final class AcknowledgedWrites implements Consumer<RecordedEvent> {
 
     @Override
     public void accept(RecordedEvent event) {
-        if (isWrite(event.f(), event.mode(), event.type() == RecordedEvent.Type.INVOKED ? event.value() : null)) {
+        if (TrafficKinds.isWrite(
+                kind, event.f(), event.mode(), event.type() == RecordedEvent.Type.INVOKED ? event.value() : null)) {
             write(event);
         }
     }
 
     boolean isWrite(Invocation operation) {
         return !operation.f().equals(WatchPromise.WATCH)
-                && isWrite(operation.f(), operation.mode(), operation.argument());
-    }
-
-    private boolean isWrite(String f, @Nullable String mode, @Nullable Object argument) {
-        // A transaction has a mode and writes too.
-        return (mode == null ? !f.equals(Operation.READ) : kind.writes(f)) && !isReadOnlyTransaction(f, argument);
-    }
-
-    private static boolean isReadOnlyTransaction(String f, @Nullable Object argument) {
-        return f.equals(Transaction.F)
-                && argument instanceof List<?> steps
-                && steps.stream().allMatch(step -> step instanceof List<?> parts && parts.indexOf("r") == 0);
+                && TrafficKinds.isWrite(kind, operation.f(), operation.mode(), operation.argument());
     }
 
     private synchronized void write(RecordedEvent event) {

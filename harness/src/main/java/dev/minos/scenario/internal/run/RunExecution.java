@@ -7,6 +7,7 @@ import dev.minos.fault.Network;
 import dev.minos.history.History;
 import dev.minos.history.Recorder;
 import dev.minos.scenario.Clause;
+import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Progress;
@@ -23,6 +24,7 @@ import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.reach.Conditions;
 import dev.minos.scenario.internal.reach.Situations;
 import dev.minos.scenario.internal.reuse.ClusterLease;
+import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.LivenessViolation;
@@ -103,7 +105,8 @@ public final class RunExecution {
     }
 
     /** How it went when the clients had stopped. */
-    private record End(List<String> troubles, ClosingReads.Found read, long nanos, boolean allStopped) {}
+    private record End(
+            List<String> troubles, FinalFindings findings, LostWrites lost, long nanos, boolean allStopped) {}
 
     public Observed observe() throws IOException, InterruptedException {
         try (FaultLog faults = FaultLog.create(run.directory().faults(), run.clock());
@@ -165,7 +168,7 @@ public final class RunExecution {
                     bytesBefore == Observed.NOT_COUNTED ? bytesBefore : linkBytes() - bytesBefore,
                     machine,
                     tally,
-                    end.read().lost(),
+                    end.lost(),
                     system.unexplained());
         }
     }
@@ -256,7 +259,8 @@ public final class RunExecution {
                     scenario.needs(),
                     BoundedLag.of(system, scenario.timing().settleWithin()),
                     writeOnceInterval(),
-                    new OtherReads(others));
+                    new OtherReads(others, run.clock()));
+            faults.onEntry(entry -> shift.disturb());
             try (WriteModeClients writers = new WriteModeClients(run, shift)) {
                 return drive(faults, shift, writers, events);
             }
@@ -307,15 +311,22 @@ public final class RunExecution {
         if (loss != null) {
             throw new IOException(loss);
         }
-        FinalChecks last = new FinalChecks(shift, supervisor, run.clock());
-        // Where a fault could not be undone, nobody can be expected to serve again: the testbed has failed.
-        boolean isAsked = !state.interrupted() && !isBroken && !complaints.isReportedByTheSystem();
-        long finalFromNanos = run.clock().getAsLong();
-        List<LivenessViolation> late = isAsked ? last.ask(stopped) : List.of();
+        FinalFindings findings = new FinalFindings(scenario, shift, run.clock());
+        String obstacle = state.interrupted()
+                ? FinalFindings.INTERRUPTED
+                : isBroken
+                        ? "a fault could not be healed"
+                        : !allStopped
+                                ? "a client did not stop"
+                                : complaints.isReportedByTheSystem() ? "a node had failed" : null;
+        LostWrites lost = new LostWrites(List.of(), writers.unchecked());
+        if (obstacle == null) {
+            lost = new FinalChecks(scenario, shift, supervisor, findings).run(stopped, writers);
+        } else {
+            findings.cutShort(obstacle);
+        }
         troubles.addAll(0, stopped.failures());
-        ClosingReads reads = new ClosingReads(run, last, writers, lease);
-        ClosingReads.Found read = reads.read(finalFromNanos, late, isAsked, allStopped);
-        return new End(troubles, read, endNanos, allStopped);
+        return new End(troubles, findings, lost, endNanos, allStopped);
     }
 
     private int writeOnceInterval() {
@@ -345,7 +356,6 @@ public final class RunExecution {
                     + " should have been available without it");
             timeline.loses(node);
         }
-        untested.addAll(WriteModeClients.untested(end.read().lost().modes()));
         untested.addAll(conditions.missed());
         system.fetchLogs();
         for (String words : scenario.evidence()) {
@@ -353,20 +363,31 @@ public final class RunExecution {
                 untested.add("no node's log contains '" + words + "'");
             }
         }
-        List<LivenessViolation> late = state.unlessInterrupted(end.read().late());
-        if (!liveness.isAsserted()) {
-            // Its owner may have taken nodes down or cut them off, so the final checks prove nothing.
-            late.forEach(check ->
-                    untested.add("the final checks of the external cluster did not pass: " + check.sentence()));
-            late = List.of();
-        }
-        return Observations.of(
-                        complaints.atTheEnd(timeline.verbs()),
+        Observations last = end.findings().observations(late -> judged(late, machine));
+        return Checks.listed(
+                        Checks.CRASHES,
+                        Observations.of(complaints.atTheEnd(timeline.verbs()), List.of()),
+                        system.isExternal() ? "the processes of an external cluster are not watched" : null)
+                .and(Observations.of(
+                        List.of(),
                         unverified.stream()
                                 .map(Clause.Kind.FAULT_NOT_VERIFIED::saying)
-                                .toList())
+                                .toList()))
                 .and(new Observations(List.of(), troubles, untested, false, ""))
-                .and(end.read().observations())
-                .and(LivenessViolation.observations(late, machine));
+                .and(last)
+                .and(WriteModeClients.observations(end.lost().modes()))
+                .and(Checks.ofUnusedModes(scenario.workload()));
+    }
+
+    /** The owner of an external cluster may have taken nodes down or cut them off, so being late proves nothing there. */
+    private Observations judged(List<LivenessViolation> late, MachineLoad machine) {
+        return liveness.isAsserted()
+                ? LivenessViolation.observations(late, machine)
+                : Observations.of(
+                        List.of(),
+                        late.stream()
+                                .map(check -> Clause.Kind.OTHER.saying(
+                                        "the final checks of the external cluster did not pass: " + check.sentence()))
+                                .toList());
     }
 }

@@ -2,17 +2,26 @@ package dev.minos.scenario.internal.run;
 
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.history.History;
+import dev.minos.history.Outcome;
 import dev.minos.history.Recorder;
+import dev.minos.scenario.Check;
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.ClientSession.Invocation;
-import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.Expectation;
+import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.WorkloadState;
 import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.ClientLog;
 import dev.minos.scenario.internal.client.RateLimiter;
+import dev.minos.scenario.internal.client.ReadBack;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.output.RunFacts;
+import dev.minos.scenario.internal.result.Judge;
+import dev.minos.scenario.internal.state.RegisterState;
+import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.Thrown;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.SystemClient;
@@ -27,10 +36,12 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Writes in each of the system's write modes beside the workload, and counts what each mode lost. Belongs to the thread
@@ -51,9 +62,6 @@ final class WriteModeClients implements AutoCloseable {
 
     private final ClientContext context;
     private final Scenario scenario;
-    /** Those of the durable modes in which {@link #check} found no loss. */
-    private final Map<WriteModes.Mode, LossCheck> intact = new LinkedHashMap<>();
-
     private final Map<WriteModes.Mode, Recorder> recorders = new LinkedHashMap<>();
     private final List<Thread> threads = new ArrayList<>();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
@@ -127,74 +135,92 @@ final class WriteModeClients implements AutoCloseable {
     /** The results of a run that cannot read its writes back. */
     List<WriteModeResult> unchecked() {
         List<WriteModeResult> results = new ArrayList<>();
-        recorders.forEach((mode, recorder) -> {
-            long acknowledged = isOfLogs()
-                    ? new LostMessages(context, recorder.snapshot()).count()
-                    : WriteOnceKeys.acknowledged(recorder.snapshot()).size();
-            results.add(new WriteModeResult(mode.name(), mode.durable(), acknowledged, 0, List.of()));
-        });
+        recorders.forEach((mode, recorder) -> results.add(
+                new WriteModeResult(mode.name(), mode.durable(), acknowledged(recorder.snapshot()), 0, List.of())));
         return results;
     }
 
-    /** Reads the acknowledged writes back. A client that still waits for a response changes nothing about them. */
-    List<WriteModeResult> check(Duration patience) throws InterruptedException {
+    private static long acknowledged(History history) {
+        return IntStream.range(0, history.size())
+                .filter(i -> history.outcome(i) == Outcome.OK)
+                .count();
+    }
+
+    /** Reads the acknowledged writes back, the durable ones at every node. */
+    List<WriteModeResult> check(FinalFindings findings) throws InterruptedException {
         List<WriteModeResult> results = new ArrayList<>();
         for (Map.Entry<WriteModes.Mode, Recorder> entry : recorders.entrySet()) {
             WriteModes.Mode mode = entry.getKey();
-            Recorder recorder = entry.getValue();
-            History history = recorder.snapshot();
-            // As many readers as there were writers, or a store with slow reads would never be read back in time.
-            int writers = context.system().nodes().size();
-            if (isOfLogs()) {
-                results.add(new LostMessages(context, history).check(mode, log(recorder, writers), patience));
-                continue;
+            History history = entry.getValue().snapshot();
+            ClientLog log = log(entry.getValue(), context.system().nodes().size());
+            WorkloadState state = isOfLogs()
+                    ? Objects.requireNonNull(context.workload().kind().state(history, context.workload()))
+                    : RegisterState.of(history);
+            ReadBack.Result read = new ReadBack(
+                            context, state, mode.durable() ? ReadBack.Scope.EVERY_NODE : ReadBack.Scope.ANY_NODE, log)
+                    .run(ReadBack.READING.plus(context.state().elapsed()));
+            boolean isIntact = mode.durable() && read.lost().isEmpty();
+            if (isIntact) {
+                findings.read(read);
+                FinalChecks.readRefused(context, history, log);
             }
-            long acknowledged = WriteOnceKeys.acknowledged(history).size();
-            LossCheck check = new LossCheck(
-                    context, history, log(recorder, writers), context.state().elapsed(), writers);
-            LostWrites lost = check.run(Long.MAX_VALUE, patience);
-            if (mode.durable() && lost.isEmpty()) {
-                intact.put(mode, check);
-            }
-            long checked = context.state().interrupted() ? 0 : acknowledged - check.undecided();
-            results.add(new WriteModeResult(mode.name(), mode.durable(), acknowledged, checked, lost.keys()));
+            findings.otherReads(violations(
+                    mode, entry.getValue().snapshot(), isIntact ? scenario::expected : any -> Expectation.VIOLATION));
+            long undecided = read.undecided().stream()
+                    .mapToLong(key -> state.lacks(key, null).size())
+                    .sum();
+            results.add(new WriteModeResult(
+                    mode.name(),
+                    mode.durable(),
+                    acknowledged(history),
+                    acknowledged(history) - undecided,
+                    read.lost().keys()));
         }
         return results;
     }
 
-    /**
-     * After {@link #check}, reads the durable writes at every node, and checks the reads that must be linearizable.
-     *
-     * @param lagging gets a sentence if a replica never shows a durable write
-     */
-    Observations readTheRest(List<String> lagging) throws InterruptedException {
-        List<String> strict = Stream.concat(
-                        context.workload().readModes().stream()
-                                .filter(mode -> scenario.expected(mode).isStrict()),
-                        context.unusedStrictModes().stream())
+    /** The first in the reads of a mode's history. Where its writes may be lost, only an unwritten value is one. */
+    private Observations violations(WriteModes.Mode mode, History history, Function<String, Expectation> expected) {
+        Judge judge = new Judge(context.workload(), Judge.OPTIONS, null);
+        List<Clause> found = history.modes().stream()
+                .map(read -> judge.check(history, read, expected.apply(read)).result())
+                .filter(result -> result.expectation() == Expectation.VIOLATION
+                        ? result.claims().stream()
+                                .anyMatch(claim ->
+                                        Checks.hasFailed(claim) && claim.name().equals(Checks.WRITTEN_VALUES))
+                        : result.verdict() == ModeResult.Word.VIOLATED && !result.met())
+                .limit(1)
+                .map(result -> Clause.Kind.OTHER.saying((result.expectation() == Expectation.LINEARIZABLE
+                                ? "linearizability violation in "
+                                : "violation in ")
+                        + result.subject().title() + " of the write mode '" + mode.name() + "': "
+                        + result.anomalies()
+                                .get(0)
+                                .description()
+                                .replaceFirst("^The ", "the ")
+                                .replaceFirst("\\.$", "")))
                 .toList();
-        Observations found = Observations.NONE;
-        for (Map.Entry<WriteModes.Mode, Recorder> entry : recorders.entrySet()) {
-            LossCheck check = intact.get(entry.getKey());
-            if (check != null) {
-                String where = "of the write mode '" + entry.getKey().name() + "'";
-                found = found.and(check.readTheRest(lagging))
-                        .and(LossCheck.violation(context.workload(), entry.getValue(), strict, where));
-            }
-        }
-        return found;
+        return Observations.of(found, List.of());
     }
 
-    /** Why these results leave a mode untested. */
-    static List<String> untested(List<WriteModeResult> results) {
-        return results.stream()
-                .filter(result ->
-                        result.checked() == 0 || (result.durable() && result.checked() < result.acknowledged()))
-                .map(result -> result.acknowledged() == 0
-                        ? "no write in the mode '" + result.mode() + "' was acknowledged"
-                        : (result.acknowledged() - result.checked()) + " of " + result.acknowledged()
-                                + " writes in the mode '" + result.mode() + "' could not be read back")
-                .toList();
+    /** The check of each mode, and why these results leave one untested. */
+    static Observations observations(List<WriteModeResult> results) {
+        List<Clause> untested = new ArrayList<>();
+        List<Check> checks = new ArrayList<>();
+        for (WriteModeResult result : results) {
+            long unread = result.acknowledged() - result.checked();
+            String gap = result.acknowledged() == 0
+                    ? "no write in the mode '" + result.mode() + "' was acknowledged"
+                    : unread == 0
+                            ? null
+                            : unread + " of " + result.acknowledged() + " writes in the mode '" + result.mode()
+                                    + "' could not be read back";
+            if (gap != null && (result.checked() == 0 || result.durable())) {
+                untested.add(Clause.Kind.OTHER.saying(gap));
+            }
+            checks.add(Checks.of(Checks.DURABILITY, result.mode(), result.lost() > 0 ? result.text() : null, gap));
+        }
+        return Observations.of(List.of(), untested).and(Checks.listing(checks));
     }
 
     /** Stops the clients. Their histories stay readable, and open for the reads of {@link #check}. */

@@ -131,7 +131,7 @@ public record FailureKind(
         List<ReadMode> declared = RunInfo.read(run.path()).systemModes();
         return verdict.modes().stream()
                 .filter(mode -> mode.verdict() == ModeResult.Word.VIOLATED
-                        && expected.contains(mode.violatesBound() ? Expectation.KEPT : mode.expectation()))
+                        && expected.contains(mode.violatesClaim() ? Expectation.KEPT : mode.expectation()))
                 .sorted(Comparator.comparing(mode -> ReadMode.named(declared, mode.mode())
                         .map(read -> STRONGEST_FIRST.indexOf(read.role()))
                         .orElse(STRONGEST_FIRST.size())))

@@ -106,7 +106,13 @@ record Originals(Scenario scenario, long seed, List<Candidate> forms, int suspec
         return ScenarioBuilder.of(scenario, draft -> {
             draft.name = name;
             draft.plan = candidate.plan();
-            draft.timing = new Timing(timing.warmUp(), time, timing.quiet(), timing.recoverWithin(), timing.endless());
+            draft.timing = new Timing(
+                    timing.warmUp(),
+                    time,
+                    timing.quiet(),
+                    timing.recoverWithin(),
+                    timing.endless(),
+                    timing.statesRecovery());
             draft.seed = seed;
             // Fewer faults need not reach what all of them did. A slow failover stays excused only while it is asked
             // for.

@@ -6,12 +6,15 @@ import dev.minos.checker.CheckResult;
 import dev.minos.checker.Engine;
 import dev.minos.checker.Validity;
 import dev.minos.history.History;
+import dev.minos.history.Outcome;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.StalenessBound;
 import dev.minos.scenario.StalenessBound.Status;
 import dev.minos.scenario.Workload;
 import java.time.Duration;
+import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +26,28 @@ import org.jspecify.annotations.Nullable;
 public record BoundCheck(@Nullable StalenessBound bound, CheckResult shown) {
     /** @param own the result of the workload's checker for the mode */
     public static BoundCheck of(
+            Workload workload, String mode, History history, CheckResult own, CheckOptions options) {
+        BoundCheck check = decide(workload, mode, history, own, options);
+        return check.bound == null || check.bound.status() != Status.HOLDS || wasTested(workload, mode, history)
+                ? check
+                : new BoundCheck(
+                        untested(workload, mode, "no " + mode + " read succeeded while anything was written"), own);
+    }
+
+    /** Whether a read of the mode succeeded between two acknowledged writes. No other can tell much about its age. */
+    private static boolean wasTested(Workload workload, String mode, History history) {
+        IntSummaryStatistics writes = IntStream.range(0, history.size())
+                .filter(i -> history.outcome(i) == Outcome.OK && TrafficKinds.isWrite(workload.kind(), history, i))
+                .map(history::completed)
+                .summaryStatistics();
+        return IntStream.range(0, history.size())
+                .anyMatch(i -> history.outcome(i) == Outcome.OK
+                        && mode.equals(history.mode(i))
+                        && history.invoked(i) > writes.getMin()
+                        && history.invoked(i) < writes.getMax());
+    }
+
+    private static BoundCheck decide(
             Workload workload, String mode, History history, CheckResult own, CheckOptions options) {
         Duration limit = workload.stalenessBound(mode);
         if (limit == null) {

@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.verdict;
 
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
+import dev.minos.scenario.WorkloadKind;
 import dev.minos.system.Reply;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,11 +15,12 @@ import java.util.List;
  * @param isServed whether it succeeded or, for a conditional write, was rejected because of the key's value
  * @param completedNanos {@link #NEVER} if the client never got a result
  */
-record Completion(String kind, Outcome outcome, boolean isServed, long invokedNanos, long completedNanos) {
+record Completion(
+        String kind, boolean isWrite, Outcome outcome, boolean isServed, long invokedNanos, long completedNanos) {
     static final long NEVER = -1;
 
     /** The operations that were invoked before the final reads, in the order of their completions. */
-    static List<Completion> of(History history, long endNanos) {
+    static List<Completion> of(History history, WorkloadKind workload, long endNanos) {
         List<Completion> all = new ArrayList<>();
         for (int i = 0; i < history.size(); i++) {
             String kind = TrafficKinds.of(history, i);
@@ -27,7 +29,8 @@ record Completion(String kind, Outcome outcome, boolean isServed, long invokedNa
                 boolean isServed =
                         outcome == Outcome.OK || history.refused(i) || Reply.MISMATCH.equals(history.error(i));
                 long completed = history.ended(i) == History.NEVER ? NEVER : history.completedNanos(i);
-                all.add(new Completion(kind, outcome, isServed, history.invokedNanos(i), completed));
+                boolean isWrite = TrafficKinds.isWrite(workload, history, i);
+                all.add(new Completion(kind, isWrite, outcome, isServed, history.invokedNanos(i), completed));
             }
         }
         all.sort(Comparator.comparingLong(Completion::position));

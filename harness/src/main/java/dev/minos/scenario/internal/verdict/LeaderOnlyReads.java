@@ -14,29 +14,29 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Recognises a described store whose followers reject the reads of a mode by design, instead of redirecting them. */
+/** Recognises a store whose followers reject the reads of a mode by design, instead of redirecting them. */
 public final class LeaderOnlyReads {
     /** So many reads at each node show how it behaves on a healthy cluster. */
     private static final int FIRST_READS = 3;
 
-    /**
-     * The part of an error that shows a rejection, whatever text surrounds it: an HTTP status, a client program's code
-     * for a node that does not serve, a SQLSTATE other than a lost connection, or the error of a Redis replica.
-     */
-    private static final Pattern REJECTION = Pattern.compile(
-            "^HTTP \\d+$|^error 11 \\(temporarily-unavailable\\)|(?<=\\()SQLSTATE (?!08)\\w{5}(, code \\d+)?|^READONLY\\b");
+    /** The part of an error that names its kind, whatever text surrounds it: an HTTP status, or a code. */
+    private static final Pattern CODE = Pattern.compile(
+            "^HTTP \\d+$|^error \\d+ \\([a-z-]+\\)|(?<=\\()SQLSTATE \\w{5}(, code \\d+)?|^(?!HTTP )[A-Z]{4,}(?= )");
+    /** A read also fails if the node does not respond, or crashes on it. That is no rejection. */
+    private static final Pattern BROKEN = Pattern.compile("(?i)time(d )?out|connect|reset|closed|crash|SQLSTATE 08");
 
     private LeaderOnlyReads() {}
 
     /** An error as {@link #rejections} lists it. */
     public static String kindOf(@Nullable String error) {
-        Matcher rejection = REJECTION.matcher(String.valueOf(error));
-        return rejection.find() ? rejection.group() : String.valueOf(error);
+        Matcher code = CODE.matcher(String.valueOf(error));
+        // Words with digits are keys, nodes and addresses, which change.
+        return code.find() ? code.group() : String.valueOf(error).replaceAll("\\S*\\d\\S*", "#");
     }
 
     /**
      * The errors with which followers reject reads of this mode; empty unless at most one node served its first reads
-     * and the others rejected all of theirs with a status that the system file explains.
+     * and the others rejected all of theirs with any error but those that a system file does not explain.
      */
     public static Set<String> rejections(History history, String mode, List<UnexplainedResponses> unexplained) {
         Map<String, List<Integer>> firstReads = new HashMap<>();
@@ -59,9 +59,9 @@ public final class LeaderOnlyReads {
                 serving++;
             } else {
                 reads.stream()
-                        .map(i -> REJECTION.matcher(String.valueOf(history.error(i))))
-                        .filter(Matcher::find)
-                        .forEach(rejection -> rejections.add(rejection.group()));
+                        .map(i -> kindOf(history.error(i)))
+                        .filter(kind -> !BROKEN.matcher(kind).find())
+                        .forEach(rejections::add);
             }
         }
         rejections.removeAll(unknown);

@@ -9,6 +9,7 @@ import dev.minos.scenario.Clause;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.WorkloadKind;
 import dev.minos.system.SystemUnderTest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,6 +48,14 @@ public final class Liveness {
                     ? new Rule(TrafficKinds.served(scenario, 1), SHORTEST_OUTAGE, false)
                     : new Rule(TrafficKinds.owed(scenario), scenario.timing().recoverWithin(), true);
         }
+
+        /** The stalls, with the entry of this check. */
+        public Observations listed(Observations stalls) {
+            String obstacle = !isAsserted
+                    ? "the owner of an external cluster may take it down"
+                    : kinds.isEmpty() ? "no group has a client at every node" : null;
+            return Checks.listed(Checks.LIVENESS, stalls, obstacle);
+        }
     }
 
     Liveness(List<String> nodes, Rule rule) {
@@ -60,7 +69,12 @@ public final class Liveness {
         List<FaultTimeline.Span> faults = new ArrayList<>(observed.faults());
         faults.addAll(observed.attempts());
         List<LivenessViolation> stalls = new Liveness(observed.voters(), rule)
-                .stalls(observed.history(), faults, afterSetUp(observed, workload), observed.endNanos());
+                .stalls(
+                        observed.history(),
+                        workload.kind(),
+                        faults,
+                        afterSetUp(observed, workload),
+                        observed.endNanos());
         return Stalls.NONE.and(stalls, rule, observed.machine()).observations();
     }
 
@@ -74,9 +88,10 @@ public final class Liveness {
         return begun;
     }
 
-    List<LivenessViolation> stalls(History history, List<FaultTimeline.Span> faults, long begunNanos, long endNanos) {
+    List<LivenessViolation> stalls(
+            History history, WorkloadKind workload, List<FaultTimeline.Span> faults, long begunNanos, long endNanos) {
         begin(begunNanos);
-        Completion.of(history, endNanos).stream()
+        Completion.of(history, workload, endNanos).stream()
                 .filter(operation -> operation.position() < endNanos)
                 .forEach(this::completed);
         List<LivenessViolation> stalls = new ArrayList<>(takeEnded(faults, begunNanos));
@@ -89,13 +104,21 @@ public final class Liveness {
     }
 
     void completed(Completion operation) {
-        Long last = servedNanos.get(operation.kind());
-        long now = operation.completedNanos();
-        if (last != null && operation.isOk() && now > last) {
-            if (now - last > rule.bound().toNanos()) {
-                gaps.add(new Gap(operation.kind(), last, now));
+        if (operation.isOk()) {
+            served(operation.kind(), operation.completedNanos());
+            if (operation.isWrite()) {
+                served(Workload.WRITE, operation.completedNanos());
             }
-            servedNanos.put(operation.kind(), now);
+        }
+    }
+
+    private void served(String kind, long now) {
+        Long last = servedNanos.get(kind);
+        if (last != null && now > last) {
+            if (now - last > rule.bound().toNanos()) {
+                gaps.add(new Gap(kind, last, now));
+            }
+            servedNanos.put(kind, now);
         }
     }
 

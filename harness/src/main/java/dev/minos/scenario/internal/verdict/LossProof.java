@@ -3,16 +3,24 @@ package dev.minos.scenario.internal.verdict;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.history.Values;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
 import dev.minos.system.ReadMode;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,18 +47,41 @@ import org.jspecify.annotations.Nullable;
 public final class LossProof {
     private static final int BEFORE_EVERYTHING = -1;
 
-    private final History history;
-    /** By key, the writes, cas operations and deletes that may have taken effect, in the order of invocation. */
-    private final Map<String, List<Integer>> changes = new HashMap<>();
+    /** By key, the writes that may have taken effect, in the order of invocation. */
+    private final Map<String, List<Write>> changes = new HashMap<>();
+    /** By key, the values of all writes, whatever their outcome. */
+    private final Map<String, Set<@Nullable Object>> attempted = new LinkedHashMap<>();
 
+    /** @param value what the operation stores in the key, or adds to it; null if it deletes the key */
+    public record Write(
+            Operation operation, String key, @Nullable Object value) {}
+
+    /** Of registers. */
     public LossProof(History history) {
-        this.history = history;
-        for (int i = 0; i < history.size(); i++) {
-            if (!history.f(i).equals(Operation.READ) && history.outcome(i) != Outcome.FAIL) {
-                changes.computeIfAbsent(String.valueOf(history.keys().get(history.key(i))), key -> new ArrayList<>())
-                        .add(i);
-            }
-        }
+        this(history, Set.of(Operation.WRITE, Operation.CAS, Operation.DELETE));
+    }
+
+    /** Of the operations with these names, each of which writes its argument to its key. */
+    public LossProof(History history, Set<String> names) {
+        this(
+                history,
+                names,
+                op -> Stream.of(new Write(
+                        op, String.valueOf(op.key()), op.f().equals(Operation.DELETE) ? null : op.argument())));
+    }
+
+    public LossProof(History history, Set<String> names, Function<Operation, Stream<Write>> writes) {
+        IntStream.range(0, history.size())
+                .filter(i -> names.contains(history.f(i)))
+                .mapToObj(history::operation)
+                .flatMap(writes)
+                .forEach(write -> {
+                    attempted.computeIfAbsent(write.key, key -> new HashSet<>()).add(write.value);
+                    if (write.operation.outcome() != Outcome.FAIL) {
+                        changes.computeIfAbsent(write.key, key -> new ArrayList<>())
+                                .add(write);
+                    }
+                });
     }
 
     /** Whether the scenario is there to show a violation that lost writes would explain. */
@@ -70,30 +101,41 @@ public final class LossProof {
                 .mapToInt(value -> latestSource(key, value))
                 .max()
                 .orElse(History.NEVER);
-        return changes.getOrDefault(key, List.of()).stream()
-                .filter(i -> history.outcome(i) == Outcome.OK && history.invoked(i) > newest)
-                .map(history::operation)
-                .toList();
-    }
-
-    /** Whether the value is "absent", or an operation can have stored it. */
-    public boolean hasSource(String key, @Nullable Object value) {
-        return value == null || sources(key, value).findAny().isPresent();
+        return acknowledged(key, write -> write.operation.invoked() > newest);
     }
 
     /** The position at which the last source of the value completed. */
     private int latestSource(String key, @Nullable Object value) {
-        return sources(key, value)
-                .mapToInt(history::completed)
+        return changes(key).stream()
+                .filter(write -> Objects.equals(write.value, value))
+                .mapToInt(write -> write.operation.completed())
                 .max()
                 .orElse(value == null ? BEFORE_EVERYTHING : History.NEVER);
     }
 
-    private Stream<Integer> sources(String key, @Nullable Object value) {
-        return changes.getOrDefault(key, List.of()).stream().filter(i -> Objects.equals(stored(i), value));
+    /** The operations of those writes to a key that match and were acknowledged. */
+    public List<Operation> acknowledged(String key, Predicate<Write> which) {
+        return changes(key).stream()
+                .filter(write -> write.operation.outcome() == Outcome.OK && which.test(write))
+                .map(Write::operation)
+                .distinct()
+                .toList();
     }
 
-    private @Nullable Object stored(int i) {
-        return history.f(i).equals(Operation.DELETE) ? null : history.values().get(history.argument(i));
+    /** The writes to a key that may have taken effect. */
+    public List<Write> changes(String key) {
+        return changes.getOrDefault(key, List.of());
+    }
+
+    /** The keys that a client has tried to write, in that order. */
+    public List<String> keys() {
+        return List.copyOf(attempted.keySet());
+    }
+
+    /** Those of the values that no client has tried to write to the key. */
+    public List<?> unwritten(@Nullable Object key, Stream<?> values) {
+        Set<@Nullable Object> written = attempted.getOrDefault(String.valueOf(key), Collections.emptySet());
+        return values.filter(value -> !written.contains(Values.canonical(value)))
+                .toList();
     }
 }

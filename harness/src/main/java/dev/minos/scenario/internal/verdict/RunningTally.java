@@ -100,7 +100,8 @@ public final class RunningTally {
 
     /** A client has its answer, or has given up. */
     public synchronized void completed(String kind, Reply reply, long askedNanos, long nowNanos) {
-        Completion operation = new Completion(kind, reply.outcome(), reply.decided(), askedNanos, nowNanos);
+        Completion operation = new Completion(
+                kind, kind.equals(Workload.WRITE), reply.outcome(), reply.decided(), askedNanos, nowNanos);
         traffic.completed(operation);
         liveness.completed(operation);
         latestNanos = Math.max(latestNanos, nowNanos);

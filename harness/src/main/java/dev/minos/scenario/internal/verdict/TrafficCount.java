@@ -51,7 +51,7 @@ public final class TrafficCount {
             events.add(new Event(fault.fromNanos(), () -> count.began(fault, fault.fromNanos())));
             events.add(new Event(fault.toNanos(), () -> count.healed(fault.id(), fault.toNanos())));
         }
-        Completion.of(history, endNanos)
+        Completion.of(history, workload.kind(), endNanos)
                 .forEach(one -> events.add(new Event(one.position(), () -> count.completed(one))));
         // The sort is stable: a fault precedes the completions of the same instant.
         events.sort(Comparator.comparingLong(Event::nanos));
@@ -65,6 +65,7 @@ public final class TrafficCount {
 
     void began(FaultTimeline.Span fault, long nowNanos) {
         hasSeenFault = true;
+        windows.values().forEach(FaultWindow::followed);
         windows.values().forEach(window -> window.services.values().forEach(service -> service.interrupted(nowNanos)));
         windows.put(fault.id(), new FaultWindow(fault));
     }
@@ -93,7 +94,7 @@ public final class TrafficCount {
             before[0] += operation.isServed() ? 1 : 0;
             before[1]++;
         }
-        boolean acknowledges = operation.isOk() && kinds.writing().contains(operation.kind());
+        boolean acknowledges = operation.isOk() && operation.isWrite();
         for (FaultWindow window : windows.values()) {
             window.completed(operation, acknowledges);
         }
@@ -142,6 +143,8 @@ public final class TrafficCount {
         private long stallNanos;
         /** Whether a write that was invoked after the fault has been acknowledged. */
         private boolean isWritten;
+        /** Until another fault begins, a later outage is this one's too: a restarted node may do its harm late. */
+        private boolean isFollowed;
 
         FaultWindow(FaultTimeline.Span fault) {
             this.fault = fault;
@@ -165,8 +168,12 @@ public final class TrafficCount {
             }
         }
 
+        void followed() {
+            isFollowed = true;
+        }
+
         long stallUntil(long nowNanos) {
-            return isWritten
+            return isWritten && isFollowed
                     ? stallNanos
                     : Math.max(stallNanos, nowNanos - Math.max(acknowledgedNanos, fault.fromNanos()));
         }

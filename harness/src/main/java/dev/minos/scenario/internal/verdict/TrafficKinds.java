@@ -6,37 +6,42 @@ import dev.minos.scenario.Expectation;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.WorkloadKind;
 import dev.minos.system.ReadMode;
+import dev.minos.system.Transaction;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The kinds by which traffic is counted: each read mode of the mix, and {@code write} for the operations without a mode.
  *
- * @param writing the kinds whose success means that a write was acknowledged
  * @param nodeLocal the modes that a node serves alone, which say nothing about the cluster
  */
-public record TrafficKinds(Set<String> all, Set<String> writing, Set<String> nodeLocal) {
+public record TrafficKinds(Set<String> all, Set<String> nodeLocal) {
     public static TrafficKinds of(Workload workload) {
         Set<String> all = new LinkedHashSet<>(workload.readModes());
-        Set<String> writing = new TreeSet<>();
-        for (OperationKind operation : workload.operations()) {
-            all.add(of(operation));
-            if (operation.mode() == null || workload.kind().writes(operation.name())) {
-                writing.add(of(operation));
-            }
-        }
+        workload.operations().forEach(operation -> all.add(of(operation)));
         Set<String> nodeLocal = new TreeSet<>(workload.readModes());
         nodeLocal.removeIf(mode -> workload.role(mode) != ReadMode.Role.NODE_LOCAL);
-        if (!nodeLocal.containsAll(writing)) {
-            // A node-local transaction that only reads succeeds during a write outage.
-            writing.removeAll(nodeLocal);
-        }
-        return new TrafficKinds(all, writing, nodeLocal);
+        return new TrafficKinds(all, nodeLocal);
+    }
+
+    /** Whether an invocation changes data. Stalls, outages and the conditions of a scenario all count these. */
+    public static boolean isWrite(WorkloadKind kind, String f, @Nullable String mode, @Nullable Object argument) {
+        boolean onlyReads = f.equals(Transaction.F)
+                && argument instanceof List<?> steps
+                && steps.stream().allMatch(step -> step instanceof List<?> parts && parts.indexOf("r") == 0);
+        return !onlyReads && (mode == null ? !f.equals(Operation.READ) : kind.writes(f));
+    }
+
+    public static boolean isWrite(WorkloadKind kind, History history, int i) {
+        return isWrite(kind, history.f(i), history.mode(i), history.values().get(history.argument(i)));
     }
 
     private static String of(OperationKind operation) {
@@ -63,7 +68,9 @@ public record TrafficKinds(Set<String> all, Set<String> writing, Set<String> nod
         return workload.groups().stream()
                 .filter(group -> group.clients() >= leastClients)
                 .flatMap(group -> group.mix().keySet().stream())
-                .map(TrafficKinds::of)
+                .flatMap(operation -> workload.kind().writes(operation.name())
+                        ? Stream.of(of(operation), Workload.WRITE)
+                        : Stream.of(of(operation)))
                 .filter(kind -> kind.equals(Workload.WRITE)
                         || (workload.role(kind) == ReadMode.Role.STRONGEST
                                 && scenario.expected(kind) != Expectation.ANY))

@@ -41,10 +41,14 @@ public final class WorkloadCheck {
 
     /** What a workload's checker is asked about one mode. */
     public static CheckContext context(Workload workload, String mode, CheckOptions options) {
-        Guarantee claimed = ReadMode.named(workload.systemModes(), mode)
+        return new CheckContext(mode, workload.levels().get(mode), claim(workload, mode), workload.keys(), options);
+    }
+
+    /** What the system claims for a mode. */
+    public static Guarantee claim(Workload workload, String mode) {
+        return ReadMode.named(workload.systemModes(), mode)
                 .map(ReadMode::guarantee)
                 .orElse(Guarantee.NONE);
-        return new CheckContext(mode, workload.levels().get(mode), claimed, workload.keys(), options);
     }
 
     /** The checker's result, or unknown. */

@@ -6,10 +6,12 @@ import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadRun;
+import dev.minos.scenario.internal.state.CounterState;
 import dev.minos.scenario.internal.workload.access.Retries;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
+import dev.minos.system.internal.spi.StoredNumbers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,10 @@ final class CounterClient implements WorkloadClients.Client {
 
     /** The text under a key; null where there is none. */
     private record Belief(@Nullable String text) {
+        boolean isGarbled() {
+            return text != null && StoredNumbers.number(text) instanceof String;
+        }
+
         long number() {
             return text == null ? 0 : Long.parseLong(text);
         }
@@ -53,7 +59,7 @@ final class CounterClient implements WorkloadClients.Client {
         String mode = kind.mode();
         if (mode != null) {
             Request read = new Request.Read(key, mode);
-            return session.record(ClientSession.Invocation.of(read), () -> session.send(read), CounterWorkload::number);
+            return session.record(ClientSession.Invocation.of(read), () -> session.send(read), CounterState::number);
         }
         long amount = !repeatsWrites || session.random().nextBoolean() ? 1 : -1;
         ClientSession.Invocation entry = new ClientSession.Invocation("add", key, amount, null);
@@ -67,13 +73,16 @@ final class CounterClient implements WorkloadClients.Client {
     private Reply add(String key, long amount) {
         while (true) {
             Belief before = beliefs.get(key);
-            if (before == null) {
+            if (before == null || before.isGarbled()) {
                 // Which level this reads at does not matter: the compare-and-set finds out.
-                Reply read = store.read(new Request.Read(key, cheapMode), CounterWorkload::number);
+                Reply read = store.read(new Request.Read(key, cheapMode), CounterState::number);
                 if (read.outcome() != Outcome.OK) {
                     return Reply.fail("nothing was sent: " + read.error(), read.node());
                 }
                 before = new Belief(read.value());
+            }
+            if (before.isGarbled()) {
+                return Reply.fail("nothing was sent: the counter holds no number", null);
             }
             String after = String.valueOf(before.number() + amount);
             // A stale read may miss the write that created the counter.

@@ -15,17 +15,16 @@ import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadDefinition;
 import dev.minos.scenario.WorkloadProvider;
 import dev.minos.scenario.WorkloadRun;
+import dev.minos.scenario.internal.state.CounterState;
 import dev.minos.scenario.internal.workload.access.InitialValues;
 import dev.minos.scenario.promise.ReadsPromise;
 import dev.minos.system.Capability;
-import dev.minos.system.Reply;
 import dev.minos.yaml.YamlMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Counters: does every {@code add} count exactly once, although clients send it again, to any node, until they know?
@@ -60,6 +59,7 @@ public final class CounterWorkload implements WorkloadProvider {
         return new WorkloadDefinition("counter", "Counters whose retried additions must count exactly once.")
                 .generator(List.of("add"), List.of("MODE-read"))
                 .clients(CounterWorkload::clients)
+                .state((history, workload) -> new CounterState(history))
                 .linearizable("reads see every add exactly once", CounterWorkload::check)
                 .freshKeys()
                 .needs(Capability.CAS);
@@ -67,7 +67,7 @@ public final class CounterWorkload implements WorkloadProvider {
 
     private static WorkloadClients clients(WorkloadRun run) {
         return new WorkloadClients() {
-            private List<String> counters = SimpleClients.keys(run, PREFIX);
+            private List<String> counters = InitialValues.keys(run.workload(), PREFIX);
 
             @Override
             public void setUp(ClientSession session) throws InterruptedException {
@@ -80,21 +80,11 @@ public final class CounterWorkload implements WorkloadProvider {
             public Client client(ClientSession session) {
                 return new CounterClient(run, session, counters);
             }
-
-            @Override
-            public List<String> finish(ClientSession session) throws InterruptedException {
-                return SimpleClients.readAndCompare(run, counters, CounterWorkload::number);
-            }
         };
     }
 
     static boolean repeatsWrites(WorkloadRun run) {
         return run.system().capabilities().contains(Capability.IDEMPOTENT_WRITES);
-    }
-
-    /** What a counter's key holds; a key that nobody has written is a counter that nobody has touched. */
-    static @Nullable Long number(Reply read) {
-        return read.value() == null ? null : Long.valueOf(read.value());
     }
 
     private static CheckResult check(History history, CheckContext context) {

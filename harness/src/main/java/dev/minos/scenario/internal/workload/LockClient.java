@@ -102,10 +102,11 @@ final class LockClient implements WorkloadClients.Client {
     /** As a store does that the lock protects: it takes nothing with a smaller token than that of its last writer. */
     private void write(String register, long token) {
         Reply read = store.read(new Request.Read(register, run.workload().strongestMode()), Reply::value);
-        if (read.outcome() != Outcome.OK) {
+        String before = read.value();
+        // The check reports a garbled value.
+        if (read.outcome() != Outcome.OK || (before != null && !before.matches("-?\\d{1,19}:\\d+-\\d+"))) {
             return;
         }
-        String before = read.value();
         long last = token(before);
         if (last > token) {
             session.record(

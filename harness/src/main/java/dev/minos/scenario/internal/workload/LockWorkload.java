@@ -3,10 +3,12 @@ package dev.minos.scenario.internal.workload;
 import dev.minos.checker.CheckResult;
 import dev.minos.scenario.WorkloadDefinition;
 import dev.minos.scenario.WorkloadProvider;
+import dev.minos.scenario.internal.state.RegisterState;
+import dev.minos.scenario.internal.verdict.LossProof;
+import dev.minos.scenario.internal.workload.access.InitialValues;
 import dev.minos.scenario.promise.FencingPromise;
 import dev.minos.scenario.promise.internal.Exclusion;
 import dev.minos.system.Capability;
-import dev.minos.system.Reply;
 import dev.minos.yaml.YamlMap;
 import java.time.Duration;
 import java.util.List;
@@ -38,10 +40,9 @@ public final class LockWorkload implements WorkloadProvider {
         WorkloadDefinition lock = new WorkloadDefinition(
                         "lock", "Expiring locks whose fencing tokens must increase and reject stale writers.")
                 .generator(List.of("hold", "overstay"), List.of("MODE-read"))
-                .clients(run -> new SimpleClients(
-                        session -> new LockClient(run, session, ttl),
-                        session -> SimpleClients.readAndCompare(
-                                run, SimpleClients.keys(run, FencingPromise.REGISTER), Reply::value)))
+                .clients(run -> session -> new LockClient(run, session, ttl))
+                .state((history, workload) -> new RegisterState(
+                        new LossProof(history), InitialValues.keys(workload, FencingPromise.REGISTER)))
                 .linearizable(
                         "reads of the protected registers are linearizable",
                         (history, context) ->

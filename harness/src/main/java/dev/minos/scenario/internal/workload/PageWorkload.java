@@ -6,18 +6,13 @@ import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadDefinition;
 import dev.minos.scenario.WorkloadProvider;
 import dev.minos.scenario.WorkloadRun;
+import dev.minos.scenario.internal.state.RangeState;
 import dev.minos.scenario.promise.PagePromise;
 import dev.minos.system.Capability;
-import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.yaml.YamlMap;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Pages of keys by prefix, in every mode, while the keys are written and deleted.
@@ -42,7 +37,8 @@ public final class PageWorkload implements WorkloadProvider {
         }
         return new WorkloadDefinition("pages", "Range scans that must be ordered snapshots of the keys.")
                 .generator(List.of("write"), List.of("delete", "MODE-read"))
-                .clients(run -> new SimpleClients(session -> client(run, session, limit), finalPages(run)))
+                .clients(run -> session -> client(run, session, limit))
+                .state((history, workload) -> RangeState.of(history))
                 .checker(
                         "return every existing key, no absent key and no stale value",
                         (history, context) ->
@@ -67,21 +63,8 @@ public final class PageWorkload implements WorkloadProvider {
             String prefix = session.random().nextBoolean() ? prefix(key) + "." : "p";
             String after = session.random().nextBoolean() ? key(key) : null;
             Request page = new Request.Page(prefix, after, 1 + session.random().nextInt(limit), mode);
-            return session.record(ClientSession.Invocation.of(page), () -> session.send(page), PageWorkload::shown);
+            return session.record(ClientSession.Invocation.of(page), () -> session.send(page), RangeState::shown);
         };
-    }
-
-    private static FinalPages finalPages(WorkloadRun run) {
-        List<String> prefixes = IntStream.range(0, run.workload().keys())
-                .mapToObj(PageWorkload::prefix)
-                .distinct()
-                .sorted()
-                .toList();
-        return new FinalPages(run, prefixes, ClientSession::send, PageWorkload::entry, PageWorkload::shown);
-    }
-
-    private static ClientSession.Invocation entry(String prefix, String mode) {
-        return ClientSession.Invocation.of(new Request.Page(prefix + ".", null, SetWorkload.LARGEST, mode));
     }
 
     private static String prefix(int key) {
@@ -90,19 +73,5 @@ public final class PageWorkload implements WorkloadProvider {
 
     private static String key(int key) {
         return String.format(Locale.ROOT, "%s.%02d", prefix(key), key % TO_A_PREFIX);
-    }
-
-    /** What a page showed, as a history names it. */
-    static @Nullable Object shown(Reply reply) {
-        Reply.Page page = reply.page();
-        if (page == null) {
-            return null;
-        }
-        List<Object> keys = new ArrayList<>();
-        page.items().forEach(item -> keys.add(List.of(item.key(), item.value(), item.version())));
-        Map<String, Object> shown = new LinkedHashMap<>();
-        shown.put("more", page.more());
-        shown.put("keys", keys);
-        return shown;
     }
 }

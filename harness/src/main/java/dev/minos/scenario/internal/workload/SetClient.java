@@ -155,22 +155,6 @@ final class SetClient implements WorkloadClients.Client {
         return page != null && page.more() ? Reply.fail("larger than one range scan", reply.node()) : reply;
     }
 
-    /** For the final reads. Removals without an effect can make a set outgrow its page, and a store may cut pages short. */
-    static Reply everyPage(ClientSession session, Request.Page first) {
-        List<Reply.Item> items = new ArrayList<>();
-        Set<String> ends = new HashSet<>();
-        Reply reply = session.send(first);
-        for (Reply.Page page = reply.page(); page != null; page = reply.page()) {
-            items.addAll(page.items());
-            String last = items.isEmpty() ? null : items.get(items.size() - 1).key();
-            if (!page.more() || last == null || !ends.add(last)) {
-                return Reply.page(new Reply.Page(items, false), reply.version(), reply.node());
-            }
-            reply = session.send(new Request.Page(first.key(), last, first.limit(), first.mode()));
-        }
-        return reply;
-    }
-
     /** What a page showed, as a history names it. */
     static @Nullable Object elements(Reply reply) {
         Reply.Page page = reply.page();

@@ -6,6 +6,7 @@ import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadDefinition;
 import dev.minos.scenario.WorkloadProvider;
 import dev.minos.scenario.WorkloadRun;
+import dev.minos.scenario.internal.state.RangeState;
 import dev.minos.scenario.internal.workload.access.InitialValues;
 import dev.minos.scenario.internal.workload.access.OneKeySet;
 import dev.minos.scenario.promise.SetPromise;
@@ -27,7 +28,7 @@ import java.util.List;
  */
 public final class SetWorkload implements WorkloadProvider {
     /** A page shows no more; reads of larger sets are no reads. */
-    public static final int LARGEST = 1000;
+    public static final int LARGEST = RangeState.LARGEST;
 
     private static final String PREFIX = "s";
 
@@ -35,9 +36,8 @@ public final class SetWorkload implements WorkloadProvider {
     public WorkloadDefinition define(YamlMap settings) {
         return new WorkloadDefinition("set", "Sets that must neither lose an added element nor regain a removed one.")
                 .generator(List.of("add"), List.of("remove", "MODE-read"))
-                .clients(run -> run.system().capabilities().containsAll(List.of(Capability.RANGE, Capability.DELETE))
-                        ? withKeyPerElement(run)
-                        : withKeyPerSet(run))
+                .clients(run -> SetState.hasKeyPerElement(run) ? withKeyPerElement(run) : withKeyPerSet(run))
+                .state((history, workload) -> new SetState(history))
                 .checker(
                         "return exactly the elements that were added and not removed",
                         (history, context) ->
@@ -60,18 +60,11 @@ public final class SetWorkload implements WorkloadProvider {
             public Client client(ClientSession session) {
                 return new SetClient(run, session, sets, SetClient.Layout.KEY_PER_SET);
             }
-
-            @Override
-            public List<String> finish(ClientSession session) throws InterruptedException {
-                return run.readFromEveryNode(sets, OneKeySet::elements);
-            }
         };
     }
 
     private static WorkloadClients withKeyPerElement(WorkloadRun run) {
-        List<String> sets = SimpleClients.keys(run, PREFIX);
-        return new SimpleClients(
-                session -> new SetClient(run, session, sets, SetClient.Layout.KEY_PER_ELEMENT),
-                new FinalPages(run, sets, SetClient::everyPage, SetClient::entry, SetClient::elements));
+        List<String> sets = InitialValues.keys(run.workload(), PREFIX);
+        return session -> new SetClient(run, session, sets, SetClient.Layout.KEY_PER_ELEMENT);
     }
 }

@@ -69,7 +69,6 @@ final class WatchClients implements WorkloadClients {
                 wrong.add(early);
             }
         }
-        wrong.addAll(run.compareReplicas());
         return wrong;
     }
 

@@ -4,6 +4,7 @@ import dev.minos.history.History;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.WorkloadDefinition;
 import dev.minos.scenario.WorkloadProvider;
+import dev.minos.scenario.internal.state.RangeState;
 import dev.minos.scenario.promise.WatchPromise;
 import dev.minos.scenario.promise.internal.Timeliness;
 import dev.minos.system.Capability;
@@ -37,6 +38,7 @@ public final class WatchWorkload implements WorkloadProvider {
                         "watch", "Watches that must deliver every change exactly once and in order.")
                 .generator(List.of("write"), List.of("delete", "watch"))
                 .clients(run -> new WatchClients(run, maxSilence))
+                .state((history, workload) -> RangeState.of(history))
                 .guarantee(
                         WatchPromise.WATCH,
                         "delivers every change exactly once and in order, and no change that did not happen",

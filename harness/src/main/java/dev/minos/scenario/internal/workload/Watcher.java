@@ -5,6 +5,7 @@ import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadRun;
+import dev.minos.scenario.internal.state.RangeState;
 import dev.minos.scenario.promise.WatchPromise;
 import dev.minos.system.EventStream;
 import dev.minos.system.Reply;
@@ -167,7 +168,7 @@ final class Watcher implements WorkloadClients.Client {
         ClientSession next = session.newProcess().at(run.system().nodes().get(node));
         Request.Page page = new Request.Page(
                 WatchWorkload.PREFIX, null, SetWorkload.LARGEST, run.workload().strongestMode());
-        Reply reply = next.record(ClientSession.Invocation.of(page), () -> next.send(page), PageWorkload::shown);
+        Reply reply = next.record(ClientSession.Invocation.of(page), () -> next.send(page), RangeState::shown);
         if (reply.outcome() == Outcome.OK && reply.version() >= 0) {
             session = next;
             cursor = String.valueOf(reply.version());

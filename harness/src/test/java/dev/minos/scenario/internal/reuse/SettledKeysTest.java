@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ final class SettledKeysTest {
     /** For how many more stale reads the replica is empty. */
     private int lag;
 
+    private @Nullable String behind;
     private int episodes;
 
     private final class Store extends InProcessSystem implements SystemClient {
@@ -71,7 +73,7 @@ final class SettledKeysTest {
                 return Reply.fail("bad checksum", null);
             }
             boolean isBehind = "stale".equals(request.mode()) && lag-- > 0;
-            return Reply.ok(isBehind ? null : data.get(request.key()), -1, null);
+            return Reply.ok(isBehind ? behind : data.get(request.key()), -1, null);
         }
 
         @Override
@@ -126,6 +128,15 @@ final class SettledKeysTest {
         Rereads found = episode();
         assertEquals(List.of(), found.violations());
         assertTrue(found.lagging().get(0).endsWith("a stale read at n1 returns no value, even after 1 s"), "" + found);
+    }
+
+    @Test
+    void aRetryDoesNotEraseAValueThatWasNeverWritten() throws Exception {
+        data.put("k0", "a");
+        episode(WRITE);
+        lag = 1;
+        behind = "invented";
+        assertTrue(episode().violations().get(0).endsWith("a stale read returns \"invented\""));
     }
 
     @Test

@@ -1,25 +1,31 @@
 package dev.minos.scenario.internal.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.NodeProcess;
 import dev.minos.history.Recorder;
+import dev.minos.scenario.Check;
+import dev.minos.scenario.Observations;
+import dev.minos.scenario.Progress;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.Workload;
+import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.Clients;
 import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.verdict.LivenessViolation;
-import dev.minos.system.Capability;
 import dev.minos.system.InProcessSystem;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
-import dev.minos.system.internal.spi.Logs;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -29,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A run that has failed does not wait again, and reports only checks that had their time. */
 final class FinalChecksTest {
-    private static final Workload WORKLOAD = ScenarioFile.parse("s.yaml", """
+    private static final Scenario SCENARIO = ScenarioFile.parse("s.yaml", """
             name: s
             description: No faults.
             workload:
@@ -38,7 +44,7 @@ final class FinalChecksTest {
                 - {count: 1, rate: 1, mix: {write: 1, consistent-read: 1, stale-read: 1}}
             time: 1s
             expect: {consistent: linearizable, stale: any}
-            """).workload();
+            """);
 
     @TempDir
     private Path directory = Path.of("");
@@ -47,18 +53,12 @@ final class FinalChecksTest {
     private final AtomicInteger staleReads = new AtomicInteger();
     private volatile boolean hasCrashed;
     private volatile boolean takesWrites;
-    private volatile boolean hasOnlyLogs;
-    private boolean wereComplete;
+    private List<Check.Status> statuses = List.of();
 
     /** Serves no read. */
     private final class Store extends InProcessSystem implements SystemClient {
         Store() {
             super("wedged", 1);
-        }
-
-        @Override
-        public Set<Capability> capabilities() {
-            return hasOnlyLogs ? Set.of(Logs.CAPABILITY, Logs.ONLY) : super.capabilities();
         }
 
         @Override
@@ -79,9 +79,6 @@ final class FinalChecksTest {
 
         @Override
         public Reply execute(Request request) {
-            if (hasOnlyLogs && request instanceof Request.Write && request.key().startsWith("final-")) {
-                return Reply.unsupported(request);
-            }
             staleReads.addAndGet("stale".equals(request.mode()) ? 1 : 0);
             return takesWrites && request.changes() ? Reply.ok(null, -1, null) : Reply.fail("wedged", null);
         }
@@ -95,42 +92,53 @@ final class FinalChecksTest {
         hasCrashed = true;
         assertEquals(List.of(), ask());
         assertEquals(1, polls.get());
-        assertFalse(wereComplete);
+        assertEquals(Set.of(Check.Status.NOT_MADE), Set.copyOf(statuses));
     }
 
     @Test
     void afterRefusedWritesTheReadsAreMadeOnceAndNotReported() throws Exception {
         assertEquals(List.of("after all faults were healed, no node accepts a write of final-0: wedged"), ask());
-        assertEquals(1, staleReads.get());
-        assertTrue(wereComplete);
+        assertEquals(2, staleReads.get(), "one round, in which a failure is tried twice");
+        assertEquals(
+                List.of(Check.Status.FAILED, Check.Status.NOT_MADE, Check.Status.NOT_MADE, Check.Status.NOT_MADE),
+                statuses);
     }
 
     @Test
-    void aStoreWithOnlyLogsMustAcceptASend() throws Exception {
-        hasOnlyLogs = true;
-        assertEquals(List.of("after all faults were healed, no node accepts a write of final-0: wedged"), ask());
-    }
-
-    @Test
-    void afterRefusedReadsTheReplicasAreReadOnceAndNotReported() throws Exception {
+    void refusedReadsAreReportedOnce() throws Exception {
         takesWrites = true;
         assertEquals(
                 List.of("after all faults were healed, the consistent read of k0 at n1 still fails: wedged"), ask());
-        assertEquals(1, staleReads.get());
+        assertEquals(
+                List.of(Check.Status.PASSED, Check.Status.FAILED, Check.Status.NOT_MADE, Check.Status.NOT_MADE),
+                statuses);
     }
 
     private List<String> ask() throws Exception {
         Store store = new Store();
         try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), System::nanoTime)) {
-            ClientContext shift =
-                    new ClientContext(WORKLOAD, store, recorder, new RunState(), Set.of(), Duration.ofMillis(300));
+            ClientContext shift = new ClientContext(
+                    SCENARIO.workload(), store, recorder, new RunState(), Set.of(), Duration.ofMillis(300));
             try (Clients clients = Clients.start(shift, new SplittableRandom(1))) {
                 assertTrue(clients.stop(Duration.ofSeconds(30)));
                 staleReads.set(0);
-                FinalChecks checks = new FinalChecks(shift, new Supervisor(store, false), System::nanoTime);
-                List<LivenessViolation> late = checks.ask(clients);
-                wereComplete = checks.wereComplete();
-                return late.stream().map(LivenessViolation::sentence).toList();
+                shift.closingLog().record(new Request.Write("k0", "1"), "n1", () -> Reply.ok(null, -1, "n1"));
+                FinalFindings findings = new FinalFindings(SCENARIO, shift, System::nanoTime);
+                ScenarioRun.Setup setup = new ScenarioRun.Setup(
+                        1,
+                        null,
+                        "test",
+                        (scenario, home) -> store,
+                        new Progress.Display(new PrintWriter(Writer.nullWriter()), false));
+                RunFacts run =
+                        new RunFacts(SCENARIO, setup, new RunDirectory(directory), Instant.EPOCH, System::nanoTime);
+                try (WriteModeClients writers = new WriteModeClients(run, shift)) {
+                    new FinalChecks(SCENARIO, shift, new Supervisor(store, false), findings).run(clients, writers);
+                }
+                Observations found = findings.observations(late -> Observations.of(
+                        late.stream().map(LivenessViolation::reason).toList(), List.of()));
+                statuses = found.checks().stream().map(Check::status).toList();
+                return found.storeFailures();
             }
         }
     }

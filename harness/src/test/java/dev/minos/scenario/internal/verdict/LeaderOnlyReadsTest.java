@@ -35,6 +35,15 @@ final class LeaderOnlyReadsTest {
     }
 
     @Test
+    void anyOtherErrorCanBeARejectionWhateverLeaderItNames() throws IOException {
+        for (String error : List.of("MOVED 0 127.0.0.1:700%d", "not the leader, ask n%d")) {
+            assertEquals(
+                    Set.of(LeaderOnlyReads.kindOf(error.formatted(2))),
+                    rejections(List.of(), "ok", error.formatted(1), "connection refused"));
+        }
+    }
+
+    @Test
     void aSqlStateWithoutARuleIsNoDesign() throws IOException {
         String error = "ERROR: invalid page (SQLSTATE XX001)";
         UnexplainedResponses unexplained = new UnexplainedResponses("consistent read", -1, 1, error);

@@ -39,7 +39,7 @@ final class LivenessTest {
         Recovery recovery = window(history(), 500).recovery();
         // Writes are acknowledged at 90 and 150; one asked at 190 at 210; one asked at 220 at 260.
         assertEquals(Map.of("write", 60L, "consistent", 30L), recovery.afterNanos());
-        assertEquals(60, recovery.stallNanos());
+        assertEquals(240, recovery.stallNanos(), "no write is acknowledged from 260 until the clients stop");
         assertEquals(60, recovery.slowestNanos());
     }
 
@@ -122,7 +122,7 @@ final class LivenessTest {
 
     private static List<LivenessViolation> stalls(List<FaultTimeline.Span> faults, Duration bound) {
         return new Liveness(NODES, new Liveness.Rule(Set.of("write", "consistent"), bound, true))
-                .stalls(history(), faults, 0, 500);
+                .stalls(history(), WORKLOAD.kind(), faults, 0, 500);
     }
 
     private static History history() {

@@ -113,6 +113,7 @@ public final class RunSection {
         parts.put(
                 "Faults",
                 new FaultsSection(run.faults(), run.judgement().recorded().windows()).markup());
+        parts.put("Checks", new ChecksSection(run.judgement().checks()).markup());
         parts.put("Details", facts());
         parts.values().removeIf(part -> part.html().isEmpty());
         List<Markup> links = new ArrayList<>();

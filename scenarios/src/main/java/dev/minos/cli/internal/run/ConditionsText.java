@@ -1,11 +1,16 @@
 package dev.minos.cli.internal.run;
 
+import dev.minos.scenario.Check;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Saturation;
+import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.Figures;
+import dev.minos.scenario.internal.result.RunVerdict;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The terminal's lines about the figures of a run, and about its conditions where they matter for reading its result. */
 final class ConditionsText {
@@ -25,5 +30,20 @@ final class ConditionsText {
                     + "; --fresh-clusters starts a new one for each scenario");
         }
         return lines;
+    }
+
+    /** The checks that a run which passed has not made, a line for each reason. */
+    static List<String> notChecked(RunResult result) {
+        Map<String, String> byReason = new LinkedHashMap<>();
+        for (Check check : RunVerdict.of(result).checks()) {
+            if (result.conclusion() == Conclusion.EXPECTED
+                    && check.status() == Check.Status.NOT_MADE
+                    && !result.sentence().contains(check.reason())) {
+                byReason.merge(check.reason(), check.title(), (some, more) -> some + ", " + more);
+            }
+        }
+        return byReason.entrySet().stream()
+                .map(one -> AnomalyText.plain("not checked: " + one.getValue() + ", because " + one.getKey()))
+                .toList();
     }
 }

@@ -193,6 +193,7 @@ final class Running {
         if (!recovery.isEmpty()) {
             terminal.printf("%-16s %s%n", "", recovery);
         }
+        ConditionsText.notChecked(result).forEach(line -> terminal.printf("%-16s %s%n", "", line));
         ConditionsText.of(result).forEach(line -> terminal.printf("%-16s %s%n", "", line));
         tellNodeFailure(result);
         tellUnexplained(result.unexplained());

@@ -1,7 +1,6 @@
 package dev.minos.scenario.internal.log;
 
 import dev.minos.system.internal.spi.Logs;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 final class LogKeys {
     private static final class Log {
         long sends;
-        final List<Long> acknowledged = new ArrayList<>();
         final Set<@Nullable Object> polled = new HashSet<>();
         final Set<Long> unseen = new HashSet<>();
     }
@@ -65,7 +63,6 @@ final class LogKeys {
     synchronized void acknowledged(Logs.Send send, long offset) {
         highest.merge(send.key(), offset, Math::max);
         Log log = log(send.key());
-        log.acknowledged.add(send.message());
         if (!log.polled.contains(send.message())) {
             log.unseen.add(send.message());
             behind.add(send.key());
@@ -84,13 +81,6 @@ final class LogKeys {
     /** The keys with an acknowledged message that no client has polled. */
     synchronized List<String> behind() {
         return List.copyOf(behind);
-    }
-
-    /** Every key that a client has tried to send to, with its acknowledged messages. */
-    synchronized Map<String, List<Long>> acknowledged() {
-        Map<String, List<Long>> all = new HashMap<>();
-        logs.forEach((key, log) -> all.put(key, List.copyOf(log.acknowledged)));
-        return all;
     }
 
     /** The highest known offset of each key. */

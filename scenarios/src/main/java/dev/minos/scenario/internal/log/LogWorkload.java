@@ -10,18 +10,15 @@ import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.CheckContext;
 import dev.minos.scenario.ClientSession;
-import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadDefinition;
 import dev.minos.scenario.WorkloadProvider;
-import dev.minos.scenario.WorkloadRun;
 import dev.minos.system.Reply;
 import dev.minos.system.internal.spi.Logs;
 import dev.minos.yaml.YamlMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -38,7 +35,8 @@ public final class LogWorkload implements WorkloadProvider {
     public WorkloadDefinition define(YamlMap settings) {
         return new WorkloadDefinition("log", "Append-only logs that must not lose, duplicate or reorder a message.")
                 .generator(List.of(SEND), List.of("MODE-" + POLL))
-                .clients(run -> new Clients(run, new LogKeys(run.workload().keys(), WRITES_PER_KEY)))
+                .clients(run -> new Clients(new LogKeys(run.workload().keys(), WRITES_PER_KEY)))
+                .state((history, workload) -> new LogState(history))
                 .checker(CLAIM, LogWorkload::check)
                 // The model lets polls lag, so it holds for the weakest mode, too.
                 .requiredBy(claim -> true)
@@ -59,9 +57,10 @@ public final class LogWorkload implements WorkloadProvider {
         if (!result.anomalies().isEmpty()) {
             return result;
         }
+        // Only histories of release 0.4.0 mark final reads; their runs made no other check of them.
         int[] reads =
                 IntStream.range(0, tried.size()).filter(i -> isFinal(tried, i)).toArray();
-        String gap = reads.length == 0 ? "the run ended before its final reads" : null;
+        String gap = null;
         for (int read : reads) {
             if (tried.outcome(read) != Outcome.OK) {
                 gap = "the final read at " + tried.node(read) + " is incomplete: " + tried.error(read);
@@ -83,7 +82,7 @@ public final class LogWorkload implements WorkloadProvider {
                 && step.contains(Logs.FINAL);
     }
 
-    private record Clients(WorkloadRun run, LogKeys keys) implements WorkloadClients, LogClient.Broker {
+    private record Clients(LogKeys keys) implements WorkloadClients, LogClient.Broker {
         /** Each mode is checked alone, so its polls are a process of their own, as the sends are. */
         @Override
         public Client client(ClientSession session) {
@@ -111,27 +110,6 @@ public final class LogWorkload implements WorkloadProvider {
             return reply.data() instanceof List<?> entries
                     ? Reply.data(entries.isEmpty() ? Map.of() : Map.of(only.getKey(), entries), reply.node())
                     : reply;
-        }
-
-        @Override
-        public List<String> finish(ClientSession session) {
-            long deadline = System.nanoTime() + run.settleWithin().toNanos();
-            BooleanSupplier hasTime = () -> System.nanoTime() - deadline < 0 && !run.isInterrupted();
-            for (String mode : run.workload().readModes()) {
-                Logs.FinalRead read = new Logs.FinalRead(keys.acknowledged(), mode);
-                for (String node : run.system().members()) {
-                    ClientSession reader = session.newProcess().at(node);
-                    reader.record(
-                            new Invocation(POLL, null, read.argument(), mode),
-                            () -> {
-                                Reply reply = read.perform(reader::send, hasTime);
-                                // A read that had too little time to catch up proves no loss.
-                                return run.isInterrupted() ? Reply.fail("interrupted", null) : reply;
-                            },
-                            Logs::polled);
-                }
-            }
-            return List.of();
         }
     }
 }

@@ -8,9 +8,12 @@ import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.CheckContext;
+import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.WorkloadDefinition;
 import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.WorkloadProvider;
+import dev.minos.scenario.WorkloadRun;
+import dev.minos.scenario.WorkloadState;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The clients of {@code minos maelstrom}. They differ from those of the other workloads in what Maelstrom's programs rely
@@ -92,12 +96,44 @@ public final class MaelstromWorkload implements WorkloadProvider {
                         "{max-steps: " + settings.maxSteps() + ", writes-per-key: " + settings.writesPerKey() + "}"));
         return workload.generator(List.of("MODE-" + Transaction.F), List.of())
                 .clients(run -> new PacedClients(run, settings, like.clients(run)))
+                .state((history, all) -> new OnlyRead(Objects.requireNonNull(like.state(history, all)), history))
                 .checker(
                         "are " + String.join(" and ", settings.levelNames()),
                         (history, context) -> check(model, settings, history, context))
                 .vacuity((history, mode) -> isAvailability(settings, mode) ? null : like.vacuity(history, mode))
                 .levels(like.levels())
                 .needs(Capability.TRANSACTIONS);
+    }
+
+    /** The keys are read at the end, but as in Maelstrom only the isolation levels judge what they hold. */
+    private record OnlyRead(WorkloadState state, History history) implements WorkloadState {
+        /** Without any success there is nothing to read back, and the run is unknown. */
+        @Override
+        public List<String> keys(String mode) {
+            return IntStream.range(0, history.size()).anyMatch(i -> history.outcome(i) == Outcome.OK)
+                    ? state.keys(mode)
+                    : List.of();
+        }
+
+        @Override
+        public Read read(WorkloadRun run, String key, String mode) {
+            return state.read(run, key, mode);
+        }
+
+        @Override
+        public List<Operation> lacks(String key, @Nullable Object value) {
+            return List.of();
+        }
+
+        @Override
+        public List<?> unwritten(Invocation operation, @Nullable Object result) {
+            return state.unwritten(operation, result);
+        }
+
+        @Override
+        public String limitation() {
+            return "Maelstrom does not require it of transactions";
+        }
     }
 
     /** Loads every workload, so the definition with the default settings must not call it. */

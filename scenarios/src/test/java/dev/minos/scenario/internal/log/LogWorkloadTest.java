@@ -72,10 +72,10 @@ final class LogWorkloadTest {
             REORDERS              | VIOLATED | nonmonotonic-poll
             REUSES_OFFSET         | VIOLATED | inconsistent-offsets
             STORES_REFUSED        | VIOLATED | aborted-read
-            TRUNCATES_AT_ONE_NODE | VIOLATED | unseen-message
-            POLLS_NOTHING         | VIOLATED | unseen-message
-            FINAL_READ_BREAKS_OFF | UNKNOWN  | the final read at n2 is incomplete
-            REFUSES_POLLS         | UNKNOWN  | is incomplete
+            TRUNCATES_AT_ONE_NODE | VIOLATED | reads on n2 miss the acknowledged send
+            POLLS_NOTHING         | VIOLATED | acknowledged writes lost
+            FINAL_READ_BREAKS_OFF | VIOLATED | at n2 still fails
+            REFUSES_POLLS         | VIOLATED | at n1 still fails
             LOSES_DURABLE_SENDS   | VIOLATED | lost in the write mode 'durable'
             """)
     void theVerdictNamesTheBrokersBug(FakeBroker.Bug bug, Conclusion conclusion, String words) throws Exception {

@@ -92,7 +92,13 @@ public final class Operations {
         return new Generator.Episode(
                 ScenarioBuilder.of(plain.scenario(), draft -> {
                     draft.plan = plan;
-                    draft.timing = new Timing(old.warmUp(), Timing.AS_PLANNED, old.quiet(), old.recoverWithin(), false);
+                    draft.timing = new Timing(
+                            old.warmUp(),
+                            Timing.AS_PLANNED,
+                            old.quiet(),
+                            old.recoverWithin(),
+                            false,
+                            old.statesRecovery());
                 }),
                 plain.workload(),
                 null,

@@ -2,17 +2,24 @@ package dev.minos.scenario.internal.workload.access;
 
 import dev.minos.history.Outcome;
 import dev.minos.scenario.ClientSession;
+import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadRun;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Creates a workload's keys with plain writes, because a compare-and-set need not be able to create a key. */
 public final class InitialValues {
     private InitialValues() {}
+
+    /** As many keys as the workload has: the prefix and a number from 0. */
+    public static List<String> keys(Workload workload, String prefix) {
+        return IntStream.range(0, workload.keys()).mapToObj(key -> prefix + key).toList();
+    }
 
     /**
      * Writes the value to as many keys as the workload has, without recording it, and returns these keys. Every attempt

@@ -5,10 +5,10 @@ import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.WorkloadRun;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +25,7 @@ public final class OneKeySet {
     public static final int LARGEST = 200;
 
     private static final String SEPARATOR = "_";
+    private static final Pattern STAMP = Pattern.compile(EMPTY + "|v\\d+-\\d+");
     private static final int MOST_CONFLICTS = 50;
 
     private final WorkloadRun run;
@@ -44,9 +45,12 @@ public final class OneKeySet {
     }
 
     private static List<String> elements(@Nullable String value) {
-        return value == null
-                ? List.of()
-                : Arrays.stream(value.split(SEPARATOR, -1)).skip(1).toList();
+        if (value == null) {
+            return List.of();
+        }
+        List<String> parts = List.of(value.split(SEPARATOR, -1));
+        // A garbled stamp counts as an element, so that the check reports it.
+        return STAMP.matcher(parts.get(0)).matches() ? parts.subList(1, parts.size()) : parts;
     }
 
     public Reply add(String set, String element) {

@@ -6,16 +6,17 @@ import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadRun;
+import dev.minos.scenario.WorkloadState;
 import dev.minos.system.Reply;
 import dev.minos.system.Transaction;
 import dev.minos.system.Transaction.Step;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +63,7 @@ final class BankClients implements WorkloadClients {
 
     /** A snapshot from before the set-up is no anomaly, so clients start only when no node returns one. */
     private @Nullable String missingAccounts(ClientSession session, String mode) {
-        Transaction read = readOfAll(mode);
+        Transaction read = readOfAll(accounts(mode), mode);
         for (String node : run.system().members()) {
             Reply reply = session.at(node).send(read);
             if (reply.outcome() == Outcome.OK
@@ -100,32 +101,29 @@ final class BankClients implements WorkloadClients {
     }
 
     private Reply read(ClientSession session, String mode) {
-        Transaction read = readOfAll(mode);
-        return session.record(new Invocation(Operation.READ, null, null, mode), () -> session.send(read), reply -> {
+        WorkloadState.Read read = readOf(accounts(mode), mode);
+        return session.record(read.invocation(), () -> read.send().apply(session), read.result());
+    }
+
+    static WorkloadState.Read readOf(List<String> accounts, String mode) {
+        Transaction read = readOfAll(accounts, mode);
+        Function<Reply, @Nullable Object> result = reply -> {
             List<?> results = Transactions.results(read, reply);
             Map<String, @Nullable Object> balances = new LinkedHashMap<>();
             for (int i = 0; i < results.size(); i++) {
-                balances.put(read.steps().get(i).key(), results.get(i));
+                balances.put(accounts.get(i), results.get(i));
             }
             return balances;
-        });
+        };
+        return new WorkloadState.Read(
+                new Invocation(Operation.READ, null, null, mode), session -> session.send(read), result, result);
     }
 
-    private Transaction readOfAll(String mode) {
-        return new Transaction(accounts(mode).stream().map(Step::read).toList(), mode);
+    private static Transaction readOfAll(List<String> accounts, String mode) {
+        return new Transaction(accounts.stream().map(Step::read).toList(), mode);
     }
 
     private List<String> accounts(String mode) {
         return Objects.requireNonNull(accountsByMode.get(mode));
-    }
-
-    @Override
-    public List<String> finish(ClientSession session) throws InterruptedException {
-        List<String> failures = new ArrayList<>(run.compareReplicas());
-        for (String mode : run.workload().readModes()) {
-            Stream.ofNullable(Transactions.finalRead(run, session, mode, at -> read(at, mode)))
-                    .forEach(failures::add);
-        }
-        return failures;
     }
 }

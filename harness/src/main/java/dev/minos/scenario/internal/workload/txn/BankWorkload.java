@@ -32,6 +32,7 @@ public final class BankWorkload implements WorkloadProvider {
         int balance = settings.number(BALANCE, 1, 20);
         return Transactions.workload("bank", "Transfers between accounts, whose total must stay constant.")
                 .clients(run -> new BankClients(run, balance))
+                .state((history, workload) -> new BankState(history, workload, balance))
                 .checker(
                         "keep the total constant and no balance negative",
                         (history, context) -> check(history, context, balance))

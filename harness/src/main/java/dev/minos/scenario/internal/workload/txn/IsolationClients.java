@@ -18,15 +18,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The clients of {@code list-append} and {@code rw-register}. Safe for use by many threads. */
 final class IsolationClients implements WorkloadClients {
-    private static final int KEYS_PER_FINAL_READ = 8;
 
-    private final WorkloadRun run;
     private final boolean ofLists;
     private final int maxSteps;
     private final Map<String, KeyPool> pools = new LinkedHashMap<>();
 
     IsolationClients(WorkloadRun run, TransactionModel model, int maxSteps, int writesPerKey) {
-        this.run = run;
         this.ofLists = model == TransactionModel.LIST_APPEND;
         this.maxSteps = maxSteps;
         AtomicLong next = new AtomicLong();
@@ -48,7 +45,7 @@ final class IsolationClients implements WorkloadClients {
         String retired = pool.takeRetired();
         if (retired != null) {
             // If this fails, the final reads make up for it.
-            return execute(session, reading(List.of(retired), mode));
+            return execute(session, new Transaction(List.of(read(retired)), mode));
         }
         List<Step> steps = randomSteps(pool, session.random());
         Reply reply = execute(session, new Transaction(steps, mode));
@@ -77,18 +74,15 @@ final class IsolationClients implements WorkloadClients {
         return ofLists ? Step.readList(key) : Step.read(key);
     }
 
-    private Transaction reading(List<String> keys, String mode) {
-        return new Transaction(keys.stream().map(this::read).toList(), mode);
-    }
-
     private static Reply execute(ClientSession session, Transaction transaction) {
         return session.record(
                 ClientSession.Invocation.of(transaction),
                 () -> session.send(transaction),
-                reply -> withReads(transaction, Transactions.results(transaction, reply)));
+                reply -> withReads(transaction, reply));
     }
 
-    private static Object withReads(Transaction transaction, List<?> results) {
+    static Object withReads(Transaction transaction, Reply reply) {
+        List<?> results = Transactions.results(transaction, reply);
         List<List<@Nullable Object>> steps = transaction.argument();
         for (int i = 0; i < steps.size(); i++) {
             if (transaction.steps().get(i).isRead()) {
@@ -96,26 +90,5 @@ final class IsolationClients implements WorkloadClients {
             }
         }
         return steps;
-    }
-
-    /** Reads every key that was ever used: a fault may have lost the writes of a key after it was retired. */
-    @Override
-    public List<String> finish(ClientSession session) throws InterruptedException {
-        List<String> failures = new ArrayList<>(run.compareReplicas());
-        for (Map.Entry<String, KeyPool> pool : pools.entrySet()) {
-            List<String> keys = pool.getValue().all();
-            String failure = null;
-            for (int from = 0;
-                    from < keys.size() && failure == null && !run.isInterrupted();
-                    from += KEYS_PER_FINAL_READ) {
-                Transaction read =
-                        reading(keys.subList(from, Math.min(keys.size(), from + KEYS_PER_FINAL_READ)), pool.getKey());
-                failure = Transactions.finalRead(run, session, pool.getKey(), at -> execute(at, read));
-            }
-            if (failure != null) {
-                failures.add(failure);
-            }
-        }
-        return failures;
     }
 }

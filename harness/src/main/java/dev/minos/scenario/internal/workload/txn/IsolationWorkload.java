@@ -55,6 +55,7 @@ public final class IsolationWorkload {
         return Transactions.workload(
                         model.text(), "Transactions that " + steps + ", checked against an isolation level.")
                 .clients(run -> new IsolationClients(run, model, maxSteps, writesPerKey))
+                .state((history, workload) -> new IsolationState(history, model))
                 .checker("satisfy their isolation level", (history, context) -> check(model, history, context))
                 .vacuity(IsolationWorkload::vacuity)
                 .levels(LEVELS)

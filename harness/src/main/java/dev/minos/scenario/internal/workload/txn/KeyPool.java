@@ -21,7 +21,6 @@ final class KeyPool {
     private final Supplier<String> names;
     private final int writesPerKey;
     private final List<String> live = new ArrayList<>();
-    private final List<String> all = new ArrayList<>();
     /** Of the live keys, and of retired ones with writes in flight. */
     private final Map<String, Counts> counts = new HashMap<>();
 
@@ -47,7 +46,6 @@ final class KeyPool {
 
     private String newKey() {
         String key = names.get();
-        all.add(key);
         counts.put(key, new Counts());
         return key;
     }
@@ -81,10 +79,5 @@ final class KeyPool {
     /** A retired key that the caller should read; null if there is none. */
     synchronized @Nullable String takeRetired() {
         return due.poll();
-    }
-
-    /** Every key so far, live or retired. */
-    synchronized List<String> all() {
-        return List.copyOf(all);
     }
 }

@@ -40,14 +40,6 @@ final class Transactions {
                 + steps + " steps, but is " + reply.result());
     }
 
-    /** Repeats a final read until it succeeds; returns the liveness failure if it does not, otherwise null. */
-    static @Nullable String finalRead(
-            WorkloadRun run, ClientSession session, String mode, Function<ClientSession, Reply> read)
-            throws InterruptedException {
-        String error = atAnyNode(run, session, read);
-        return error == null ? null : run.notRecovered("a " + mode + " transaction still fails: " + error);
-    }
-
     /** Tries the nodes in turn, as some stores serve at one only; returns the last error, or null after a success. */
     static @Nullable String atAnyNode(WorkloadRun run, ClientSession session, Function<ClientSession, Reply> attempt)
             throws InterruptedException {

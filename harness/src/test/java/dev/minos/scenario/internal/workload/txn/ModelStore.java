@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code serial} runs on the current state. Some requests are indeterminate, the first among them.
  *   <li>{@code snapshot} runs on an older state and aborts on a write conflict.
  *   <li>{@code unchecked} runs on an older state and never aborts.
- *   <li>{@code read-only} rejects every write.
+ *   <li>{@code read-only} rejects every write of the workload's clients.
  *   <li>{@code short} breaks the contract: its reply has no entries.
  * </ul>
  */
@@ -79,7 +79,9 @@ final class ModelStore extends InProcessSystem {
                         : Reply.mismatch(null, -1, null);
             case "unchecked" -> run(transaction, older, current);
             case "read-only" ->
-                transaction.changes() ? Reply.mismatch(null, -1, null) : run(transaction, current, current);
+                transaction.changes() && !transaction.key().startsWith("final-")
+                        ? Reply.mismatch(null, -1, null)
+                        : run(transaction, current, current);
             default -> Reply.data(List.of(), null);
         };
     }

@@ -252,6 +252,6 @@ final class TransactionWorkloadsTest {
         pool.completed("k0", Outcome.OK);
         assertEquals("k0", pool.takeRetired());
         assertNull(pool.takeRetired());
-        assertEquals(List.of("k0", "k1"), pool.all());
+        assertEquals("k1", pool.pick(new SplittableRandom(1)));
     }
 }

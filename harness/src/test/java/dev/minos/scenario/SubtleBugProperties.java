@@ -27,8 +27,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 
-/** Whole runs, with the real clients, final checks and verdict, against a {@link MisbehavingStore}. */
-final class TestbedProperties {
+/** Whole runs against a {@link MisbehavingStore}, whose bugs only some interleavings show, with random nodes and modes. */
+final class SubtleBugProperties {
     /** With names on both sides of the strongest mode's in the alphabet, and two of one role. */
     private static final List<ReadMode> WEAKER = List.of(
             new ReadMode("cached", Guarantee.NONE, ReadMode.Role.OTHER),
@@ -126,8 +126,6 @@ final class TestbedProperties {
         if (trial.misbehaviour.isHonest()) {
             assertFalse(couldBeSeen, told);
             assertEquals(Conclusion.EXPECTED, result.conclusion(), told);
-        } else if (couldBeSeen && trial.misbehaviour == Misbehaviour.WITHHOLDS_KEYS_AT_ONE_NODE) {
-            assertEquals(Conclusion.UNKNOWN, result.conclusion(), told);
         } else if (couldBeSeen) {
             // A missed deadline is only unknown on an overloaded machine.
             boolean isExcused = result.conclusion() == Conclusion.UNKNOWN && told.contains("machine was overloaded");
