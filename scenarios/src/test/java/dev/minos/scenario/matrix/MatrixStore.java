@@ -1,0 +1,242 @@
+package dev.minos.scenario.matrix;
+
+import dev.minos.history.Outcome;
+import dev.minos.scenario.matrix.Versions.Version;
+import dev.minos.system.Capability;
+import dev.minos.system.EventStream;
+import dev.minos.system.Guarantee;
+import dev.minos.system.InProcessSystem;
+import dev.minos.system.ReadMode;
+import dev.minos.system.Reply;
+import dev.minos.system.Request;
+import dev.minos.system.SystemClient;
+import dev.minos.system.Transaction;
+import dev.minos.system.internal.spi.BoundedLag;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Three nodes that misbehave as their cell says. The first of the final writes tells them that the clients have stopped. */
+final class MatrixStore extends InProcessSystem implements BoundedLag {
+    static final String MAIN = "consistent";
+    private static final String REPLICA = "stale";
+    /** So many changes are served correctly first. */
+    private static final int ONSET = 15;
+
+    private static final Duration STALL = Duration.ofMillis(600);
+
+    private final Cell cell;
+    private final Set<Capability> capabilities = new HashSet<>();
+    private final Thread setUp = Thread.currentThread();
+    private final Versions data = new Versions();
+    private final Set<List<Object>> asked = new HashSet<>();
+    private final Set<String> writers = new HashSet<>();
+    private String victim = "";
+    private long onsetNanos;
+    private int changes;
+    private int refusals;
+    private boolean isQuiet;
+    private boolean hasShown;
+
+    /** @param seed decides whether it has range scans that the workload can do without */
+    MatrixStore(Cell cell, long seed) {
+        super("matrix", 3);
+        this.cell = cell;
+        capabilities.add(Capability.CAS);
+        if (seed % 2 == 0 || !cell.kind().missing(capabilities).isEmpty()) {
+            capabilities.addAll(cell.kind().needs());
+        }
+    }
+
+    /** Whether a client has seen the misbehaviour, or could see it now. That does not depend on what Minos asks at the end. */
+    synchronized boolean couldBeSeen() {
+        return switch (cell.misbehaviour()) {
+            case INVENTS, GOES_BACK -> hasShown;
+            case STALLS, LOCKS_USED_KEYS -> refusals > 2 * nodes().size();
+            case ROLLS_BACK -> !Objects.equals(Versions.value(early(victim)), Versions.value(data.latest(victim)));
+            case NEVER_WRITES_AGAIN -> writers.size() == nodes().size();
+            default -> !victim.isEmpty();
+        };
+    }
+
+    private synchronized Reply serve(String node, Request request) {
+        if (cell.kind().needs().contains(Capability.TRANSACTIONS) && !(request instanceof Transaction)) {
+            isQuiet = true;
+            return Reply.unsupported(request);
+        }
+        isQuiet |= request.key().startsWith("final-");
+        boolean isHere = !victim.isEmpty() && (cell.nodes() == Cell.Extent.ALL || node.equals("n3"));
+        boolean isHit = isHere
+                && request.keys().stream()
+                        .anyMatch(key -> isHit(key) || (request instanceof Request.Page && victim.startsWith(key)));
+        if (request.changes()) {
+            return change(node, request, isHere);
+        }
+        return isHit && isQuiet && cell.misbehaviour() == Misbehaviour.NEVER_READS_AGAIN
+                ? Reply.fail("wedged", node)
+                : data.serve(
+                        request,
+                        key -> isHere && isHit(key)
+                                ? view(node, String.valueOf(request.mode()), key)
+                                : data.latest(key));
+    }
+
+    private boolean isHit(String key) {
+        return cell.keys() == Cell.Extent.ALL || key.equals(victim) || key.equals("final-7");
+    }
+
+    private Reply change(String node, Request request, boolean isHere) {
+        boolean isHit = isHere && isHit(request.key());
+        boolean refuses = switch (cell.misbehaviour()) {
+            case NEVER_WRITES_AGAIN -> isQuiet;
+            case LOCKS_USED_KEYS -> !request.key().startsWith("final-");
+            case STALLS -> System.nanoTime() - onsetNanos < STALL.toNanos();
+            default -> false;
+        };
+        if (isHit && refuses) {
+            refusals++;
+            return Reply.fail("read-only", node);
+        }
+        int luck = isHit && !isQuiet && cell.misbehaviour() == Misbehaviour.DROPS_MESSAGES ? ++changes % 17 : -1;
+        if (luck == 3 || luck == 8) {
+            return luck == 3 ? Reply.fail("refused", node) : Reply.info("timeout", null);
+        }
+        Reply reply = data.serve(request, data::latest);
+        if (reply.outcome() == Outcome.OK && !isQuiet) {
+            writers.add(node);
+        }
+        if (victim.isEmpty() && data.events.size() >= ONSET) {
+            victim = Collections.max(
+                            data.keys.entrySet(),
+                            Comparator.comparingInt(key -> key.getValue().size()))
+                    .getKey();
+            onsetNanos = System.nanoTime();
+        }
+        return luck == 13 ? Reply.info("timeout", null) : reply;
+    }
+
+    private @Nullable Version view(String node, String mode, String key) {
+        Version latest = data.latest(key);
+        if (latest == null) {
+            return null;
+        }
+        if (!isQuiet) {
+            return duringTheRun(key, latest);
+        }
+        boolean isFirst = asked.add(List.of(node, mode, key));
+        boolean isReplica = mode.equals(REPLICA);
+        return switch (cell.misbehaviour()) {
+            case CATCHES_UP -> isFirst && (isReplica || !cell.claim().impliesLinearizability()) ? null : latest;
+            case FORGETS -> null;
+            case ROLLS_BACK -> early(key);
+            case EMPTIES_REPLICA -> isReplica ? null : latest;
+            case INVENTS_IN_A_FINAL_READ -> isFirst && !isReplica ? garbled(latest) : latest;
+            case INVENTS_AT_A_REPLICA -> isFirst && isReplica ? garbled(latest) : latest;
+            default -> latest;
+        };
+    }
+
+    /** A client's second read of a key that a client has written is wrong. */
+    private @Nullable Version duringTheRun(String key, Version latest) {
+        boolean invents = cell.misbehaviour() == Misbehaviour.INVENTS;
+        if ((!invents && cell.misbehaviour() != Misbehaviour.GOES_BACK)
+                || latest.author().equals(setUp)
+                || hasShown
+                || asked.add(List.of(Thread.currentThread(), key))) {
+            return latest;
+        }
+        hasShown = true;
+        return invents ? garbled(latest) : null;
+    }
+
+    /** The first version that certainly precedes another in real time, however the threads were scheduled. */
+    private @Nullable Version early(String key) {
+        List<Version> all = data.keys.getOrDefault(key, List.of());
+        return all.stream()
+                .filter(one -> one.author().equals(setUp)
+                        || all.stream()
+                                .anyMatch(later -> later.index() > one.index()
+                                        && later.author().equals(one.author())))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static Version garbled(Version right) {
+        return new Version(
+                right.value() instanceof List ? Versions.appended(right.value(), 900_001) : right.value() + "x",
+                right.index(),
+                right.author());
+    }
+
+    private synchronized EventStream.@Nullable Told after(String prefix, long index) {
+        return data.events.stream()
+                .filter(event -> event.version() > index && event.key().startsWith(prefix))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** It ends when it has delivered all changes so far. */
+    @Override
+    public EventStream watch(String node, String prefix, String cursor, Duration patience) {
+        return new EventStream() {
+            private long index = Long.parseLong(cursor);
+
+            @Override
+            public Told next(Duration wait) throws IOException {
+                Told next = after(prefix, index);
+                if (next == null) {
+                    throw new IOException("the stream ended");
+                }
+                index = next.version();
+                return next;
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    @Override
+    public SystemClient client(String node, Duration timeout) {
+        return new SystemClient() {
+            @Override
+            public Reply execute(Request request) {
+                return serve(node, request);
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    @Override
+    public List<ReadMode> readModes() {
+        return List.of(
+                new ReadMode(MAIN, cell.claim(), ReadMode.Role.STRONGEST),
+                new ReadMode(REPLICA, Guarantee.EVENTUAL, ReadMode.Role.NODE_LOCAL));
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return capabilities;
+    }
+
+    @Override
+    public boolean showsReplicas() {
+        return true;
+    }
+
+    /** A correct store is waited for as long as a busy machine needs. */
+    @Override
+    public Duration longestLag() {
+        return cell.misbehaviour().isCorrect()
+                ? Duration.ofSeconds(30)
+                : Duration.ofMillis(cell.is("watch") ? 300 : 10);
+    }
+}
