@@ -76,6 +76,8 @@
     <it.forks>2</it.forks>
     <!-- A test JVM ends before the optimizing compiler pays. .ci/nightly clears this for its long properties. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <!-- The tag of @TakesLong, for Surefire and Failsafe. The profile "long" clears it. -->
+    <excludedGroups>long</excludedGroups>
     <!-- Compiled into the tests of every module: Await, @TakesLong, and the seeds and trials of jqwik properties. -->
     <test.support>${maven.multiModuleProjectDirectory}/test-support</test.support>
     <!-- Browser needs Selenium. A module that has it sets this to "none". -->
@@ -338,6 +340,11 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>long</id>
+      <activation><property><name>minos.long</name><value>true</value></property></activation>
+      <properties><excludedGroups/></properties>
+    </profile>
     <!-- The class path of japicmp, for compat/check. -->
     <profile>
       <id>japicmp</id>

@@ -5,17 +5,12 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * A JUnit test that {@code mvn verify} leaves to {@code .ci/nightly}. {@code -Dminos.long=true} runs these tests too,
+ * A JUnit test that {@code mvn verify} excludes by its tag. {@code -Dminos.long=true} runs these tests too,
  * and with {@code -Dgroups=long} only these. It has no effect on a jqwik property.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("long")
-@EnabledIfSystemProperty(
-        named = "minos.long",
-        matches = "true",
-        disabledReason = "takes long; run by -Dminos.long=true")
 public @interface TakesLong {}
