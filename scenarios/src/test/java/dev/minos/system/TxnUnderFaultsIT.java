@@ -36,8 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 class TxnUnderFaultsIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
-    private static final List<String> FAULTS =
-            List.of("isolate leader", "kill leader", "isolate leader", "kill leader");
 
     @TempDir
     Path directory;
@@ -46,8 +44,17 @@ class TxnUnderFaultsIT {
     private final List<Future<?>> clients = new ArrayList<>();
 
     @Test
+    void historiesAreLinearizableAcrossTheDeathOfALeader() throws Exception {
+        assertLinearizableUnder("kill leader");
+    }
+
+    @Test
     @TakesLong
     void historiesOfTransactionsAndLeasesAreLinearizable() throws Exception {
+        assertLinearizableUnder("isolate leader", "kill leader", "isolate leader", "kill leader");
+    }
+
+    private void assertLinearizableUnder(String... faults) throws Exception {
         ExecutorService threads = Executors.newCachedThreadPool();
         long origin = System.nanoTime();
         try (MinosSystem system = new MinosSystem(
@@ -68,7 +75,7 @@ class TxnUnderFaultsIT {
             awaitProgress(txns, leases);
             try (FaultLog log = FaultLog.unwritten(System::nanoTime);
                     Injector injector = new Injector(system.cluster(), log, 7)) {
-                for (String fault : FAULTS) {
+                for (String fault : faults) {
                     try (Injection injection = injector.inject(Fault.parse(fault))) {
                         assertTrue(injection.isInstalled(), String.valueOf(injection.entry()));
                         awaitProgress(txns, leases);

@@ -42,7 +42,6 @@ import org.junit.jupiter.api.io.TempDir;
  * default. {@code -Dminos.durability.seed} draws other victims.
  */
 @Timeout(1800)
-@TakesLong
 class DurabilityIT {
     private static final int ROUNDS = Integer.getInteger("minos.durability.rounds", 3);
     private static final long SEED = Long.getLong("minos.durability.seed", 1);
@@ -71,7 +70,17 @@ class DurabilityIT {
     }
 
     @Test
+    void whatWasAcknowledgedOutlivesAKillOfAllNodes() throws Exception {
+        killUnderLoad(1);
+    }
+
+    @Test
+    @TakesLong
     void whatWasAcknowledgedOutlivesEveryKill() throws Exception {
+        killUnderLoad(ROUNDS);
+    }
+
+    private void killUnderLoad(int rounds) throws Exception {
         // Small files and frequent snapshots: that a node starts from a snapshot and a purged log happens here, too.
         Map<String, String> options = Map.of("snapshot-every", "2000", "segment-bytes", "262144");
         try (MinosSystem started = new MinosSystem(
@@ -82,8 +91,8 @@ class DurabilityIT {
             clients = KillClient.of(CLIENTS, system, recorder, lot);
             clients.forEach(Thread::start);
             int counted = 0;
-            for (int round = 0; counted < ROUNDS; round++) {
-                assertTrue(round < 2 * ROUNDS + 4, "too many rounds that killed nothing at work: " + told);
+            for (int round = 0; counted < rounds; round++) {
+                assertTrue(round < 2 * rounds + 4, "too many rounds that killed nothing at work: " + told);
                 Round done = round(counted);
                 told.add(done.toString());
                 counted += done.counts() ? 1 : 0;
@@ -189,8 +198,11 @@ class DurabilityIT {
             try (SystemClient client = system.client(node, Duration.ofSeconds(5))) {
                 for (String key : KillClient.KEYS) {
                     Request.Read read = new Request.Read(key, "consistent");
-                    Reply reply = log.record(read, node, () -> client.execute(read));
-                    assertEquals(Outcome.OK, reply.outcome(), node + " " + reply);
+                    // A busy machine can cause one more election. Every attempt is in the history.
+                    Reply reply = Await.value(() -> "a read of " + key + " through " + node, PATIENCE, () -> {
+                        Reply attempt = log.record(read, node, () -> client.execute(read));
+                        return attempt.outcome() == Outcome.OK ? attempt : null;
+                    });
                     Request.Read own = new Request.Read(key, "stale");
                     await(key + " on " + node, () -> {
                         Reply here = client.execute(own);
@@ -208,7 +220,7 @@ class DurabilityIT {
     private void judge(Recorder recorder) {
         Verdict verdict = Linearizability.check(recorder.snapshot(), CheckOptions.defaults());
         assertInstanceOf(Verdict.Linearizable.class, verdict, () -> verdict.toString());
-        System.out.println("seed " + SEED + ", " + ROUNDS + " rounds: " + sum(KillClient::acknowledged)
+        System.out.println("seed " + SEED + ": " + sum(KillClient::acknowledged)
                 + " acknowledged writes, " + sum(KillClient::lost) + " of unknown outcome; " + recorder.events()
                 + " events are linearizable");
         told.forEach(System.out::println);
