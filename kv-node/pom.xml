@@ -14,9 +14,7 @@
   <description>A KV node: HTTP (Undertow), Raft (Ratis), store (RocksDB).</description>
 
   <properties>
-    <!-- Most nodes of the integration tests run inside the test JVM, so one JVM loads and compiles their classes once. -->
-    <it.forks>1</it.forks>
-    <!-- Classes of integration tests at a time in that JVM. They mostly wait for elections and timeouts. -->
+    <!-- Classes of integration tests at a time, in one JVM with most of their nodes. They mostly wait for elections and timeouts. -->
     <it.threads>6</it.threads>
     <test.support.excluded>none</test.support.excluded>
   </properties>
@@ -72,6 +70,19 @@
             </configurationParameters>
           </properties>
         </configuration>
+      </plugin>
+      <!-- The class path of the nodes that tests start as processes, here and in scenarios. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>libraries</id><phase>pre-integration-test</phase><goals><goal>build-classpath</goal></goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputFile>${project.build.directory}/libraries.classpath</outputFile>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

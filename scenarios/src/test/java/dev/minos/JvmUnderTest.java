@@ -2,9 +2,10 @@ package dev.minos;
 
 import dev.minos.kv.NodeArchive;
 import dev.minos.system.Build;
-import java.io.File;
+import dev.minos.testing.NodeJars;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,11 +19,9 @@ public final class JvmUnderTest {
 
     static {
         try {
-            List<String> jars = Build.jars();
-            Path archive = Path.of("target", "nodes-under-test.jsa").toAbsolutePath();
-            if (jars.stream().anyMatch(jar -> jar.contains("kv-node"))
-                    && NodeArchive.make(archive, String.join(File.pathSeparator, jars))) {
-                System.setProperty(ARCHIVE, archive.toString());
+            NodeJars jars = NodeJars.find().orElse(null);
+            if (jars != null && NodeArchive.make(jars.archive(), jars.classPath())) {
+                jars.offerToTestbed();
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -45,6 +44,10 @@ public final class JvmUnderTest {
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(List.of(options));
         words.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-D" + ARCHIVE + "=" + build.archive()));
+        if (Files.exists(build.archive())) {
+            // A command shares many classes with a node. A JVM that cannot use the archive must not say so.
+            words.addAll(List.of("-XX:SharedArchiveFile=" + build.archive(), "-Xlog:disable"));
+        }
         words.addAll(List.of("-cp", build.classPath()));
         return words;
     }

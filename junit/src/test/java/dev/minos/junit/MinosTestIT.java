@@ -5,18 +5,26 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.RunResult;
+import dev.minos.testing.NodeJars;
 import dev.minos.testing.TakesLong;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
 import org.opentest4j.AssertionFailedError;
 
 /** With real nodes. */
 final class MinosTestIT {
+    @BeforeAll
+    static void useTheClassArchive() throws IOException {
+        NodeJars.find().ifPresent(NodeJars::offerToTestbed);
+    }
+
     /** The example project in docs/examples/junit has a passing test with real nodes in every build. */
     @TakesLong
     @MinosTest(scenario = "healthy", nodes = 3, clients = 6, time = "2s", seed = 7)
