@@ -207,7 +207,11 @@ final class ArchitectureTest {
         SliceRule rule = slices().matching("dev.minos.(**)").should().beFreeOfCycles();
         for (String facade : CLASSES.stream().map(JavaClass::getPackageName).collect(toSet())) {
             if (!facade.contains(".internal")) {
-                rule = rule.ignoreDependency(resideInAPackage(facade), resideInAPackage(facade + ".internal.."));
+                // ArchUnit's own predicates would match a regular expression for each facade and dependency.
+                rule = rule.ignoreDependency(
+                        DescribedPredicate.describe(
+                                facade, from -> from.getPackageName().equals(facade)),
+                        resideInAPackage(facade + ".internal.."));
             }
         }
         rule.check(CLASSES);

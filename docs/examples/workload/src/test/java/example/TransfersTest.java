@@ -59,7 +59,7 @@ class TransfersTest {
     /** Runs the command in a JVM of its own and returns its output. */
     private String minos(int exitCode, String... arguments) throws IOException, InterruptedException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        List<String> command = new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1"));
+        List<String> command = new ArrayList<>(List.of(java, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), "dev.minos.cli.Main"));
         command.addAll(List.of(arguments));
         File output = directory.resolve("output").toFile();

@@ -47,12 +47,12 @@ final class PemTlsTest {
 
     @BeforeAll
     static void make() throws Exception {
-        Path file = directory.resolve("store.p12");
+        Path file = directory.resolve("store.jks");
         keytool(file, "EC", "-alias", "ca", "-dname", "CN=authority", "-ext", "bc:c");
         keytool(file, "EC", "-alias", "ec", "-dname", "CN=ec", "-ext", "san=ip:127.0.0.1", "-signer", "ca");
         keytool(file, "RSA", "-alias", "rsa", "-dname", "CN=rsa", "-ext", "san=ip:127.0.0.1", "-signer", "ca");
         keytool(file, "EC", "-alias", "other", "-dname", "CN=another authority", "-ext", "bc:c");
-        KeyStore store = KeyStore.getInstance("PKCS12");
+        KeyStore store = KeyStore.getInstance("JKS");
         try (InputStream in = Files.newInputStream(file)) {
             store.load(in, PASSWORD);
         }
@@ -80,7 +80,7 @@ final class PemTlsTest {
     private static void keytool(Path store, String algorithm, String... words) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 System.getProperty("java.home") + "/bin/keytool",
-                "-J-XX:TieredStopAtLevel=1",
+                "-J-XX:TieredStopAtLevel=" + (algorithm.equals("RSA") ? 4 : 1),
                 "-J-XX:+UseSerialGC",
                 "-genkeypair",
                 "-keyalg",
@@ -89,7 +89,9 @@ final class PemTlsTest {
                 algorithm.equals("RSA") ? "2048" : "256",
                 "-validity",
                 "2"));
-        command.addAll(List.of("-storetype", "PKCS12", "-storepass", new String(PASSWORD)));
+        // PKCS12 would spend most of the time on deriving keys from the password.
+        command.addAll(
+                List.of("-storetype", "JKS", "-storepass", new String(PASSWORD), "-keypass", new String(PASSWORD)));
         command.addAll(List.of("-keystore", store.toString()));
         command.addAll(List.of(words));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -6,6 +6,8 @@ import dev.minos.checker.Anomaly;
 import dev.minos.checker.Anomaly.Evidence;
 import dev.minos.checker.txn.Transcript.Step;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -15,6 +17,8 @@ import java.util.stream.Collectors;
  * just as it is quoted, and among the steps that the evidence cites.
  */
 final class Statement {
+    private static final Map<String, Pattern> PATTERNS = new ConcurrentHashMap<>();
+
     private final Transcript history;
     private final Evidence evidence;
     private String rest;
@@ -29,7 +33,7 @@ final class Statement {
     }
 
     boolean startsWith(String regex) {
-        return Pattern.compile(regex).matcher(rest).lookingAt();
+        return PATTERNS.computeIfAbsent(regex, Pattern::compile).matcher(rest).lookingAt();
     }
 
     /** Consumes the text if it comes next. */
@@ -40,7 +44,7 @@ final class Statement {
     }
 
     String take(String regex) {
-        Matcher match = Pattern.compile(regex).matcher(rest);
+        Matcher match = PATTERNS.computeIfAbsent(regex, Pattern::compile).matcher(rest);
         assertTrue(match.lookingAt(), () -> "expected " + regex + " at: " + rest);
         rest = rest.substring(match.end());
         return match.group();

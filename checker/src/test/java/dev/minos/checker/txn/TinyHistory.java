@@ -17,10 +17,13 @@ record TinyHistory(boolean lists, List<Txn> all) {
 
     record Txn(int process, int invoked, int completed, boolean indeterminate, List<Step> steps) {
         List<Long> writes(int key) {
-            return steps.stream()
-                    .filter(step -> step.key() == key && step.value() > 0)
-                    .map(Step::value)
-                    .toList();
+            List<Long> values = new ArrayList<>();
+            for (Step step : steps) {
+                if (step.key() == key && step.value() > 0) {
+                    values.add(step.value());
+                }
+            }
+            return values;
         }
     }
 

@@ -102,7 +102,8 @@ class ClockIT {
 
     private static List<String> command() {
         String java = System.getProperty("java.home") + "/bin/java";
-        return List.of(java, "-cp", System.getProperty("java.class.path"), Ticking.class.getName());
+        return List.of(
+                java, "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Ticking.class.getName());
     }
 
     /** Waits until the last time that the node has written is so far ahead of the true one. */
