@@ -33,9 +33,9 @@
     <module>search</module>
     <module>drivers</module>
     <module>scenarios</module>
+    <module>junit</module>
     <module>packaging</module>
     <module>planted-bugs</module>
-    <module>junit</module>
     <module>docs/examples/junit</module>
     <module>docs/examples/workload</module>
   </modules>
@@ -72,8 +72,9 @@
     <uplot.version>1.6.30</uplot.version>
     <byte-buddy.version>1.18.14</byte-buddy.version>
 
-    <!-- Classes of integration tests at a time: they mostly wait, for elections and for processes to start. -->
-    <it.forks>2</it.forks>
+    <!-- Test JVMs of a module. Each loads and compiles the same classes, and .mvn/maven.config already runs two modules. -->
+    <test.forks>1</test.forks>
+    <it.forks>1</it.forks>
     <!-- A test JVM ends before the optimizing compiler pays. .ci/nightly clears this for its long properties. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <!-- The tag of @TakesLong, for Surefire and Failsafe. The profile "long" clears it. -->
@@ -268,7 +269,8 @@
           <configuration>
             <includes><include>**/*Test.java</include><include>**/*Properties.java</include></includes>
             <trimStackTrace>true</trimStackTrace>
-            <forkCount>2</forkCount>
+            <forkCount>${test.forks}</forkCount>
+            <runOrder>alphabetical</runOrder>
             <argLine>-Xmx2g -XX:+UseSerialGC ${test.jit}</argLine>
           </configuration>
         </plugin>
@@ -276,6 +278,7 @@
           <artifactId>maven-failsafe-plugin</artifactId><version>3.6.1</version>
           <configuration>
             <forkCount>${it.forks}</forkCount>
+            <runOrder>alphabetical</runOrder>
             <argLine>-Xmx2g -XX:+UseSerialGC ${test.jit}</argLine>
           </configuration>
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>

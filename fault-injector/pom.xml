@@ -29,8 +29,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <!-- These tests mostly wait, and the short-lived JVMs that they start inherit the options. -->
         <configuration>
-          <forkCount>5</forkCount>
-          <runOrder>alphabetical</runOrder>
+          <forkCount>3</forkCount>
           <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
         </configuration>
       </plugin>

@@ -14,6 +14,9 @@
   <description>The minos command, the built-in scenarios and the adapter for Minos' own nodes.</description>
 
   <properties>
+    <!-- No other module runs beside this one. -->
+    <test.forks>2</test.forks>
+    <it.forks>3</it.forks>
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss.SSS'Z'</maven.build.timestamp.format>
   </properties>
 
@@ -92,6 +95,12 @@
   </build>
 
   <profiles>
+    <!-- Long tests start several processes each. -->
+    <profile>
+      <id>long</id>
+      <activation><property><name>minos.long</name><value>true</value></property></activation>
+      <properties><it.forks>2</it.forks></properties>
+    </profile>
     <profile>
       <id>launcher</id>
       <activation><os><family>unix</family></os></activation>

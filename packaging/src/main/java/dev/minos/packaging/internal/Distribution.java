@@ -6,6 +6,7 @@ import dev.minos.scenario.Catalogue;
 import dev.minos.system.described.ShippedSystems;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -77,7 +78,7 @@ public final class Distribution {
         documents.addAll(moduleReadmes());
         documents.addAll(files(
                 source.resolve("docs"),
-                "(?!.*/target/)(.*\\.(md|png|svg|yaml|java|py)|.*/(pom\\.xml|Containerfile|META-INF/services/.*))"));
+                ".*\\.(md|png|svg|yaml|java|py)|.*/(pom\\.xml|Containerfile|META-INF/services/.*)"));
         for (Path document : documents) {
             String name = source.relativize(document).toString();
             byte[] content = Files.readAllBytes(document);
@@ -142,10 +143,23 @@ public final class Distribution {
 
     /** The files below a directory whose path from there matches. */
     private static List<Path> files(Path directory, String pattern) throws IOException {
-        try (Stream<Path> all = Files.walk(directory)) {
-            return all.filter(Files::isRegularFile)
-                    .filter(file -> directory.relativize(file).toString().matches(pattern))
-                    .toList();
+        return files(directory).stream()
+                .filter(file -> directory.relativize(file).toString().matches(pattern))
+                .toList();
+    }
+
+    /** Does not enter the build directories of the examples, whose tests may be deleting files there. */
+    private static List<Path> files(Path directory) throws IOException {
+        List<Path> files = new ArrayList<>();
+        try (Stream<Path> entries = Files.list(directory)) {
+            for (Path entry : entries.toList()) {
+                if (Files.isRegularFile(entry)) {
+                    files.add(entry);
+                } else if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS) && !entry.endsWith("target")) {
+                    files.addAll(files(entry));
+                }
+            }
         }
+        return files;
     }
 }
