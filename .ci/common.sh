@@ -59,7 +59,10 @@ checkout() {
 
 # Builds three releases from this repository's history. RollingUpgradeIT starts their nodes, and is skipped without them.
 previous_releases() {
-  compat/build latest "$work/previous" && compat/build 0.1.0 "$work/format-1" && compat/build 0.2.0 "$work/format-2" || return 1
+  compat/build latest "$work/previous" && compat/build 0.1.0 "$work/format-1" && compat/build 0.2.0 "$work/format-2"
+}
+
+use_releases() {
   export MINOS_OLD_CLASSPATH="$work/previous/scenarios/target/lib/*"
   export MINOS_FORMAT_2_CLASSPATH="$work/format-2/scenarios/target/lib/*"
   export MINOS_FORMAT_1_CLASSPATH="$work/format-1/scenarios/target/lib/*"
