@@ -77,6 +77,8 @@
     <it.forks>1</it.forks>
     <!-- A test JVM ends before the optimizing compiler pays. .ci/nightly clears this for its long properties. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <!-- No full collections and short young ones: on a busy machine, a pause of a second deposes an embedded leader. -->
+    <test.memory>-XX:+UseSerialGC -Xms1g -Xmx2g -Xmn96m -XX:MetaspaceSize=256m</test.memory>
     <!-- The tag of @TakesLong, for Surefire and Failsafe. The profile "long" clears it. -->
     <excludedGroups>long</excludedGroups>
     <!-- Compiled into the tests of every module: Await, @TakesLong, and the seeds and trials of jqwik properties. -->
@@ -271,7 +273,7 @@
             <trimStackTrace>true</trimStackTrace>
             <forkCount>${test.forks}</forkCount>
             <runOrder>alphabetical</runOrder>
-            <argLine>-Xmx2g -XX:+UseSerialGC ${test.jit}</argLine>
+            <argLine>${test.memory} ${test.jit}</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -279,7 +281,7 @@
           <configuration>
             <forkCount>${it.forks}</forkCount>
             <runOrder>alphabetical</runOrder>
-            <argLine>-Xmx2g -XX:+UseSerialGC ${test.jit}</argLine>
+            <argLine>${test.memory} ${test.jit}</argLine>
           </configuration>
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         </plugin>

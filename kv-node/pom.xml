@@ -15,7 +15,7 @@
 
   <properties>
     <!-- Classes of integration tests at a time, in one JVM with most of their nodes. They mostly wait for elections and timeouts. -->
-    <it.threads>6</it.threads>
+    <it.threads>4</it.threads>
     <test.support.excluded>none</test.support.excluded>
   </properties>
 
