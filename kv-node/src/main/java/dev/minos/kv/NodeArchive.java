@@ -30,8 +30,7 @@ public final class NodeArchive {
         try (FileChannel lock = FileChannel.open(
                 archive.resolveSibling(archive.getFileName() + ".lock"),
                 StandardOpenOption.CREATE,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.DELETE_ON_CLOSE)) {
+                StandardOpenOption.WRITE)) {
             lock.lock();
             if (isNewer(archive, classPath)) {
                 return true;
