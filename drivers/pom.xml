@@ -13,6 +13,11 @@
   <name>drivers</name>
   <description>Runs and speaks to stores that a system file describes.</description>
 
+  <properties>
+    <!-- These tests mostly wait, and scenarios waits for them. -->
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.minos</groupId><artifactId>harness</artifactId></dependency>
     <!-- Only for reading PEM files. -->
