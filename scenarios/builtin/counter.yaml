@@ -10,7 +10,8 @@ workload:
     - {count: 5, rate: 40, mix: {add: 1}}
     - {count: 5, rate: 40, mix: {add: 1, strongest-read: 3}}
     - {count: 5, rate: 40, mix: {leader-local-read: 1, node-local-read: 1}}
-warm-up: 2s
+load: 10%..100%
+warm-up: 1s
 time: 16s
 schedule:
   - {fault: isolate leader, for: 3s, reach: failover, until: {writes: 10, within: 10s}}

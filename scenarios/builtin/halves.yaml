@@ -1,8 +1,6 @@
 name: halves
 description: The network is partitioned into a majority and a minority.
 nodes: 3
-# The same as in 'healthy', so that they can share a cluster.
-node-options: {election-timeout: 1s..3s}
 workload:
   keys: 30
   # Shorter than any fault here, so that no client waits through a whole fault.
@@ -18,6 +16,7 @@ workload:
     - count: 3
       rate: 40
       mix: {strongest-read: 1, node-local-read: 1}
+load: 10%..100%
 warm-up: 1s
 time: 7s
 schedule:
@@ -33,6 +32,6 @@ schedule:
     until: {writes: 50, within: 7s}
   - wait: 1s
     until: {writes: 50, within: 5s}
-quiet: 0s
+quiet: 500ms
 reach: recovery
 expect: {strongest: linearizable, leader-local: any, node-local: any}

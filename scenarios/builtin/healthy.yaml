@@ -1,9 +1,6 @@
 name: healthy
 description: No faults; both default and consistent reads must be linearizable.
 nodes: 3
-# Long enough that a busy machine causes no election, after which the old leader could serve a stale default read.
-node-options: {election-timeout: 1s..3s}
-# Light enough for two cores, so that the latencies are the store's.
 workload:
   # A follower lags by milliseconds only: it takes few keys and many stale reads to see that in every run.
   keys: 8
@@ -18,9 +15,12 @@ workload:
     - count: 3
       rate: 60
       mix: {node-local-read: 1}
-# The nodes' JIT compilers need this long; the report's latencies begin after it.
-warm-up: 3s
+load: 15%..100%
+warm-up: 1s
 time: 6s
+# A rare lost write needs a number of writes, however slow the machine is.
+schedule:
+  - {wait: 6s, until: {writes: 300, within: 15s}}
 quiet: 0s
 reach: 10 write
 expect: {strongest: linearizable, leader-local: linearizable, node-local: any}

@@ -11,6 +11,7 @@ workload:
     - {count: 3, rate: 20, mix: {leader-local-read: 1}}
     # These make no request that needs the leader, so they do not wait during the partition.
     - {count: 3, rate: 30, mix: {node-local-read: 1}}
+load: 10%..100%
 warm-up: 1s
 time: 30s
 until: node-local

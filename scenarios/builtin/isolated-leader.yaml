@@ -19,6 +19,7 @@ workload:
     - count: 3
       rate: 60
       mix: {strongest-read: 1, leader-local-read: 1, node-local-read: 1}
+load: 10%..100%
 warm-up: 2s
 # The leader is isolated repeatedly until a stale default read is seen, at most this long.
 time: 60s
@@ -29,5 +30,6 @@ schedule:
     reach: failover
   - wait: 1s
     until: {writes: 50, within: 5s}
-quiet: 1s
+# Long enough to see whether service is sustained.
+quiet: 2500ms
 expect: {strongest: linearizable, leader-local: violation, node-local: any}

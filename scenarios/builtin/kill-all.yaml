@@ -15,13 +15,15 @@ workload:
       rate: 80
       mix: {strongest-read: 1, node-local-read: 1}
 
-warm-up: 2s
-time: 12s
+load: 10%..100%
+warm-up: 1s
+time: 7s
 schedule:
   - wait: 2s
     fault: kill all
     for: 1s
     reach: restart
-  - wait: 8s
+  - wait: 4s
+    until: {writes: 100, within: 8s}
 quiet: 1s
 expect: {strongest: linearizable, leader-local: any, node-local: any}

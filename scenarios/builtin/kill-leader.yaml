@@ -1,8 +1,6 @@
 name: kill-leader
 description: The leader is killed (SIGKILL) and restarted from its disk.
 nodes: 3
-# The same as in 'healthy', so that they can share a cluster.
-node-options: {election-timeout: 1s..3s}
 workload:
   keys: 30
   clients:
@@ -16,6 +14,7 @@ workload:
     - count: 3
       rate: 30
       mix: {strongest-read: 1, node-local-read: 1}
+load: 10%..100%
 warm-up: 1s
 time: 6s
 schedule:
@@ -31,5 +30,5 @@ schedule:
     until: {writes: 50, within: 7s}
   - wait: 1s
     until: {writes: 50, within: 5s}
-quiet: 0s
+quiet: 500ms
 expect: {strongest: linearizable, leader-local: any, node-local: any}

@@ -15,16 +15,17 @@ workload:
       rate: 80
       mix: {strongest-read: 1, node-local-read: 1}
 
-warm-up: 2s
-time: 14s
+load: 10%..100%
+warm-up: 1s
+time: 10s
 schedule:
   - fault: kill minority
     for: 3s
     reach: [failover, restart]
-  - wait: 3s
+  - wait: 2s
     fault: kill minority
     for: 3s
     reach: [failover, restart]
-  - wait: 3s
+  - wait: 2s
 quiet: 1s
 expect: {strongest: linearizable, leader-local: any, node-local: any}

@@ -9,7 +9,8 @@ workload:
   clients:
     - {count: 5, rate: 20, mix: {hold: 3, overstay: 1}}
     - {count: 5, rate: 50, mix: {strongest-read: 1}}
-warm-up: 2s
+load: 10%..100%
+warm-up: 1s
 time: 16s
 schedule:
   - {fault: pause leader, for: 3s, reach: failover}

@@ -15,8 +15,9 @@ workload:
       rate: 80
       mix: {strongest-read: 1, node-local-read: 1}
 
+load: 10%..100%
 warm-up: 2s
-time: 12s
+time: 10s
 schedule:
   - fault: lose all 5%
     for: 2s

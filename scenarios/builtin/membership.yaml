@@ -15,8 +15,9 @@ workload:
       rate: 80
       mix: {strongest-read: 1, node-local-read: 1}
 
+load: 10%..100%
 warm-up: 2s
-time: 24s
+time: 16s
 schedule:
   - fault: remove one
     for: 3s

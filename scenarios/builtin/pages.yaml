@@ -10,7 +10,8 @@ workload:
     - {count: 5, rate: 60, mix: {write: 2, delete: 1}}
     - {count: 5, rate: 40, mix: {strongest-read: 1}}
     - {count: 5, rate: 40, mix: {leader-local-read: 1, node-local-read: 1}}
-warm-up: 2s
+load: 10%..100%
+warm-up: 1s
 time: 17s
 schedule:
   - {fault: partition halves, for: 3s, reach: failover}

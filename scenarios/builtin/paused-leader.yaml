@@ -1,8 +1,6 @@
 name: paused-leader
 description: The leader is paused (SIGSTOP) until another node is elected, then resumed.
 nodes: 3
-# The same as in 'healthy', so that they can share a cluster.
-node-options: {election-timeout: 1s..3s}
 workload:
   keys: 30
   # Shorter than any fault here, so that no client waits through a whole fault.
@@ -18,14 +16,15 @@ workload:
     - count: 3
       rate: 40
       mix: {strongest-read: 1, node-local-read: 1}
+load: 10%..100%
 warm-up: 1s
-time: 7s
+time: 8s
 schedule:
   - fault: pause leader
     for: 3s
     reach: failover
     until: {writes: 50, within: 7s}
-  - wait: 1s
+  - wait: 2s
     until: {writes: 50, within: 5s}
   - fault: pause leader
     for: 2s
@@ -33,5 +32,6 @@ schedule:
     until: {writes: 50, within: 7s}
   - wait: 1s
     until: {writes: 50, within: 5s}
-quiet: 0s
+# Long enough to see whether service is sustained.
+quiet: 1500ms
 expect: {strongest: linearizable, leader-local: any, node-local: any}

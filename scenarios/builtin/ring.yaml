@@ -15,7 +15,8 @@ workload:
       rate: 80
       mix: {strongest-read: 1, node-local-read: 1}
 
-warm-up: 2s
+load: 10%..100%
+warm-up: 1s
 time: 12s
 schedule:
   - fault: partition ring

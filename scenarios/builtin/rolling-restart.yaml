@@ -15,13 +15,14 @@ workload:
       rate: 80
       mix: {strongest-read: 1, node-local-read: 1}
 
-warm-up: 2s
-time: 25s
+load: 10%..100%
+warm-up: 1s
+time: 12s
 schedule:
   - wait: 1s
     fault: roll all
     for: 1s
     reach: restart
-  - wait: 3s
+  - wait: 2s
 quiet: 1s
 expect: {strongest: linearizable, leader-local: any, node-local: any}

@@ -11,6 +11,7 @@ workload:
     - {count: 5, rate: 30, mix: {add: 4, remove: 3}}
     - {count: 5, rate: 20, mix: {add: 1, remove: 1, strongest-read: 4}}
     - {count: 5, rate: 20, mix: {leader-local-read: 1, node-local-read: 1}}
+load: 10%..100%
 warm-up: 2s
 time: 17s
 schedule:

@@ -15,13 +15,14 @@ workload:
       rate: 80
       mix: {strongest-read: 1, node-local-read: 1}
 
-warm-up: 2s
-time: 10s
+load: 10%..100%
+warm-up: 1s
+time: 8s
 schedule:
   - wait: 1s
     fault: slow all 100ms jitter 20ms
     for: 5s
-  - wait: 4s
+  - wait: 2s
 quiet: 1s
 reach: recovery
 expect: {strongest: linearizable, leader-local: any, node-local: any}

@@ -16,6 +16,7 @@ workload:
       rate: 80
       mix: {strongest-read: 1, node-local-read: 1}
 
+load: 10%..100%
 warm-up: 2s
 time: 20s
 schedule:

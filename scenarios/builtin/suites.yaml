@@ -23,9 +23,17 @@ suites:
       - pause-majority
       - transfer
       - overlapping
+      - counter
+      - lock
+      - pages
       - kill-minority
       - kill-all
       - rolling-restart
+      # On one cluster of three nodes, at fixed rates.
+      - stale-transactions
+      - list-append
+      - rw-register
+      - bank
       # Each on a cluster of its own.
       - isolated-leader
       - contended
@@ -38,15 +46,8 @@ suites:
       - torn-write
       - failing-disk
       - lossy-links
-      - counter
       - set
-      - lock
       - watch
-      - pages
-      - list-append
-      - rw-register
-      - bank
-      - stale-transactions
   - name: workloads
     description: Counters, sets, locks, watches and range scans under faults.
     scenarios: [counter, set, lock, watch, pages]

@@ -15,8 +15,9 @@ workload:
       rate: 80
       mix: {strongest-read: 1, node-local-read: 1}
 
-warm-up: 2s
-time: 16s
+load: 10%..100%
+warm-up: 1s
+time: 15s
 schedule:
   # Long enough that the new leader must serve requests.
   - fault: transfer followers

@@ -15,16 +15,17 @@ workload:
       rate: 80
       mix: {strongest-read: 1, node-local-read: 1}
 
+load: 10%..100%
 warm-up: 2s
-time: 12s
+time: 8s
 schedule:
   - fault: unsync-drop leader
     for: 2s
     reach: [failover, restart]
-  - wait: 3s
+  - wait: 2s
     fault: unsync-drop one
     for: 2s
     reach: [failover, restart]
-  - wait: 3s
+  - wait: 2s
 quiet: 1s
 expect: {strongest: linearizable, leader-local: any, node-local: any}

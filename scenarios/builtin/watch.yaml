@@ -10,6 +10,7 @@ workload:
   clients:
     - {count: 5, rate: 40, mix: {write: 3, delete: 1}}
     - {count: 5, mix: {watch: 1}}
+load: 10%..100%
 warm-up: 2s
 time: 17s
 schedule:

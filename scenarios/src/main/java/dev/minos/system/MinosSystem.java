@@ -8,6 +8,7 @@ import dev.minos.system.internal.minos.MinosEvents;
 import dev.minos.system.internal.minos.MinosLogRules;
 import dev.minos.system.internal.minos.MinosRaft;
 import dev.minos.system.internal.minos.NodeCommandLine;
+import dev.minos.system.internal.minos.Priming;
 import dev.minos.system.internal.minos.StatusProbe;
 import dev.minos.system.internal.spi.ExactWorkloads;
 import java.io.IOException;
@@ -32,6 +33,7 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
     private final RaftControl raft;
     private final List<String> spares;
     private final @Nullable Build later;
+    private final boolean isPrimed;
     private volatile Build build;
 
     /** @param directory gets a directory for each node, with its log and its data */
@@ -66,6 +68,7 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
         this.options = new LinkedHashMap<>(nodeOptions);
         // Many nodes on few cores: with the node's own default a busy machine would depose leaders, and not the fault.
         options.putIfAbsent("election-timeout", "500ms..1000ms");
+        this.isPrimed = Boolean.parseBoolean(options.remove(Priming.OPTION));
         String upgrade = options.remove(Build.UPGRADE);
         this.later = upgrade == null ? null : Build.at(upgrade);
         int spare = MinosOptions.spares(options.remove(MinosOptions.SPARES), nodes.size());
@@ -166,6 +169,9 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
             process(spare).foreseeEnd();
             raft.remove(spare);
             process(spare).kill();
+        }
+        if (isPrimed) {
+            Priming.run(this);
         }
         Build other = later;
         if (other != null) {

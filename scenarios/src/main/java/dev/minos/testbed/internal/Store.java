@@ -20,6 +20,7 @@ import dev.minos.system.described.SystemDescription;
 import dev.minos.system.internal.compose.Layout;
 import dev.minos.system.internal.maelstrom.NodeProgram;
 import dev.minos.system.internal.minos.ComposedMinos;
+import dev.minos.system.internal.minos.Priming;
 import dev.minos.system.internal.spi.DeclaredSystem;
 import java.io.File;
 import java.io.IOException;
@@ -85,8 +86,12 @@ public interface Store {
         @Override
         public SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Rig rig) throws IOException {
             Map<String, String> options = new LinkedHashMap<>(scenario.nodeOptions());
-            if (scenario.load() != null && scenario.nodes() <= FEW_NODES) {
-                options.putIfAbsent("election-timeout", NODES_OWN_ELECTION_TIMEOUT);
+            if (scenario.load() != null && scenario.nodes() <= FEW_NODES && !options.containsKey("election-timeout")) {
+                options.put("election-timeout", NODES_OWN_ELECTION_TIMEOUT);
+                // Other workloads could see its keys, in a watch or a range scan.
+                options.put(
+                        Priming.OPTION,
+                        String.valueOf(scenario.workload().kind().isOfRegisters()));
             }
             return FACTORY.make(scenario.nodes(), directory.nodes(), options, seed, rig);
         }

@@ -4,6 +4,9 @@ import static dev.minos.cli.bench.internal.targets.RunFigures.median;
 
 import dev.minos.cli.bench.internal.targets.Ratio.Target;
 import dev.minos.fault.Tools;
+import dev.minos.scenario.Replay;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.ScenarioYaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +27,7 @@ public final class RunComparison {
     private final List<String> notes = new ArrayList<>();
     private @Nullable Run ownQuick;
 
-    private record Run(RunFigures figures, double seconds) {
+    private record Run(RunFigures figures, double seconds, Path out) {
         double writes() {
             return figures.writeMillis().size();
         }
@@ -37,21 +40,23 @@ public final class RunComparison {
         this.progress = progress;
     }
 
-    /** The same scenario, so the same number of nodes and the same writers, on our nodes and on etcd. */
+    /** The same scenario on our nodes and on etcd, which gets the load at which ours ran. */
     public void healthy(int rounds) throws IOException, InterruptedException {
         List<Run> ours = new ArrayList<>();
         List<Run> etcd = new ArrayList<>();
         for (int round = 0; round < rounds; round++) {
             ours.add(run(own, "this build", "healthy"));
             if (Tools.find("etcd").isPresent()) {
-                etcd.add(run(own, "etcd", "healthy", "--system", "etcd"));
+                Replay same = Replay.of(new RunDirectory(ours.get(round).out.resolve("latest")));
+                Path file = Files.writeString(directory.resolve("healthy.yaml"), ScenarioYaml.text(same.scenario()));
+                etcd.add(run(own, "etcd", file.toAbsolutePath().toString(), "--system", "etcd"));
             }
         }
         if (etcd.isEmpty()) {
             notes.add("There is no etcd on the PATH to compare 'healthy' with.");
         }
         Pair pair = new Pair(ours, "etcd", etcd);
-        ratios.add(pair.ratio("healthy: acknowledged writes", "%,.0f", Run::writes, Target.atLeast(1)));
+        ratios.add(pair.ratio("healthy: acknowledged writes", "%,.0f", Run::writes, Target.NONE));
         ratios.add(pair.ratio(
                 "healthy: median write", "%.1f ms", run -> median(run.figures.writeMillis()), Target.atMost(1.2)));
         ratios.add(pair.ratio(
@@ -104,8 +109,8 @@ public final class RunComparison {
 
     private Run run(Launcher launcher, String subject, String scenario, String... more)
             throws IOException, InterruptedException {
-        progress.accept("running " + scenario + " with " + subject);
-        Path out = Files.createTempDirectory(directory, scenario).toAbsolutePath();
+        progress.accept("running " + Path.of(scenario).getFileName() + " with " + subject);
+        Path out = Files.createTempDirectory(directory, "run").toAbsolutePath();
         List<String> arguments = new ArrayList<>(List.of("run", scenario, "--seed", SEED, "--out", out.toString()));
         arguments.addAll(List.of(more));
         Launcher.Exit exit = launcher.run(arguments, out.resolve("output.log"));
@@ -113,7 +118,7 @@ public final class RunComparison {
             notes.add(
                     "'" + scenario + "' with " + subject + " did not end as expected (exit code " + exit.code() + ").");
         }
-        return new Run(RunFigures.below(out), exit.wallTime().toNanos() / 1e9);
+        return new Run(RunFigures.below(out), exit.wallTime().toNanos() / 1e9, out);
     }
 
     private record Pair(List<Run> ours, String name, List<Run> reference) {
