@@ -106,7 +106,7 @@ def commands(minos: str, *words: str) -> Iterator[str]:
     yield name
     for names in re.findall(r"^ {2,6}((?:-\w, )?--[a-z][\w-]*)", text, re.MULTILINE):
         yield from (f"{name} {flag}" for flag in names.split(", "))
-    for child in re.findall(r"^  ([a-z][\w-]*)  ", text.partition("\nCommands:\n")[2], re.MULTILINE):
+    for child in re.findall(r"^  ([a-z][\w-]*)  ", text, re.MULTILINE):
         if child != "help":
             yield from commands(minos, *words, child)
 
