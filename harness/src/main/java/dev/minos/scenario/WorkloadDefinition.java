@@ -93,7 +93,7 @@ public final class WorkloadDefinition {
 
     /** What the clients have stored, for Minos' final checks. Without it, {@link WorkloadClients#finish} must read. */
     public WorkloadDefinition state(BiFunction<History, Workload, WorkloadState> factory) {
-        state = factory::apply;
+        state = factory;
         return this;
     }
 
