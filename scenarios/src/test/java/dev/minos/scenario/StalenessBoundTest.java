@@ -85,6 +85,10 @@ final class StalenessBoundTest {
                 .invoke(1, "read", "k0")
                 .at(25)
                 .ok(1, "a")
+                .at(26)
+                .invoke(1, "write", "k0", "c")
+                .at(27)
+                .ok(1)
                 .build();
         Scenario scenario = ScenarioFile.parse("s.yaml", FILE + more);
         Workload workload = scenario.workload()
