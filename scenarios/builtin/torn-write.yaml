@@ -1,5 +1,5 @@
 name: torn-write
-description: The leader, then a random node, loses power during an fsync of its log, which leaves half a page on disk. Needs FUSE and namespaces.
+description: The leader, then a random node, loses power during an fsync, which leaves half a page on disk. Needs FUSE and namespaces.
 nodes: 5
 workload:
   keys: 30
@@ -19,11 +19,11 @@ load: 10%..100%
 warm-up: 2s
 time: 8s
 schedule:
-  - fault: torn-write leader raft/**
+  - fault: torn-write leader
     for: 2s
     reach: [failover, restart]
   - wait: 2s
-    fault: torn-write one raft/**
+    fault: torn-write one
     for: 2s
     reach: [failover, restart]
   - wait: 2s

@@ -25,6 +25,9 @@ public final class Alias {
     /** The node of a Maelstrom program that has lately exchanged the most messages with the others. */
     public static final String BUSIEST = "busiest";
 
+    /** Each node in turn: the first for the first fault that names it, and so on. */
+    public static final String NEXT = "next";
+
     private static final String FOLLOWER = "follower-";
 
     private static final String OTHER = "other-";
@@ -81,7 +84,8 @@ public final class Alias {
     static boolean is(String word) {
         return isFixed(word)
                 || isOther(word)
-                || List.of(IT, OTHERS, PREVIOUS_LEADER, LAST_RESTARTED, BUSIEST).contains(word);
+                || List.of(IT, OTHERS, PREVIOUS_LEADER, LAST_RESTARTED, BUSIEST, NEXT)
+                        .contains(word);
     }
 
     static List<String> resolve(String alias, Scope scope) throws CannotInjectException {

@@ -10,7 +10,7 @@ public record Condition(Kind kind, int times) {
 
     /** The situations that a run counts. */
     public enum Kind {
-        /** Another node acknowledged a write as leader. */
+        /** Another node acknowledged a write as leader, or keys that a fault had stopped took writes again. */
         FAILOVER("failover", "failovers"),
         /** A node served again after a fault had ended its process. */
         RESTART("restart", "restarts"),

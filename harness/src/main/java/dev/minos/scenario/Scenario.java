@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param generated whether a search drew it: its warm-up waits for writes, its clients add write-once keys, and its faults
  *     may be too brief for a failover
  * @param load the share of their rates at which its clients run; null keeps the rates as they are stated
+ * @param holdTo what the store is held to even if it does not promise it, as {@code --hold-to} names it
  */
 public record Scenario(
         String name,
@@ -56,7 +57,8 @@ public record Scenario(
         List<Condition> reach,
         Duration reachWithin,
         boolean generated,
-        @Nullable Load load) {
+        @Nullable Load load,
+        Set<String> holdTo) {
     /** After the last fault of a plan. */
     static final Duration SHORTEST_END = Duration.ofSeconds(1);
 
@@ -70,12 +72,13 @@ public record Scenario(
         schedule = List.copyOf(schedule);
         evidence = List.copyOf(evidence);
         reach = List.copyOf(reach);
+        holdTo = Collections.unmodifiableSet(new TreeSet<>(holdTo));
         stopAt = Collections.unmodifiableSet(new TreeSet<>(stopAt));
         expectations = Collections.unmodifiableMap(new LinkedHashMap<>(expectations));
         nodeOptions = Collections.unmodifiableMap(new LinkedHashMap<>(nodeOptions));
     }
 
-    /** As in a file without the key {@code load}. */
+    /** As in a file without the keys {@code load} and {@code hold-to}. */
     public Scenario(
             String name,
             String description,
@@ -110,7 +113,8 @@ public record Scenario(
                 reach,
                 reachWithin,
                 generated,
-                null);
+                null,
+                Set.of());
     }
 
     /** As in a file without the key {@code generated}. */

@@ -1,5 +1,6 @@
 package dev.minos.scenario;
 
+import dev.minos.checker.Anomaly;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
@@ -20,6 +21,7 @@ import dev.minos.scenario.internal.run.LiveRun;
 import dev.minos.scenario.internal.run.RunDisplays;
 import dev.minos.scenario.internal.run.RunDisplays.ProgressSources;
 import dev.minos.scenario.internal.run.RunExecution;
+import dev.minos.scenario.internal.shrink.Hazards;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.Observed;
@@ -27,15 +29,16 @@ import dev.minos.scenario.internal.verdict.RunningTally;
 import dev.minos.scenario.internal.verdict.Traffic;
 import dev.minos.scenario.internal.verdict.TrafficCount;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
-import dev.minos.system.Capability;
 import dev.minos.system.Means;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.FigureSource;
 import dev.minos.system.internal.spi.ForwardingSystem;
 import dev.minos.system.internal.spi.MaelstromTasks;
+import dev.minos.system.internal.spi.Promises;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -60,7 +63,8 @@ public final class ScenarioRun {
     private Liveness.@Nullable Rule liveness;
     private @Nullable String latencyWarning;
     private @Nullable IOException unwritten;
-    private boolean failsOver;
+    private Promises declared = Promises.DEFAULT;
+    private List<Liveness.KeyOutage> outages = List.of();
 
     /** Makes the cluster that a scenario needs, not yet started. */
     public interface Systems {
@@ -143,7 +147,7 @@ public final class ScenarioRun {
                     .map(Scenario::name)
                     .toList();
             facts = facts.on(system);
-            failsOver = !system.capabilities().contains(Capability.NO_FAILOVER);
+            declared = Promises.of(system.capabilities(), Set.of());
             liveness = Liveness.Rule.of(facts.scenario(), system);
             AtomicFiles.write(directory.scenario(), ScenarioYaml.text(facts.scenario()));
             if (!facts.setup().drawn()) {
@@ -152,6 +156,7 @@ public final class ScenarioRun {
             RunJson.describe(facts, system, state.pace(), 0, 0, 0);
             RunExecution execution = new RunExecution(facts, system, state, new Displays());
             observed = execution.observe();
+            outages = execution.outages();
             // The figures of a reused cluster include earlier scenarios.
             Optional<FigureSource> source =
                     ForwardingSystem.find(system, FigureSource.class).filter(one -> earlier.isEmpty());
@@ -261,7 +266,42 @@ public final class ScenarioRun {
                 .and(stalls(observed))
                 .and(new Observations(List.of(), List.of(), untested, state.interrupted(), remark))
                 .and(Observations.of(List.of(), detour));
-        return Verdicts.of(modes, recorded(observed, traffic, seen.and(limits(modes, seen))));
+        return Verdicts.of(
+                modes,
+                recorded(observed, traffic, seen.and(limits(modes, seen)).and(beyondPromises(observed, modes, seen))));
+    }
+
+    /** Says if a failure is one that the store does not promise to avoid. It is a failure all the same. */
+    private Observations beyondPromises(Observed observed, List<ModeResult> modes, Observations seen) {
+        int nodes = observed.voters().size();
+        List<Anomaly> anomalies = modes.stream()
+                .filter(mode -> !mode.met())
+                .flatMap(mode -> mode.anomalies().stream())
+                .toList();
+        List<String> clauses = new ArrayList<>();
+        if ((!observed.lostWrites().isEmpty() || !anomalies.isEmpty())
+                && anomalies.stream().allMatch(anomaly -> Hazards.couldExplain(anomaly.name()))) {
+            Set<Promises.Hazard> hazards = new Hazards(declared, nodes).of(facts.scenario());
+            if (conditions.reached().counts().getOrDefault(Condition.Kind.FAILOVER.text(), 0L) > 0
+                    && declared.failsOver()
+                    && !declared.failsOverSafely()) {
+                hazards.add(Promises.Hazard.FAILOVER);
+            }
+            hazards.forEach(hazard -> clauses.add(hazard.disclaimer()));
+        }
+        if (facts.scenario().holdTo().contains(Promises.MAJORITY)
+                && !declared.servesWithAnyMajority(nodes)
+                && seen.reasons().stream().anyMatch(reason -> reason.kind() == Clause.Kind.STALL)) {
+            clauses.add("the store does not promise to serve with any majority");
+        }
+        return new Observations(
+                List.of(),
+                List.of(),
+                List.of(),
+                false,
+                clauses.isEmpty()
+                        ? ""
+                        : "These faults are beyond the promise: " + String.join(", and ", clauses) + ".");
     }
 
     /** The figures of a run that was cut short are not judged. */
@@ -310,6 +350,9 @@ public final class ScenarioRun {
                         "The run was stopped after %.1f s, at a violation in %s reads.",
                         (stop.nanos() - observed.begunNanos()) / 1e9,
                         stop.mode());
+        boolean failsOver = Objects.requireNonNull(liveness)
+                .promises()
+                .servesWithAnyMajority(observed.voters().size());
         return new RunRecord(
                 seen.and(Observations.of(List.of(), traffic.gaps(facts.scenario(), failsOver)))
                         .and(new Observations(List.of(), List.of(), List.of(), false, stopped)),
@@ -328,6 +371,6 @@ public final class ScenarioRun {
         if (liveness == null || observed.begunNanos() == 0 || (state.interrupted() && liveness.isAsserted())) {
             return Checks.listed(Checks.LIVENESS, Observations.NONE, "the run was interrupted");
         }
-        return liveness.listed(Liveness.of(observed, facts.scenario().workload(), liveness));
+        return liveness.listed(Liveness.of(observed, facts.scenario().workload(), liveness, outages));
     }
 }

@@ -36,6 +36,9 @@ public final class ScenarioYaml {
         if (!scenario.reachWithin().equals(Condition.WITHIN)) {
             lines.add("reach-within: " + Durations.text(scenario.reachWithin()));
         }
+        if (!scenario.holdTo().isEmpty()) {
+            lines.add("hold-to: [" + String.join(", ", scenario.holdTo()) + "]");
+        }
         if (scenario.seed() != null) {
             lines.add("seed: " + scenario.seed());
         }

@@ -62,6 +62,9 @@ public record Capability(String name) {
     /** A restriction: by design, no other node takes over from a lost leader. Scenarios then wait for no failover. */
     public static final Capability NO_FAILOVER = new Capability("no-failover");
 
+    /** The keys are divided among the nodes. Several nodes may lead, and a node may refuse the keys that it does not hold. */
+    public static final Capability SHARDED = new Capability("sharded");
+
     public Capability {
         if (!name.matches("[a-z0-9][a-z0-9-]*")) {
             throw new IllegalArgumentException(

@@ -9,6 +9,7 @@ import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.scenario.internal.verdict.RunningTally;
 import dev.minos.scenario.internal.verdict.TrafficKinds;
 import dev.minos.system.Reply;
+import dev.minos.system.internal.spi.Promises;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +33,7 @@ final class RunStateTest {
         RunningTally tally = new RunningTally(
                 List.of("n1"),
                 new TrafficKinds(writes, Set.of()),
-                new Liveness.Rule(writes, Duration.ofSeconds(15), true));
+                new Liveness.Rule(writes, Duration.ofSeconds(15), true, Promises.DEFAULT));
         tally.begin(0, new MachineLoad(() -> 0));
         state.tellOf(tally, () -> Duration.ofSeconds(60).toNanos());
         state.stopClients();

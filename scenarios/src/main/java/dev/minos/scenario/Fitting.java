@@ -10,6 +10,7 @@ import dev.minos.scenario.internal.fit.ClusterSize;
 import dev.minos.scenario.internal.fit.Expectations;
 import dev.minos.scenario.internal.fit.FaultOmission;
 import dev.minos.scenario.internal.fit.FaultSupport;
+import dev.minos.scenario.internal.fit.Leaderless;
 import dev.minos.scenario.internal.fit.ModeMapping;
 import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
@@ -251,6 +252,11 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
         if (written.breaks() && !scenario.breaks()) {
             throw new UnfitException("no fault of " + written.name() + " applies to a system of "
                     + (nodes == 1 ? "one node" : nodes + " nodes"));
+        }
+        if (builtIn != null
+                && builtIn.faults().containsAll(written.faults())
+                && !capabilities.contains(Capability.LEADER)) {
+            scenario = Leaderless.of(scenario, leftOut::add);
         }
         if (builtIn == null
                 || written.workload().kind().isOfRegisters()

@@ -10,6 +10,7 @@ import dev.minos.fault.Failpoint;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
 import dev.minos.fault.RaftFault;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.system.Capability;
 import java.time.Duration;
 import java.util.HashSet;
@@ -103,8 +104,11 @@ final class FittingTest {
     void whereNobodySaysWhoLeadsNothingIsAimedAtTheLeader() {
         Set<String> modes = Set.of("default", "consistent", "stale");
         Fitting hidden = new Fitting(modes, true, true, Set.of(), Fitting.Raft.HIDDEN);
-        assertThrows(Fitting.UnfitException.class, () -> hidden.of(SCENARIO));
-        assertThrows(Fitting.UnfitException.class, () -> hidden.of(ours("mute-leader")));
+        Scenario own = ScenarioBuilder.of(SCENARIO, draft -> draft.name = "own");
+        assertThrows(Fitting.UnfitException.class, () -> hidden.of(own));
+        assertEquals(
+                "cut next>all",
+                hidden.of(ours("mute-leader")).scenario().faults().get(0).line());
         assertEquals(
                 ours("halves").schedule(), hidden.of(ours("halves")).scenario().schedule());
     }

@@ -183,7 +183,7 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
     @Override
     public boolean isReady() {
         // With the command 'leads', followers name no leader.
-        return description.checks().leads() == null
+        return description.checks().leads() == null || !tellsLeader()
                 ? super.isReady()
                 : new Lifecycle(statuses::of).isReady(members(), Readiness.SINGLE_LEADER);
     }

@@ -276,7 +276,8 @@ public final class SystemDescription {
     }
 
     Statuses statuses(Connector connector, Nodes nodes) {
-        return new Statuses(checks, launch, connector, driver.capabilities().contains(Capability.LEADER), nodes);
+        return new Statuses(
+                checks, launch, connector, driver.capabilities().contains(Capability.LEADER), nodes, capabilities);
     }
 
     StoreAccess access(Connector connector, Nodes nodes, UnaryOperator<DriverClient> wrapper) {

@@ -17,6 +17,7 @@ import dev.minos.system.described.internal.file.Drivers;
 import dev.minos.system.described.internal.file.LaunchReader;
 import dev.minos.system.described.internal.file.LogReader;
 import dev.minos.system.described.internal.file.PortReader;
+import dev.minos.system.described.internal.file.PromiseReader;
 import dev.minos.system.described.internal.file.WriteModeReader;
 import dev.minos.system.described.internal.launch.Launch;
 import dev.minos.system.described.internal.launch.Placeholders;
@@ -49,6 +50,8 @@ public final class SystemFile {
                     "leads",
                     "capabilities",
                     "failover",
+                    PromiseReader.KEY,
+                    Capability.SHARDED.name(),
                     "log",
                     WriteModeReader.KEY),
             LaunchReader.KEYS);

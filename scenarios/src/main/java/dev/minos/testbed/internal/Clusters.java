@@ -5,6 +5,7 @@ import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.scenario.internal.reuse.SpreadKeys;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.preflight.Probeable;
 import dev.minos.system.internal.spi.ForwardingSystem;
@@ -39,7 +40,7 @@ public final class Clusters implements ScenarioRun.Systems {
     @Override
     public SystemUnderTest make(Scenario scenario, RunDirectory directory) throws IOException {
         home.set(directory);
-        return place.make(scenario, directory, scenario.seedOr(seed), links);
+        return SpreadKeys.of(place.make(scenario, directory, scenario.seedOr(seed), links));
     }
 
     @Override

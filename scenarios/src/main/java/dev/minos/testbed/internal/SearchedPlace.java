@@ -6,10 +6,12 @@ import dev.minos.fault.Trigger;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.fit.FaultSupport;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.search.internal.SearchedSystem;
 import dev.minos.system.Capability;
+import dev.minos.system.internal.spi.Promises;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,22 +21,25 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A place as a search sees it. */
-public record SearchedPlace(Place place, ScenarioRun.Systems systems, List<Integer> sizes) implements SearchedSystem {
+public record SearchedPlace(Place place, ScenarioRun.Systems systems, List<Integer> sizes, Set<String> holdTo)
+        implements SearchedSystem {
     /** @param nodes null for any size that the system allows */
-    public static SearchedPlace of(Place place, ScenarioRun.Systems systems, @Nullable Integer nodes) {
+    public static SearchedPlace of(
+            Place place, ScenarioRun.Systems systems, @Nullable Integer nodes, Set<String> holdTo) {
         int fixed = place.fixedNodes();
         if (fixed > 0 && nodes != null && nodes != fixed) {
             throw new UnusableException("--nodes is " + nodes + ", but this system has " + fixed + ".");
         }
         if (fixed > 0 || nodes != null) {
-            return new SearchedPlace(place, systems, List.of(nodes == null ? fixed : nodes));
+            return new SearchedPlace(place, systems, List.of(nodes == null ? fixed : nodes), holdTo);
         }
         return new SearchedPlace(
                 place,
                 systems,
                 Repertoire.SIZES.stream()
                         .filter(size -> size <= place.mostNodes())
-                        .toList());
+                        .toList(),
+                holdTo);
     }
 
     @Override
@@ -88,7 +93,8 @@ public record SearchedPlace(Place place, ScenarioRun.Systems systems, List<Integ
     @Override
     public Scenario fitted(Scenario scenario) {
         try {
-            return place.fitted(scenario, line -> {});
+            Scenario held = ScenarioBuilder.of(scenario, draft -> draft.holdTo = holdTo);
+            return place.fitted(Promised.within(held, place, line -> {}), line -> {});
         } catch (Fitting.UnfitException e) {
             throw new UnfitException(String.valueOf(e.getMessage()));
         }
@@ -102,5 +108,10 @@ public record SearchedPlace(Place place, ScenarioRun.Systems systems, List<Integ
     @Override
     public @Nullable String obstacle(Trigger trigger) {
         return FaultSupport.obstacle(trigger, capabilities());
+    }
+
+    @Override
+    public Promises promises() {
+        return Promises.of(capabilities(), holdTo);
     }
 }

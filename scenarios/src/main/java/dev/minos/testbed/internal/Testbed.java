@@ -12,6 +12,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.Suite;
 import dev.minos.scenario.SuiteRun;
+import dev.minos.scenario.Swarm;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -27,6 +28,8 @@ import java.util.function.Consumer;
 
 /** Selects scenarios by name, fits them to a place, and runs a single one for a program. */
 public final class Testbed {
+    public static final String DEFAULT_SUITE = "quick";
+
     private Testbed() {}
 
     /** One suite is itself; all other names become a suite of their own, in which suites share their scenarios. */
@@ -72,27 +75,51 @@ public final class Testbed {
         List<Scenario> fitted = new ArrayList<>();
         Map<String, String> skipped = new LinkedHashMap<>();
         String lastReason = "";
+        Scenario unpromised = null;
         for (Scenario scenario : suite.scenarios()) {
+            Scenario possible = null;
             try {
                 // With --nodes there may be fewer than the faults name.
                 String problem = place.carriesMessages() ? null : scenario.misfit();
                 if (problem != null) {
                     throw new Fitting.UnfitException("in " + scenario.name() + ", " + problem);
                 }
-                fitted.add(place.fitted(scenario, told));
+                List<String> remarks = new ArrayList<>();
+                possible = place.fitted(scenario, remarks::add);
+                fitted.add(
+                        isOfASuite(scenario, suite, names) ? Promised.within(possible, place, remarks::add) : possible);
+                remarks.forEach(told);
             } catch (Fitting.UnfitException e) {
                 lastReason = String.valueOf(e.getMessage());
-                if (!mayLeaveOut) {
+                unpromised = possible == null ? unpromised : possible;
+                if (!mayLeaveOut && possible == null) {
                     throw new UnusableException("Nothing to run: " + lastReason + ".");
                 }
                 told.accept("skipped: " + lastReason);
                 skipped.put(scenario.name(), lastReason);
             }
         }
+        if (unpromised != null
+                && names.stream().allMatch(DEFAULT_SUITE::equals)
+                && fitted.stream().noneMatch(Scenario::breaks)) {
+            fitted.addAll(Promised.substitutes(unpromised, place, told));
+        }
         if (fitted.isEmpty()) {
             throw new UnusableException("No scenario of '" + suite.name() + "' can run: " + lastReason + ".");
         }
         return new Suite(suite.name(), suite.description(), fitted, skipped);
+    }
+
+    /** A scenario that the user has named or written injects its faults, whatever the store promises. */
+    private static boolean isOfASuite(Scenario scenario, Suite suite, List<String> names) {
+        return names.isEmpty()
+                ? suite.scenarios().size() > 1
+                : names.contains(Swarm.SUITE)
+                        || (!names.contains(scenario.name())
+                                && names.stream()
+                                        .flatMap(name -> Catalogue.suite(name).stream())
+                                        .flatMap(named -> named.scenarios().stream())
+                                        .anyMatch(member -> member.name().equals(scenario.name())));
     }
 
     /** A built-in scenario by its name, or a file's, for the system that {@code --system} would name so. */

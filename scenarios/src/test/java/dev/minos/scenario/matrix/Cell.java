@@ -45,9 +45,11 @@ record Cell(WorkloadKind kind, Guarantee claim, Misbehaviour misbehaviour, Exten
             case CATCHES_UP -> keys == Extent.ONE ? "a replica that lags in one key shows no snapshot" : null;
             case STALLS -> isEverywhere ? null : "the other nodes or keys make progress";
             case LOCKS_USED_KEYS ->
-                isEverywhere && kind.needs().contains(Capability.TRANSACTIONS)
+                nodes == Extent.ALL
+                                && (is("registers")
+                                        || (isEverywhere && kind.needs().contains(Capability.TRANSACTIONS)))
                         ? null
-                        : "recovery is not judged for each used key, but only for the transactions of a mode as a whole";
+                        : "only registers and transactions are written again; other keys need a longer run";
             case ROLLS_BACK -> is("bank") && !kind.isRequiredBy(claim) ? "its level allows lost updates" : null;
             case INVENTS -> is("watch") ? "its clients do not read; WorkloadKindsTest has wrong events" : null;
             case GOES_BACK -> whyGoingBackIsUnseen();

@@ -9,15 +9,20 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Progress;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.system.Guarantee;
+import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.Promises;
 import dev.minos.testing.TakesLong;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +37,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -60,13 +66,65 @@ final class TestbedProperties {
         verify(cells().stream().filter(cell -> cell.claim() == claim).toList(), claim.ordinal());
     }
 
+    /** A node is away for longer than the store may stall. A promise decides about that stall, and excuses nothing else. */
+    @Test
+    void everyShapeMeetsEveryPromise() throws Exception {
+        Set<Promises.Hazard> all = Promises.DEFAULT.survives();
+        List<Callable<String>> runs = new ArrayList<>();
+        for (Shape shape : Shape.values()) {
+            for (Promises promises : List.of(
+                    Promises.DEFAULT,
+                    new Promises(false, Promises.A_MINORITY, all),
+                    new Promises(true, 0, all),
+                    new Promises(true, 1, Set.of()))) {
+                runs.add(() -> mistake(shape, promises));
+            }
+        }
+        verify(runs, 16);
+    }
+
+    private static String mistake(Shape shape, Promises promises) throws Exception {
+        Scenario scenario = ScenarioFile.parse("shape.yaml", """
+                name: shape
+                description: The first node is away.
+                nodes: 3
+                workload: {keys: 3, clients: [{count: 3, rate: 60, mix: {write: 2, consistent-read: 1}}]}
+                warm-up: 0s
+                time: 3001ms
+                schedule: [{wait: 1ms, until: {writes: 60, within: 60s}}, {fault: pause n1, for: 3s, reach: failover}]
+                quiet: 0s
+                recover-within: 2s
+                reach-within: 3s
+                expect: {consistent: linearizable}
+                """);
+        boolean stalls = promises.servesWithAnyMajority(3) && !shape.failsOver() && shape != Shape.LEADERLESS;
+        String last = "";
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            RunResult result = run(scenario, new ShapedStore(shape, promises), attempt);
+            last = shape + " under " + promises + ": " + result.sentence() + " "
+                    + result.conditions().reached().text();
+            // A busy machine may leave the clients no turn during the failover.
+            if (result.conclusion() != Conclusion.UNKNOWN && (!shape.failsOver() || last.contains("1 failover"))) {
+                boolean isRight =
+                        result.conclusion() == (stalls || shape.isWrong() ? Conclusion.VIOLATED : Conclusion.EXPECTED)
+                                && last.contains("all the time (allowed") == stalls
+                                && last.contains("1 failover") == shape.failsOver()
+                                && last.contains("no node accepts a write of k") == (shape == Shape.SHARDS_THAT_FREEZE)
+                                && last.contains("beyond the promise")
+                                        == (shape == Shape.SHARDS_WITH_EMPTY_REPLICAS
+                                                && promises.survives().isEmpty());
+                return isRight ? "" : last;
+            }
+        }
+        return "never decided: " + last;
+    }
+
     private static List<Cell> cells() {
         return Cell.all().stream()
                 .filter(cell -> cell.whyLeftOut() == null)
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    /** The runs mostly wait, so they overlap. */
     private static void verify(List<Cell> cells, long seed) throws Exception {
         assertFalse(cells.isEmpty());
         Random random = new Random(seed);
@@ -75,7 +133,12 @@ final class TestbedProperties {
             long own = random.nextLong();
             runs.add(() -> mistake(cell, own));
         }
-        ExecutorService threads = Executors.newFixedThreadPool(6);
+        verify(runs, 6);
+    }
+
+    /** The runs mostly wait, so they overlap. */
+    private static void verify(Collection<Callable<String>> runs, int atOnce) throws Exception {
+        ExecutorService threads = Executors.newFixedThreadPool(atOnce);
         try {
             List<String> wrong = new ArrayList<>();
             for (Future<String> run : threads.invokeAll(runs)) {
@@ -84,7 +147,7 @@ final class TestbedProperties {
             wrong.removeIf(String::isEmpty);
             assertTrue(
                     wrong.isEmpty(),
-                    wrong.size() + " of " + cells.size() + " cells are wrong:\n" + String.join("\n", wrong));
+                    wrong.size() + " of " + runs.size() + " cells are wrong:\n" + String.join("\n", wrong));
         } finally {
             threads.shutdownNow();
         }
@@ -95,7 +158,7 @@ final class TestbedProperties {
         String last = "";
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             MatrixStore store = new MatrixStore(cell, seed + attempt);
-            RunResult result = run(cell, store, seed + attempt);
+            RunResult result = run(cell.scenario(), store, seed + attempt);
             last = cell + ": " + result.sentence();
             boolean isCorrect = cell.misbehaviour().isCorrect();
             if (!isCorrect
@@ -129,12 +192,12 @@ final class TestbedProperties {
                 : checks.stream().anyMatch(check -> check.status() == Check.Status.FAILED);
     }
 
-    private static RunResult run(Cell cell, MatrixStore store, long seed) throws Exception {
+    private static RunResult run(Scenario scenario, SystemUnderTest store, long seed) throws Exception {
         Progress.Display silent = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
-        ScenarioRun.Setup setup = new ScenarioRun.Setup(seed, null, "test", (scenario, home) -> store, silent);
+        ScenarioRun.Setup setup = new ScenarioRun.Setup(seed, null, "test", (same, home) -> store, silent);
         Path directory = Files.createTempDirectory("testbed");
         try {
-            return new ScenarioRun(cell.scenario(), setup, new RunDirectory(directory)).run();
+            return new ScenarioRun(scenario, setup, new RunDirectory(directory)).run();
         } finally {
             Trees.remove(directory);
         }

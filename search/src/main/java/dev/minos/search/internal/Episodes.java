@@ -3,10 +3,13 @@ package dev.minos.search.internal;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
+import dev.minos.fault.Plan;
+import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.Futility;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.FaultTemplate;
@@ -14,13 +17,14 @@ import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Operations;
 import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.RunEvents;
-import dev.minos.system.Capability;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Decides what each job runs next, and on which cluster, from what all have run before. Safe for use by many threads. */
@@ -58,7 +62,7 @@ final class Episodes {
     /** The families that a slow store has yet to see. */
     private final Deque<FaultFamily> tour = new ArrayDeque<>(List.of(FaultFamily.values()));
 
-    /** Whether the leader has acknowledged writes while it was away, so that a measurement must wait for a new one. */
+    /** Whether writes went on while the leader, or each node, was away. A measurement must then wait for a new leader. */
     private boolean leaderLingers;
 
     private Duration startUp = Duration.ZERO;
@@ -83,7 +87,30 @@ final class Episodes {
     }
 
     /** @param expected faults for which its cluster is to be equipped */
-    record Next(Kind kind, Generator.Episode drawn, Scenario fitted, List<Fault> expected) {}
+    record Next(Kind kind, Generator.Episode drawn, Scenario fitted, List<Fault> expected) {
+        /** The same, of which no step lasts or waits longer than this. */
+        Next within(Duration limit) {
+            UnaryOperator<Duration> cut = time -> Collections.min(List.of(time, limit));
+            List<Plan.Step> steps = new ArrayList<>();
+            for (Plan.Step step : fitted.plan().steps()) {
+                Trigger on = step.trigger();
+                Plan.Until until = step.until();
+                steps.add(new Plan.Step(
+                        cut.apply(step.at()),
+                        cut.apply(step.hold()),
+                        step.fault(),
+                        step.start(),
+                        on == null || on.limit() == null
+                                ? on
+                                : new Trigger(on.event(), on.argument(), on.delay(), cut.apply(on.limit())),
+                        until == null ? null : new Plan.Until(until.writes(), cut.apply(until.within()))));
+            }
+            return kind == Kind.REGRESSION
+                    ? this
+                    : new Next(
+                            kind, drawn, ScenarioBuilder.of(fitted, draft -> draft.plan = new Plan(steps)), expected);
+        }
+    }
 
     Episodes(SearchedSystem system, Scope scope, long seed, SearchRecord earlier) {
         this.system = system;
@@ -101,7 +128,8 @@ final class Episodes {
 
     private Duration longestFailover() {
         boolean isQuick = system.carriesMessages()
-                || system.capabilities().contains(Capability.NO_FAILOVER)
+                || !system.promises().failsOver()
+                || system.promises().tolerates() == 0
                 || system.electionTimeout().map(own -> own.toSeconds() < 5).orElse(canHurry());
         return isQuick ? Generator.LONGEST_ELECTION : Generator.LONGEST_FAILOVER;
     }
@@ -178,7 +206,7 @@ final class Episodes {
         }
         double share = DENSE_SHARE
                 - SHARE_OF_A_WORKLOAD * (scope.repertoire().workloads().size() - 1);
-        boolean failsOver = pace.failsOver() && !system.capabilities().contains(Capability.NO_FAILOVER);
+        boolean failsOver = pace.failsOver() && system.promises().failsOverSafely();
         // Where a cut drops packets, TCP backs off for longer than the faults of a chain last.
         boolean suitsChains = !settings.needs().contains(Need.PACKETS) || speed().isSlow();
         Duration inChains = elections.timeInChains(pace.failover());
@@ -212,25 +240,34 @@ final class Episodes {
         return use.timeout() > 0 && use.timeout() != elections.wanted();
     }
 
-    private Scenario withLeastTimeout(Kind kind, Scenario scenario) {
-        // A lease takes seconds to end, so impatient clients would measure no better. They would only reconnect, which
-        // can overload a store that starts a process for each connection.
-        boolean mayHaveLease = pace.longest().equals(Generator.LONGEST_FAILOVER)
+    /**
+     * A lease takes seconds to end, so impatient clients would measure no better. They would only reconnect, which can
+     * overload a store that starts a process for each connection.
+     */
+    private boolean mayHaveLease() {
+        return pace.longest().equals(Generator.LONGEST_FAILOVER)
                 && (leaderLingers || !system.services().isEmpty());
-        Duration least = Duration.ofSeconds(kind == Kind.MEASURING && mayHaveLease ? 1 : 0);
+    }
+
+    private Scenario withLeastTimeout(Kind kind, Scenario scenario) {
+        Duration least = Duration.ofSeconds(kind == Kind.MEASURING && mayHaveLease() ? 1 : 0);
         return Workloads.withTimeout(
                 scenario, Collections.max(List.of(scenario.workload().timeout(), pace.leastTimeout(), least)));
     }
 
     /** To measure the failover time, the leader is removed, or each node in turn. Null afterwards. */
     private Generator.@Nullable Episode measuring(long number, ClusterSettings settings) {
-        Generator.Wait wait = new Generator.Wait(pace.longest(), leaderLingers);
+        // Clients that give up too early would wait for writes in vain.
+        boolean isPatient = mayHaveLease() || !pace.leastTimeout().isZero() || leaderLingers;
+        Generator.Wait wait = new Generator.Wait(isPatient ? pace.longest() : Pace.IMPATIENT_WAIT, leaderLingers);
         return isMeasured(settings) ? null : generator.measuring(number, settings, probes++, wait);
     }
 
     private boolean isMeasured(ClusterSettings settings) {
         int needed = scope.repertoire().reportsLeader() ? 1 : pace.hasMeasured() ? MEASUREMENTS : settings.nodes();
-        return !scope.hasSpare(settings.nodes()) || probes >= needed;
+        boolean isUnpromised =
+                system.promises().failsOver() && !system.promises().failsOverSafely();
+        return isUnpromised || !scope.hasSpare(settings.nodes()) || probes >= needed;
     }
 
     /** Whether more jobs can begin: they need what the first one measures. */
@@ -303,7 +340,10 @@ final class Episodes {
         elections.learnRestart(events);
         use.add(result.took());
         Duration leastTimeout = pace.leastTimeout();
-        if (episode.kind() != Kind.DENSE) {
+        boolean isMeasuring = episode.kind() == Kind.MEASURING;
+        if (isMeasuring && system.promises().failsOver() && pace.raiseTimeoutIfUnserved(result)) {
+            probes = 0;
+        } else if (episode.kind() != Kind.DENSE) {
             pace.learn(result, scope.repertoire().reportsLeader() ? changes : null);
         }
         if (!pace.hasMeasured() && pace.leastTimeout().compareTo(leastTimeout) > 0) {
@@ -319,6 +359,11 @@ final class Episodes {
                 && !leaderLingers) {
             leaderLingers = true;
             probes = 0;
+        } else if (isMeasuring
+                && !pace.hasMeasured()
+                && !scope.repertoire().reportsLeader()
+                && !system.carriesMessages()) {
+            measuredWithoutStall(result);
         }
         // Time is shared out, not episodes: a restart can take ten times as long as a partition.
         Duration own =
@@ -327,6 +372,19 @@ final class Episodes {
         generator.discourage(episode.drawn().faultChoices(), Math.min(MAX_COST, Math.max(0, usual - 1)));
         generator.ended(episode.drawn(), events);
         return gap;
+    }
+
+    /** Only a long fault tells a store that needs no failover from one whose lost node serves until it is replaced. */
+    private void measuredWithoutStall(RunResult result) {
+        if (Elections.hasFailedOver(result) || (leaderLingers && result.conclusion() == Conclusion.VIOLATED)) {
+            result.windows().forEach(window -> pace.add((window.toNanos() - window.fromNanos()) / 1_000_000 * 2 / 3));
+        } else if (!leaderLingers
+                && probes >= result.scenario().nodes()
+                && system.promises().failsOver()
+                && pace.failsOver()) {
+            leaderLingers = true;
+            probes = 0;
+        }
     }
 
     private void tried(boolean isBorne) {

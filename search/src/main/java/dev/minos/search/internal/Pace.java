@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Learns how fast the store is, so that episodes are as short as they can be. Belongs to one thread. */
 final class Pace {
+    /** How long a measurement waits for writes before it is repeated with clients that wait longer. */
+    static final Duration IMPATIENT_WAIT = Duration.ofSeconds(6);
+
     private static final int SAMPLES = 7;
     /** A shorter stall is no failover: the fault hit a node that did not matter. */
     private static final long LEAST_FAILOVER = 400;
@@ -34,6 +37,8 @@ final class Pace {
     private final Duration longest;
     private long margin = LEAST_MARGIN;
     private long leastTimeout;
+    /** What a store needs that is slow during faults; {@link #leastTimeout} never falls below it. */
+    private long timeoutInFaults;
     /** False for a store that waits for its primary to return. */
     private boolean failsOver = true;
 
@@ -71,8 +76,21 @@ final class Pace {
         boolean wasTooShort = gaps.contains(Clause.Kind.TOO_FEW_WRITES);
         leastTimeout = wasTooShort
                 ? Math.min(MOST_RAISED_TIMEOUT, Math.max(FIRST_RAISED_TIMEOUT, 2 * leastTimeout))
-                : leastTimeout * 9 / 10;
+                : Math.max(timeoutInFaults, leastTimeout * 9 / 10);
         return wasTooShort;
+    }
+
+    /** Returns whether a measurement with impatient clients has waited for its writes in vain. */
+    boolean raiseTimeoutIfUnserved(RunResult measurement) {
+        boolean isUnserved = measurement.scenario().workload().timeout().toMillis() < FIRST_RAISED_TIMEOUT
+                && measurement.windows().stream()
+                        .anyMatch(window -> window.toNanos() - window.fromNanos() >= IMPATIENT_WAIT.toNanos()
+                                && window.recovery().stallNanos() > IMPATIENT_WAIT.toNanos() / 2);
+        if (isUnserved) {
+            timeoutInFaults = FIRST_RAISED_TIMEOUT;
+            leastTimeout = FIRST_RAISED_TIMEOUT;
+        }
+        return isUnserved;
     }
 
     boolean failsOver() {

@@ -1,11 +1,13 @@
 package dev.minos.search.internal;
 
 import dev.minos.fault.AdminFault;
+import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Target;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.Choices;
 import dev.minos.scenario.internal.generate.FaultFamily;
@@ -13,7 +15,9 @@ import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.WorkloadSource;
+import dev.minos.scenario.internal.shrink.Hazards;
 import dev.minos.system.Capability;
+import dev.minos.system.internal.spi.Promises;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -110,6 +114,12 @@ public final class Scope {
     }
 
     private Fault sample(FaultTemplate template, int nodes) {
+        if (nodes >= 3
+                && system.capabilities().contains(Capability.LEADER)
+                && !system.promises().failsOverSafely()) {
+            // Some faults are within the promises only at a follower.
+            return template.sample(Alias.follower(1), Alias.follower(2));
+        }
         int first = system.carriesMessages() ? 0 : 1;
         return template.sample("n" + first, "n" + (first + nodes - 1));
     }
@@ -167,6 +177,8 @@ public final class Scope {
     boolean admits(Scenario scenario) {
         List<String> verbs = faultNames();
         return repertoire.sizes().contains(scenario.nodes())
+                && Promises.of(system.capabilities(), scenario.holdTo()).equals(system.promises())
+                && new Hazards(system.promises(), scenario.nodes()).of(scenario).isEmpty()
                 && scenario.plan().steps().stream()
                         .allMatch(step ->
                                 verbs.contains(FaultKind.nameOf(step.fault().line())))
@@ -192,9 +204,17 @@ public final class Scope {
     /** Whether a search has tested too little unless another node has taken over from a leader. */
     boolean needsFailover() {
         return repertoire.reportsLeader()
-                && !system.capabilities().contains(Capability.NO_FAILOVER)
+                && system.promises().failsOverSafely()
+                && system.promises().tolerates() != 0
                 && repertoire.removal() != null
                 && hasSpare(repertoire.sizes().get(0));
+    }
+
+    /** Whether the store failed over although the faults were chosen to avoid that, since it may then lose writes. */
+    boolean isBeyondPromises(RunResult episode) {
+        return system.promises().failsOver()
+                && !system.promises().failsOverSafely()
+                && Elections.hasFailedOver(episode);
     }
 
     public Repertoire repertoire() {
@@ -226,6 +246,14 @@ public final class Scope {
                 lines.add(missing + ": " + reason);
             }
         });
+        for (Promises.Hazard hazard : Promises.Hazard.values()) {
+            if (!system.promises().survives().contains(hazard)
+                    && (hazard != Promises.Hazard.FAILOVER || system.promises().failsOver())
+                    && lines.stream().noneMatch(line -> line.contains(hazard.disclaimer()))) {
+                lines.add("some targets and combinations: " + hazard.disclaimer() + " (--hold-to " + hazard.text()
+                        + " tests that)");
+            }
+        }
         // Log lines, file operations and writes are instants, during which nothing else can happen, and a leader is
         // the usual state.
         Set<Trigger.Event> unlisted = EnumSet.of(

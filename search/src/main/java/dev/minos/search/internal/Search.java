@@ -18,6 +18,7 @@ import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.reuse.ForwardingSystems;
 import dev.minos.scenario.internal.reuse.WarmCluster;
 import dev.minos.scenario.internal.shrink.FailureKind;
+import dev.minos.scenario.internal.shrink.Hazards;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
@@ -46,6 +47,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Search {
     private static final int MAX_WARNINGS = 5;
+    /** How long a fault may outlast the time of the search. */
+    private static final Duration OVERTIME = Duration.ofSeconds(5);
     /** Replays are made even if the time is over, but for no longer than this. */
     private static final Duration CONFIRMATION = Duration.ofSeconds(90);
 
@@ -238,7 +241,8 @@ public final class Search {
     }
 
     private void episode(Job job, long number) throws IOException, InterruptedException {
-        Episodes.Next next = episodes.next(number, job.use);
+        Episodes.Next next = episodes.next(number, job.use)
+                .within(Duration.ofSeconds(Math.max(0, left().toSeconds())).plus(OVERTIME));
         Path run = job.work.resolve("episode");
         Trees.remove(run);
         RunResult result;
@@ -271,6 +275,11 @@ public final class Search {
         List<FailureKind> symptoms = result.conclusion() == Conclusion.VIOLATED
                 ? Symptoms.without(excused, result.cause(), FailureKind.findings(run))
                 : List.of();
+        if (scope.isBeyondPromises(result)) {
+            symptoms = symptoms.stream()
+                    .filter(kind -> !kind.isWrongData() || !Hazards.couldExplain(kind.key()))
+                    .toList();
+        }
         if (symptoms.isEmpty()) {
             boolean hasPassed = result.conclusion() == Conclusion.EXPECTED;
             Conclusion conclusion = result.conclusion() == Conclusion.VIOLATED || (hasPassed && gap != null)

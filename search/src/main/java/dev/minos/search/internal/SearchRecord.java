@@ -221,7 +221,7 @@ public final class SearchRecord {
         }
         return !hasFailedOver && scopes.stream().anyMatch(Entry.Scope::needsFailover)
                 ? "no other node took over from a leader in an episode that passed; if none is meant to, add"
-                        + " 'failover: false' to the system file"
+                        + " 'promises: {serves: leader}' to the system file"
                 : null;
     }
 

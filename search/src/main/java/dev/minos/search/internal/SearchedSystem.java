@@ -6,6 +6,7 @@ import dev.minos.fault.Trigger;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.system.Capability;
+import dev.minos.system.internal.spi.Promises;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +27,11 @@ public interface SearchedSystem {
     boolean carriesMessages();
 
     Set<Capability> capabilities();
+
+    /** Its own, and what the user holds it to. */
+    default Promises promises() {
+        return Promises.of(capabilities(), Set.of());
+    }
 
     /** The services beside the nodes that take part in choosing a leader, by their names in faults. */
     List<String> services();

@@ -39,7 +39,8 @@ record OtherNodesCheck(Session session) {
                     "A value written at " + write.node() + " was not read at " + unseen.node() + " within "
                             + PATIENCE.toSeconds()
                             + " s. If the store is not at fault, check that 'command' and 'peers' join the"
-                            + " nodes into one cluster, and that the rule matches this response.",
+                            + " nodes into one cluster, and that the rule matches this response. If a node holds only"
+                            + " some keys, add 'sharded: true'.",
                     write,
                     unseen));
         }

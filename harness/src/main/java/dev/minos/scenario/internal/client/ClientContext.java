@@ -51,7 +51,10 @@ public final class ClientContext implements WorkloadRun {
 
     private final Set<String> earlyWriters = ConcurrentHashMap.newKeySet();
     private final Map<String, Set<String>> rejectionsByMode = new ConcurrentHashMap<>();
-    private volatile boolean isUndisturbed = true;
+    /** By mode, how nodes refused reads before the first fault. */
+    private final Map<String, Set<String>> earlyRefusals = new ConcurrentHashMap<>();
+
+    private volatile long disturbedNanos = -1;
     private volatile boolean hasReadEveryNode;
 
     /** @param writeOnceInterval {@link WriteOnceKeys#NEVER} unless the run searches for lost writes */
@@ -137,11 +140,23 @@ public final class ClientContext implements WorkloadRun {
 
     /** What the nodes do until this is called shows how the healthy cluster behaves. */
     public void disturb() {
-        isUndisturbed = false;
+        disturbedNanos = otherReads.now();
+    }
+
+    /** When a fault last began or ended; negative if none has. */
+    long disturbedNanos() {
+        return disturbedNanos;
     }
 
     void responded(String node, Request request, Reply reply) {
-        if (isUndisturbed && reply.outcome() == Outcome.OK && request.changes()) {
+        if (disturbedNanos < 0 && !request.changes()) {
+            Set<String> refusals = earlyRefusals.computeIfAbsent(
+                    String.valueOf(request.mode()), first -> ConcurrentHashMap.newKeySet());
+            if (reply.outcome() == Outcome.FAIL) {
+                refusals.add(LeaderOnlyReads.kindOf(reply.error()));
+            }
+        }
+        if (disturbedNanos < 0 && reply.outcome() == Outcome.OK && request.changes()) {
             earlyWriters.add(node);
         }
     }
@@ -234,6 +249,14 @@ public final class ClientContext implements WorkloadRun {
         return !system.crashes().isEmpty() || !FailureSource.failuresOf(system).isEmpty();
     }
 
+    /** Whether a node of a sharded store refuses a read as the healthy cluster did, which leaves the key to another. */
+    boolean isOfAnotherShard(String mode, Reply failure) {
+        String kind = LeaderOnlyReads.kindOf(failure.error());
+        return system.capabilities().contains(Capability.SHARDED)
+                && LeaderOnlyReads.isRejection(kind, mode, system.unexplained())
+                && earlyRefusals.getOrDefault(mode, Set.of(kind)).contains(kind);
+    }
+
     /** See {@link LeaderOnlyReads#rejections}. */
     boolean rejectsByDesign(String mode, Reply failure) {
         return !system.capabilities().contains(Capability.MINOS_NODE)
@@ -293,6 +316,7 @@ public final class ClientContext implements WorkloadRun {
     public List<String> compareReplicas() throws InterruptedException {
         WorkloadState all = new OpaqueState(List.of("all keys"), (key, mode) -> RangeState.scan("", mode), "");
         return system.capabilities().contains(Capability.RANGE)
+                        && !system.capabilities().contains(Capability.SHARDED)
                 ? overdue(new ReadBack(this, all, ReadBack.Scope.REPLICAS, closingLog))
                 : List.of();
     }

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -67,6 +68,7 @@ public final class EventMonitor implements Events, AutoCloseable {
     private final Map<String, String> fixed = new ConcurrentHashMap<>();
     private final List<Thread> followers = new ArrayList<>();
     private final List<Disk> disks = new ArrayList<>();
+    private final AtomicInteger turns = new AtomicInteger();
     private volatile boolean isClosed;
 
     /**
@@ -201,6 +203,10 @@ public final class EventMonitor implements Events, AutoCloseable {
     public void fault(FaultLog.Entry entry) {
         recoveries.fault(entry, elections.leader());
         situations.fault(entry);
+        if (entry.phase() == FaultLog.Phase.INSTALLED
+                && Alias.in(entry.intent()).contains(Alias.NEXT)) {
+            turns.incrementAndGet();
+        }
     }
 
     /** Whether a trigger waits for an event that shows in the statuses. */
@@ -250,6 +256,7 @@ public final class EventMonitor implements Events, AutoCloseable {
         return switch (alias) {
             case Alias.PREVIOUS_LEADER -> elections.previousLeader();
             case Alias.LAST_RESTARTED -> recoveries.lastRestarted();
+            case Alias.NEXT -> system.nodes().get(turns.get() % system.nodes().size());
             case Alias.BUSIEST ->
                 ForwardingSystem.find(system, ActivitySource.class)
                         .map(ActivitySource::busiest)

@@ -73,7 +73,7 @@ public final class FaultLineCheck {
                 .filter(node -> !node.equals(leader))
                 .forEach(node -> aliases.put(Alias.follower(aliases.size()), node));
         SplittableRandom random = new SplittableRandom(seed);
-        for (String alias : List.of(Alias.IT, Alias.PREVIOUS_LEADER, Alias.LAST_RESTARTED, Alias.BUSIEST)) {
+        for (String alias : List.of(Alias.IT, Alias.PREVIOUS_LEADER, Alias.LAST_RESTARTED, Alias.BUSIEST, Alias.NEXT)) {
             aliases.put(alias, nodes.get(random.nextInt(nodes.size())));
         }
         List<String> others = nodes.stream()
@@ -98,6 +98,7 @@ public final class FaultLineCheck {
                         Alias.PREVIOUS_LEADER,
                         Alias.LAST_RESTARTED,
                         Alias.BUSIEST,
+                        Alias.NEXT,
                         Alias.FIRST_LEADER,
                         Alias.follower(1)));
         Stream<String> shapes = FaultKind.of(fault) == FaultKind.PARTITION

@@ -37,6 +37,7 @@ public final class ScenarioBuilder {
     public Duration reachWithin;
     public boolean generated;
     public @Nullable Load load;
+    public Set<String> holdTo;
 
     private ScenarioBuilder(Scenario scenario) {
         name = scenario.name();
@@ -56,6 +57,7 @@ public final class ScenarioBuilder {
         reachWithin = scenario.reachWithin();
         generated = scenario.generated();
         load = scenario.load();
+        holdTo = scenario.holdTo();
     }
 
     /** The same scenario but for what is changed. */
@@ -79,6 +81,7 @@ public final class ScenarioBuilder {
                 draft.reach,
                 draft.reachWithin,
                 draft.generated,
-                draft.load);
+                draft.load,
+                draft.holdTo);
     }
 }

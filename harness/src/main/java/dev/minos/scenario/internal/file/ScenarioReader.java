@@ -10,12 +10,14 @@ import dev.minos.scenario.Timing;
 import dev.minos.scenario.Workload;
 import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
+import dev.minos.system.internal.spi.Promises;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the top level of a scenario file, and checks that its parts fit together. */
@@ -42,6 +44,7 @@ public final class ScenarioReader {
             "evidence",
             "reach",
             "reach-within",
+            "hold-to",
             "seed");
 
     private ScenarioReader() {}
@@ -103,7 +106,19 @@ public final class ScenarioReader {
                 ScheduleReader.conditions(yaml),
                 yaml.has("reach-within") ? Fields.positive(yaml, "reach-within") : Condition.WITHIN,
                 yaml.has("generated") ? yaml.truth("generated") : wasGenerated(yaml.text("description")),
-                load(yaml));
+                load(yaml),
+                holdTo(yaml));
+    }
+
+    private static Set<String> holdTo(YamlMap yaml) {
+        List<String> words = yaml.has("hold-to") ? yaml.texts("hold-to") : List.of();
+        for (String word : words) {
+            if (!Promises.DEMANDS.contains(word)) {
+                throw yaml.mistake(
+                        "hold-to", "There is no promise '" + word + "'." + Suggestion.of(word, Promises.DEMANDS));
+            }
+        }
+        return Set.copyOf(words);
     }
 
     private static @Nullable Load load(YamlMap yaml) {

@@ -13,10 +13,12 @@ import dev.minos.scenario.internal.verdict.FaultTimeline.Span;
 import dev.minos.scenario.internal.verdict.Vacuity;
 import dev.minos.system.Capability;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.Promises;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,20 +30,28 @@ import org.jspecify.annotations.Nullable;
 /** Waits for the conditions of a scenario, and reports those that were missed. Belongs to the thread of the run. */
 public final class Conditions {
     private static final Set<Kind> AFTER_HEALING = Set.of(Kind.RESTART, Kind.SNAPSHOT, Kind.RECOVERY);
-    private static final String DECLARE =
-            "declare 'failover: false' in the system file if no other node takes over by design";
+    private static final String DECLARE = "state under 'promises' in the system file when the store must serve";
     private static final long GLANCE_NANOS = Duration.ofMillis(20).toNanos();
     private static final long STATUS_NANOS = Duration.ofMillis(100).toNanos();
 
+    /** A failover that need not come is awaited for this part of a condition's time. */
+    private static final int SHORT_WAIT_DIVISOR = 6;
+
     private final Scenario scenario;
+    private final Promises promises;
     private final SystemUnderTest system;
     private final Situations situations;
     private final BooleanSupplier isOver;
     private final List<String> missed = new ArrayList<>();
+    /** The nodes without which every key was still served. */
+    private final Set<String> dispensable = new HashSet<>();
+    /** Why a failover that was not owed has not come; null if none has failed to. */
+    private @Nullable String noFailover;
 
     /** @param isOver whether the run's outcome is settled, so that nothing is worth waiting for */
     public Conditions(Scenario scenario, SystemUnderTest system, Situations situations, BooleanSupplier isOver) {
         this.scenario = scenario;
+        this.promises = Promises.of(system.capabilities(), scenario.holdTo());
         this.system = system;
         this.situations = situations;
         this.isOver = isOver;
@@ -53,6 +63,8 @@ public final class Conditions {
         private final Map<Kind, Long> before = new EnumMap<>(Kind.class);
         private final long missedFaults = situations.missedFaults();
 
+        private boolean isInVain;
+
         private OfStep(Step step) {
             this.step = step;
             step.reach().forEach(condition -> before.put(condition.kind(), situations.count(condition.kind())));
@@ -60,18 +72,73 @@ public final class Conditions {
 
         /** Waits while the faults are active; returns whether a failover ended the wait. */
         public boolean hold() {
-            // A random fault that has spared the leader causes no failover.
-            boolean isSpared = !situations.isVacant()
-                    && step.faults().stream().allMatch(line -> Targets.maySpareTheLeader(Fault.parse(line)));
             boolean hasFailedOver = false;
             for (Condition condition : step.reach()) {
-                boolean isFailover = condition.kind() == Kind.FAILOVER;
-                if (!AFTER_HEALING.contains(condition.kind()) && !(isFailover && isSpared)) {
-                    boolean isMet = awaitInStep(condition, "during", true);
-                    hasFailedOver |= isMet && isFailover;
+                if (condition.kind() == Kind.FAILOVER) {
+                    hasFailedOver |= awaitFailover(condition);
+                } else if (!AFTER_HEALING.contains(condition.kind())) {
+                    awaitInStep(condition, "during", true);
                 }
             }
             return hasFailedOver;
+        }
+
+        /** Whether the store did not need the node that was struck, and has others that were not struck yet. */
+        public boolean wasInVain() {
+            return isInVain;
+        }
+
+        private boolean awaitFailover(Condition condition) {
+            boolean isRandom = step.faults().stream().allMatch(line -> Targets.maySpareTheLeader(Fault.parse(line)));
+            Set<String> away = situations.away();
+            int voters = system.voters().size();
+            boolean isOwed = (has(Capability.LEADER) && promises.tolerates() == Promises.A_MINORITY)
+                    || voters - away.size() >= promises.quorum(voters);
+            if ((isRandom || !has(Capability.LEADER)) && !situations.isVacant()) {
+                // It has spared the leader.
+                return false;
+            }
+            if (has(Capability.LEADER) && isOwed) {
+                return awaitInStep(condition, "during", true);
+            }
+            return watch(before.getOrDefault(Kind.FAILOVER, 0L) + condition.times(), away, isRandom, isOwed);
+        }
+
+        /** Waits for as long as what the clients see calls for. */
+        private boolean watch(long target, Set<String> away, boolean isRandom, boolean isOwed) {
+            // A node that is cut off may go on serving until another takes over. A stopped one is missed at once.
+            boolean mayLinger =
+                    !isRandom && step.faults().stream().anyMatch(Fault::cutsLinks) && !dispensable.containsAll(away);
+            Duration shortWait = scenario.reachWithin().dividedBy(SHORT_WAIT_DIVISOR);
+            long start = System.nanoTime();
+            while (situations.count(Kind.FAILOVER) < target) {
+                if (!isWorthWaiting(Kind.FAILOVER) || noFailover != null || situations.missedFaults() != missedFaults) {
+                    return false;
+                }
+                String key = situations.stoppedKey();
+                boolean isMissed = key != null || situations.isSilent() || has(Capability.LEADER);
+                // Nothing says that the shards of a store have replicas if its file does not even say that it has
+                // shards.
+                boolean isDue = isMissed && isOwed && (situations.isSilent() || has(Capability.SHARDED));
+                Duration wait =
+                        isDue ? scenario.reachWithin() : mayLinger || (isMissed && !isRandom) ? shortWait : step.hold();
+                if (Duration.ofNanos(System.nanoTime() - start).compareTo(wait) > 0) {
+                    String outage = (key == null ? "no other node took over" : key + " took no write") + " while "
+                            + String.join(", ", away) + (away.size() == 1 ? " was" : " were") + " away for "
+                            + wait.toMillis() / 1e3 + " s";
+                    if (isDue) {
+                        missed.add("the scenario did not reach 'failover': " + outage + " (raise --reach-within, or "
+                                + DECLARE + ")");
+                    } else if (isMissed) {
+                        noFailover = outage;
+                    } else {
+                        isInVain = dispensable.addAll(away) && !dispensable.containsAll(system.nodes());
+                    }
+                    return false;
+                }
+                LockSupport.parkNanos(GLANCE_NANOS);
+            }
+            return true;
         }
 
         /** Waits after the faults were healed. */
@@ -94,7 +161,8 @@ public final class Conditions {
      * serves. Otherwise they could hit a deposed leader, or an earlier election could count as theirs.
      */
     public void awaitServingLeader(Step step, Supplier<@Nullable String> target) {
-        if (step.reach().stream().noneMatch(condition -> condition.kind() == Kind.FAILOVER)) {
+        if (!has(Capability.LEADER)
+                || step.reach().stream().noneMatch(condition -> condition.kind() == Kind.FAILOVER)) {
             return;
         }
         long start = System.nanoTime();
@@ -123,7 +191,10 @@ public final class Conditions {
 
     /** Waits for the conditions of the whole run, after the last fault and while the clients still run. */
     public void awaitRest() {
-        scenario.reach().forEach(condition -> await(condition, 0, "in the whole run", false));
+        scenario.reach().stream()
+                // A store without a leader may need no failover.
+                .filter(condition -> condition.kind() != Kind.FAILOVER || has(Capability.LEADER))
+                .forEach(condition -> await(condition, 0, "in the whole run", false));
     }
 
     /** Whether the condition was met. */
@@ -180,10 +251,7 @@ public final class Conditions {
             return "the cluster has one node";
         }
         return switch (kind) {
-            case FAILOVER ->
-                has(Capability.NO_FAILOVER)
-                        ? "the system declares that it has none"
-                        : has(Capability.LEADER) ? null : "the system reports no leader";
+            case FAILOVER -> promises.failsOver() ? null : "the system declares that it has none";
             case SNAPSHOT ->
                 !system.isExternal()
                                 && SnapshotReceipts.areShownBy(system.logRules().snapshots())
@@ -209,16 +277,22 @@ public final class Conditions {
      */
     public List<Span> excused() {
         boolean isBounded = has(Capability.MINOS_NODE) || scenario.timing().statesRecovery();
-        return has(Capability.NO_FAILOVER) || (scenario.asksFor(Kind.FAILOVER) && !isBounded)
+        return !promises.failsOver() || (scenario.asksFor(Kind.FAILOVER) && !isBounded)
                 ? situations.vacancies()
                 : List.of();
+    }
+
+    private @Nullable String whyNoFailover() {
+        return noFailover != null || has(Capability.LEADER) || !missed.isEmpty()
+                ? noFailover
+                : dispensable.isEmpty() ? "the system reports no leader" : "writes went on without one";
     }
 
     public Reached reached(History history) {
         Map<String, Long> counts = new HashMap<>();
         Map<String, String> notObserved = new HashMap<>();
         for (Kind kind : Kind.values()) {
-            String obstacle = obstacle(kind);
+            String obstacle = kind == Kind.FAILOVER && obstacle(kind) == null ? whyNoFailover() : obstacle(kind);
             long count = situations.count(kind);
             if ((count > 0 && kind != Kind.RECOVERY) || (scenario.asksFor(kind) && obstacle == null)) {
                 counts.put(kind.text(), count);

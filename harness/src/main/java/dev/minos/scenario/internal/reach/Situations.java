@@ -7,8 +7,10 @@ import dev.minos.history.Outcome;
 import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.Condition.Kind;
 import dev.minos.scenario.internal.verdict.FaultTimeline.Span;
+import dev.minos.system.Capability;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.Reply;
+import dev.minos.system.SystemUnderTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,9 +21,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Counts each {@link Kind} of situation from a run's statuses, faults and responses. Safe for use by many threads. */
@@ -35,20 +40,26 @@ public final class Situations {
     private final Predicate<Invocation> isWrite;
     private final Map<Kind, Long> counts = new EnumMap<>(Kind.class);
     private final Leadership leadership = new Leadership();
+    /** Null if the nodes report their leader. */
+    private final @Nullable Takeover takeover;
+    /** The nodes that each active fault has taken away, by its id. */
+    private final Map<Integer, List<String>> away = new HashMap<>();
+
     private final CasRaces races = new CasRaces();
     /** When each node that has yet to serve again was restarted. */
     private final Map<String, Long> restarted = new HashMap<>();
     /** When the faults were healed after which no write has been acknowledged. */
     private final List<Long> healed = new ArrayList<>();
-    /** From each fault that took the leader away to the failover or the healing, with the nodes that it took. */
+    /** From each fault that took the leader away, or any node if none is reported, to the failover or the healing, with the nodes that it took. */
     private final List<Span> vacancies = new ArrayList<>();
 
     private final Set<String> ready = new HashSet<>();
     private long missedFaults;
     private long writtenNanos;
 
-    public Situations(List<String> nodes, LongSupplier clock, Predicate<Invocation> isWrite) {
-        this.nodes = nodes;
+    public Situations(SystemUnderTest system, LongSupplier clock, Predicate<Invocation> isWrite) {
+        this.nodes = system.nodes();
+        this.takeover = system.capabilities().contains(Capability.LEADER) ? null : new Takeover();
         this.clock = clock;
         this.isWrite = isWrite;
     }
@@ -73,15 +84,19 @@ public final class Situations {
                 taken.forEach(leadership::stopped);
             }
             Leadership.Claim newest = leadership.newest();
-            if (newest != null && taken.contains(newest.node())) {
+            away.put(entry.id(), taken);
+            noteAbsences();
+            if (takeover == null ? newest != null && taken.contains(newest.node()) : !taken.isEmpty()) {
                 vacancies.add(new Span(entry.id(), Kind.FAILOVER.text(), entry.begunNanos(), OPEN, List.of(), taken));
-                leadership.lose(newest);
+                Optional.ofNullable(newest).ifPresent(leadership::lose);
                 if (vacancies.size() > MOST_VACANCIES) {
                     vacancies.remove(0);
                 }
             }
             return;
         }
+        away.remove(entry.id());
+        noteAbsences();
         close(vacancy -> vacancy.id() == entry.id());
         if (entry.phase() != FaultLog.Phase.HEALED) {
             missedFaults++;
@@ -92,6 +107,27 @@ public final class Situations {
             entry.nodes().forEach(ready::remove);
             entry.nodes().stream().filter(nodes::contains).forEach(node -> restarted.put(node, entry.nanos()));
         }
+    }
+
+    private void noteAbsences() {
+        if (takeover != null) {
+            takeover.away(away(), clock.getAsLong());
+        }
+    }
+
+    /** The nodes that are stopped, or cut off from most others. */
+    synchronized Set<String> away() {
+        return away.values().stream().flatMap(List::stream).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** See {@link Takeover#isSilent}. */
+    synchronized boolean isSilent() {
+        return takeover != null && takeover.isSilent();
+    }
+
+    /** See {@link Takeover#stoppedKey}. */
+    synchronized @Nullable String stoppedKey() {
+        return takeover == null ? null : takeover.stoppedKey();
     }
 
     /** Whether the fault stops the node, or leaves it fewer than half of the nodes. */
@@ -125,6 +161,13 @@ public final class Situations {
         if (isOk && isWrite.test(operation)) {
             written(node, invoked);
         }
+        if (takeover != null
+                && isWrite.test(operation)
+                && takeover.completed(
+                        Objects.toString(operation.key(), "the workload's data"), home, reply, invoked, now)) {
+            add(Kind.FAILOVER, 1);
+            close(vacancy -> true);
+        }
     }
 
     /** How many writes have been acknowledged. */
@@ -140,7 +183,7 @@ public final class Situations {
         add(
                 Kind.RESTART,
                 removed(restarted.entrySet(), one -> one.getValue() <= invoked && ready.contains(one.getKey())));
-        if (leadership.acknowledged(node, invoked)) {
+        if (takeover == null && leadership.acknowledged(node, invoked)) {
             add(Kind.FAILOVER, 1);
             String leader = Objects.requireNonNull(leadership.serving()).node();
             close(vacancy -> !vacancy.nodes().contains(leader));

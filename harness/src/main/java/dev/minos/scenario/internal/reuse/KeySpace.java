@@ -10,6 +10,7 @@ import dev.minos.system.internal.spi.WriteModes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +78,16 @@ record KeySpace(int number, boolean isNumeric) {
     }
 
     Request stored(Request request) {
-        String key = stored(request.key());
+        Request stored = renamed(request, this::stored);
+        if (stored == null) {
+            throw new IllegalArgumentException("a shared cluster takes standard requests only, not " + request);
+        }
+        return stored;
+    }
+
+    /** The same request for other keys; null if it is not a standard one. */
+    static @Nullable Request renamed(Request request, UnaryOperator<String> names) {
+        String key = names.apply(request.key());
         if (request instanceof Request.Read read) {
             return new Request.Read(key, read.mode());
         }
@@ -101,7 +111,7 @@ record KeySpace(int number, boolean isNumeric) {
         }
         if (request instanceof Request.Page page) {
             String after = page.after();
-            return new Request.Page(key, after == null ? null : stored(after), page.limit(), page.mode());
+            return new Request.Page(key, after == null ? null : names.apply(after), page.limit(), page.mode());
         }
         if (request instanceof Request.Acquire acquire) {
             return new Request.Acquire(key, acquire.owner(), acquire.ttl());
@@ -110,15 +120,16 @@ record KeySpace(int number, boolean isNumeric) {
             return new Request.Release(key, release.version());
         }
         if (request instanceof Request.Once once) {
-            return new Request.Once(stored(once.write()), prefix() + once.name());
+            Request write = renamed(once.write(), names);
+            return write == null ? null : new Request.Once(write, names.apply(once.name()));
         }
         if (request instanceof Transaction transaction) {
             List<Transaction.Step> steps = transaction.steps().stream()
-                    .map(step -> new Transaction.Step(step.kind(), stored(step.key()), step.value()))
+                    .map(step -> new Transaction.Step(step.kind(), names.apply(step.key()), step.value()))
                     .toList();
             return new Transaction(steps, transaction.mode());
         }
-        throw new IllegalArgumentException("a shared cluster takes standard requests only, not " + request);
+        return null;
     }
 
     private Reply own(Reply reply) {

@@ -16,12 +16,14 @@ import dev.minos.scenario.internal.client.Clients;
 import dev.minos.scenario.internal.client.FinalWrites;
 import dev.minos.scenario.internal.client.ReadBack;
 import dev.minos.scenario.internal.client.ReadBack.Scope;
+import dev.minos.scenario.internal.client.UsedKeys;
 import dev.minos.scenario.internal.reuse.ClusterLease;
 import dev.minos.scenario.internal.state.OpaqueState;
 import dev.minos.scenario.internal.state.RegisterState;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.TrafficKinds;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
+import dev.minos.scenario.internal.workload.RegisterWorkload;
 import dev.minos.system.Capability;
 import dev.minos.system.Reply;
 import dev.minos.system.internal.spi.MaelstromTasks;
@@ -142,8 +144,11 @@ final class FinalChecks {
                 writes.isSupported() ? null : "the workload names no small write that this system takes");
     }
 
-    /** New keys do not show that transactions have left the old ones locked. This follows the reads, to hide no loss. */
+    /** New keys do not show that the old ones are locked, or their shard is down. This follows the reads, to hide no loss. */
     private void commitAgain(Clients clients) throws InterruptedException {
+        if (context.workload().kind().equals(RegisterWorkload.KIND) && !context.isDecided()) {
+            findings.late(Checks.FINAL_WRITES, context.require(new UsedKeys(context, history())::refusal));
+        }
         for (OperationKind operation : context.workload().operations()) {
             String mode = operation.mode();
             if (mode != null

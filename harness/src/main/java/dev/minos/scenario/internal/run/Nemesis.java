@@ -155,6 +155,11 @@ public final class Nemesis {
             last = List.copyOf(newestFirst);
         }
         reach.healed();
+        if (reach.wasInVain()
+                && step.faults().stream().anyMatch(line -> Alias.in(line).contains(Alias.NEXT))) {
+            pass(AFTER_FAILOVER, step.until());
+            perform(step, seed);
+        }
     }
 
     /** Waits for the time, and then for the condition, up to its limit. */

@@ -22,6 +22,7 @@ import dev.minos.scenario.internal.event.EventMonitor;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.reach.Conditions;
+import dev.minos.scenario.internal.reach.KeyOutages;
 import dev.minos.scenario.internal.reach.Situations;
 import dev.minos.scenario.internal.reuse.ClusterLease;
 import dev.minos.scenario.internal.verdict.Checks;
@@ -73,6 +74,7 @@ public final class RunExecution {
     private final RunDisplays displays;
     private final Situations situations;
     private final Conditions conditions;
+    private final KeyOutages outages;
     private volatile @Nullable Injector activeInjector;
     private @Nullable Saturation saturation;
     private long begunNanos;
@@ -89,13 +91,18 @@ public final class RunExecution {
                 scenario.breaks() || (lease != null && lease.earlier().stream().anyMatch(Scenario::breaks));
         this.supervisor = new Supervisor(system, hasFaults && !system.isExternal());
         this.state = state;
-        this.situations = new Situations(system.nodes(), run.clock(), writes::isWrite);
+        this.situations = new Situations(system, run.clock(), writes::isWrite);
         this.conditions = new Conditions(
                 scenario,
                 system,
                 situations,
                 () -> state.ending() || !system.crashes().isEmpty());
-        state.reportTo(situations::completed);
+        this.outages =
+                new KeyOutages(run.clock(), operation -> !scenario.timing().endless() && writes.isWrite(operation));
+        state.reportTo((operation, node, reply, tookNanos) -> {
+            situations.completed(operation, node, reply, tookNanos);
+            outages.completed(operation, node, reply);
+        });
         this.complaints = new NodeFailures(run, system, state);
         this.timeline = new FaultTimeline(scenario.timing().endless());
         this.liveness = Liveness.Rule.of(scenario, system);
@@ -180,6 +187,10 @@ public final class RunExecution {
 
     public Reached reached(History history) {
         return conditions.reached(history);
+    }
+
+    public List<Liveness.KeyOutage> outages() {
+        return outages.all();
     }
 
     private void heal() {

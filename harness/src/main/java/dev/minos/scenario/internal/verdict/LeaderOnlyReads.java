@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Recognises a store whose followers reject the reads of a mode by design, instead of redirecting them. */
@@ -48,10 +47,6 @@ public final class LeaderOnlyReads {
                 }
             }
         }
-        Set<String> unknown = unexplained.stream()
-                .filter(one -> one.request().equals(mode + " read"))
-                .map(one -> one.status() > 0 ? "HTTP " + one.status() : kindOf(one.example()))
-                .collect(Collectors.toSet());
         Set<String> rejections = new HashSet<>();
         int serving = 0;
         for (List<Integer> reads : firstReads.values()) {
@@ -60,11 +55,20 @@ public final class LeaderOnlyReads {
             } else {
                 reads.stream()
                         .map(i -> kindOf(history.error(i)))
-                        .filter(kind -> !BROKEN.matcher(kind).find())
+                        .filter(kind -> isRejection(kind, mode, unexplained))
                         .forEach(rejections::add);
             }
         }
-        rejections.removeAll(unknown);
+
         return serving <= 1 ? rejections : Set.of();
+    }
+
+    /** Whether an error of this {@linkplain #kindOf kind} is a response, and one that the system file explains. */
+    public static boolean isRejection(String kind, String mode, List<UnexplainedResponses> unexplained) {
+        return !BROKEN.matcher(kind).find()
+                && unexplained.stream()
+                        .filter(one -> one.request().equals(mode + " read"))
+                        .noneMatch(
+                                one -> kind.equals(one.status() > 0 ? "HTTP " + one.status() : kindOf(one.example())));
     }
 }

@@ -11,17 +11,19 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadKind;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.Promises;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Finds stalls: times longer than a bound in which a kind of request did not succeed although a majority was healthy. It
+ * Finds stalls: times longer than a bound in which a kind of request did not succeed although the store owed service. It
  * takes completions in the order of time, from a history ({@link #of}) or from a running cluster
  * ({@link RunningTally}), and keeps only the long gaps between them. Belongs to one thread.
  */
@@ -41,12 +43,13 @@ public final class Liveness {
      * @param kinds the kinds of request whose gaps count
      * @param isAsserted whether a stall is a failure; otherwise it is an outage, which is only reported
      */
-    public record Rule(Set<String> kinds, Duration bound, boolean isAsserted) {
+    public record Rule(Set<String> kinds, Duration bound, boolean isAsserted, Promises promises) {
         /** Of an external cluster whose faults it does not control, Minos cannot know whether a majority was healthy. */
         public static Rule of(Scenario scenario, SystemUnderTest system) {
+            Promises promises = Promises.of(system.capabilities(), scenario.holdTo());
             return system.isExternal() && !scenario.breaks()
-                    ? new Rule(TrafficKinds.served(scenario, 1), SHORTEST_OUTAGE, false)
-                    : new Rule(TrafficKinds.owed(scenario), scenario.timing().recoverWithin(), true);
+                    ? new Rule(TrafficKinds.served(scenario, 1), SHORTEST_OUTAGE, false, promises)
+                    : new Rule(TrafficKinds.owed(scenario), scenario.timing().recoverWithin(), true, promises);
         }
 
         /** The stalls, with the entry of this check. */
@@ -64,18 +67,45 @@ public final class Liveness {
         rule.kinds().forEach(kind -> servedNanos.put(kind, 0L));
     }
 
+    /** A time in which one key took no write, while others did. */
+    public interface KeyOutage {
+        String key();
+
+        /** The first and the last of the failures between two moments, if they are enough to prove it; otherwise empty. */
+        LongSummaryStatistics proof(long fromNanos, long toNanos);
+    }
+
     /** The stalls of a run that kept its history. */
-    public static Observations of(Observed observed, Workload workload, Rule rule) {
+    public static Observations of(Observed observed, Workload workload, Rule rule, List<KeyOutage> outages) {
         List<FaultTimeline.Span> faults = new ArrayList<>(observed.faults());
         faults.addAll(observed.attempts());
-        List<LivenessViolation> stalls = new Liveness(observed.voters(), rule)
-                .stalls(
-                        observed.history(),
-                        workload.kind(),
-                        faults,
-                        afterSetUp(observed, workload),
-                        observed.endNanos());
+        Liveness liveness = new Liveness(observed.voters(), rule);
+        List<LivenessViolation> stalls = liveness.stalls(
+                observed.history(), workload.kind(), faults, afterSetUp(observed, workload), observed.endNanos());
+        if (stalls.isEmpty() && !outages.isEmpty() && rule.kinds().contains(Workload.WRITE)) {
+            stalls = liveness.owed(faults, observed.begunNanos(), observed.endNanos())
+                    .flatMap(owed -> liveness.stallOfKeys(outages, owed))
+                    .toList();
+        }
         return Stalls.NONE.and(stalls, rule, observed.machine()).observations();
+    }
+
+    private Stream<LivenessViolation> stallOfKeys(List<KeyOutage> outages, MajorityHealth.Stretch owed) {
+        Map<String, LongSummaryStatistics> proofs = new TreeMap<>();
+        for (KeyOutage outage : outages) {
+            LongSummaryStatistics proof = outage.proof(owed.fromNanos(), owed.toNanos());
+            if (proof.getCount() > 0
+                    && proof.getMax() - proof.getMin() > rule.bound().toNanos()) {
+                proofs.putIfAbsent(outage.key(), proof);
+            }
+        }
+        String which = proofs.size() > 1 ? " (one of " + proofs.size() + " such keys)" : "";
+        return proofs.entrySet().stream()
+                .limit(1)
+                .map(first -> violation(
+                        "no write of " + first.getKey() + which + " was acknowledged",
+                        first.getValue().getMin(),
+                        first.getValue().getMax()));
     }
 
     /** When the clients began: no request of theirs is owed while a workload's set-up still runs. */
@@ -152,12 +182,19 @@ public final class Liveness {
         if (gap.toNanos() - from <= rule.bound().toNanos()) {
             return Stream.empty();
         }
+        String what = gap.kind().equals(Workload.WRITE)
+                ? "no write was acknowledged"
+                : "no " + gap.kind() + " read succeeded";
+        return owed(faults, from, gap.toNanos()).map(owed -> violation(what, owed.fromNanos(), owed.toNanos()));
+    }
+
+    /** The times beyond the bound in which the store owed service throughout. */
+    private Stream<MajorityHealth.Stretch> owed(List<FaultTimeline.Span> faults, long fromNanos, long toNanos) {
         List<FaultTimeline.Span> known =
                 faults.stream().map(Liveness::withHungLogAsPause).toList();
-        return MajorityHealth.stretches(nodes, known, from, gap.toNanos()).stream()
+        return MajorityHealth.stretches(nodes, rule.promises().quorum(nodes.size()), known, fromNanos, toNanos).stream()
                 .filter(healthy ->
-                        healthy.toNanos() - healthy.fromNanos() > rule.bound().toNanos())
-                .map(healthy -> violation(gap.kind(), healthy.fromNanos(), healthy.toNanos()));
+                        healthy.toNanos() - healthy.fromNanos() > rule.bound().toNanos());
     }
 
     /** Only for this rule: elsewhere a majority must serve within an election, and detecting a hung disk takes longer. */
@@ -176,16 +213,16 @@ public final class Liveness {
                 : fault;
     }
 
-    private LivenessViolation violation(String kind, long fromNanos, long toNanos) {
+    private LivenessViolation violation(String what, long fromNanos, long toNanos) {
         String sentence = String.format(
                 Locale.ROOT,
                 "%s for %.1f s between %.1f s and %.1f s%s",
-                kind.equals(Workload.WRITE) ? "no write was acknowledged" : "no " + kind + " read succeeded",
+                what,
                 (toNanos - fromNanos) / 1e9,
                 fromNanos / 1e9,
                 toNanos / 1e9,
                 rule.isAsserted()
-                        ? ", although a majority was up and connected all the time (allowed: "
+                        ? ", although " + rule.promises().condition() + " all the time (allowed: "
                                 + rule.bound().toMillis() / 1e3 + " s)"
                         : "");
         return new LivenessViolation(Clause.Kind.STALL.saying(sentence), fromNanos, toNanos);

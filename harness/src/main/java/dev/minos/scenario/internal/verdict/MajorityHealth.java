@@ -43,7 +43,11 @@ final class MajorityHealth {
 
     /** While these faults were in force, all at once. */
     static Health during(List<String> nodes, List<FaultTimeline.Span> inForce) {
-        if (!hasClique(up(nodes, inForce), cuts(inForce), nodes.size() / 2 + 1)) {
+        return during(nodes, nodes.size() / 2 + 1, inForce);
+    }
+
+    private static Health during(List<String> nodes, int quorum, List<FaultTimeline.Span> inForce) {
+        if (!hasClique(up(nodes, inForce), cuts(inForce), quorum)) {
             return Health.LOST;
         }
         // The nodes may depend on a service, such as a coordinator.
@@ -54,12 +58,17 @@ final class MajorityHealth {
 
     /** The longest times between two moments in which there was a healthy majority throughout. */
     static List<Stretch> stretches(List<String> nodes, List<FaultTimeline.Span> log, long from, long to) {
+        return stretches(nodes, nodes.size() / 2 + 1, log, from, to);
+    }
+
+    /** The same for a store that needs so many nodes, in place of a majority. */
+    static List<Stretch> stretches(List<String> nodes, int quorum, List<FaultTimeline.Span> log, long from, long to) {
         List<FaultTimeline.Span> faults =
                 log.stream().map(MajorityHealth::asAbsence).toList();
         List<Stretch> stretches = new ArrayList<>();
         long begun = -1;
         for (long moment : moments(faults, from, to)) {
-            boolean healthy = moment < to && during(nodes, inForce(faults, moment)) == Health.HEALTHY;
+            boolean healthy = moment < to && during(nodes, quorum, inForce(faults, moment)) == Health.HEALTHY;
             if (healthy && begun < 0) {
                 begun = moment;
             } else if (!healthy && begun >= 0) {

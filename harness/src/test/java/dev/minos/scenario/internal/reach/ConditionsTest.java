@@ -44,11 +44,15 @@ final class ConditionsTest {
             """;
 
     private long now;
-    private final Situations situations = new Situations(List.of("n1", "n2", "n3"), () -> ++now, operation -> true);
+    private final Situations situations = new Situations(store(Capability.LEADER), () -> ++now, operation -> true);
     private Scenario scenario = ScenarioFile.parse("f.yaml", FILE);
 
     private Conditions on(Capability... capabilities) {
-        InProcessSystem system = new InProcessSystem("store", 3) {
+        return new Conditions(scenario, store(capabilities), situations, () -> false);
+    }
+
+    private static InProcessSystem store(Capability... capabilities) {
+        return new InProcessSystem("store", 3) {
             @Override
             public SystemClient client(String node, Duration timeout) {
                 throw new UnsupportedOperationException();
@@ -59,7 +63,6 @@ final class ConditionsTest {
                 return Set.of(capabilities);
             }
         };
-        return new Conditions(scenario, system, situations, () -> false);
     }
 
     private void follows(String node, String leader) {
@@ -137,7 +140,7 @@ final class ConditionsTest {
         assertFalse(killing("n1", conditions).hold());
 
         String missed = conditions.missed().get(0);
-        assertTrue(missed.contains("0 failovers during 'kill leader'") && missed.contains("'failover: false'"), missed);
+        assertTrue(missed.contains("0 failovers during 'kill leader'") && missed.contains("'promises'"), missed);
     }
 
     @Test
@@ -149,7 +152,7 @@ final class ConditionsTest {
         assertFalse(step.hold());
 
         String missed = conditions.missed().get(0);
-        assertTrue(missed.contains("n2 reports that it leads") && !missed.contains("'failover: false'"), missed);
+        assertTrue(missed.contains("n2 reports that it leads") && !missed.contains("'promises'"), missed);
     }
 
     @Test
@@ -207,7 +210,8 @@ final class ConditionsTest {
 
     @Test
     void whatAStoreCannotShowIsNotObserved() {
-        for (Conditions conditions : List.of(on(), on(Capability.LEADER, Capability.NO_FAILOVER))) {
+        for (Conditions conditions :
+                List.of(on(Capability.NO_FAILOVER), on(Capability.LEADER, Capability.NO_FAILOVER))) {
             killing("n1", conditions).hold();
 
             assertEquals(List.of(), conditions.missed());

@@ -14,6 +14,7 @@ import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.system.Reply;
+import dev.minos.system.internal.spi.Promises;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +47,8 @@ final class LivenessTest {
     @Test
     void anEndlessRunNamesItsFirstOutagesAndCountsTheOthers() {
         long second = Duration.ofSeconds(1).toNanos();
-        RunningTally tally =
-                new RunningTally(NODES, COUNTED, new Liveness.Rule(Set.of("write"), Duration.ofSeconds(2), false));
+        RunningTally tally = new RunningTally(
+                NODES, COUNTED, new Liveness.Rule(Set.of("write"), Duration.ofSeconds(2), false, Promises.DEFAULT));
         tally.begin(0, new MachineLoad(() -> 0));
         for (int i = 1; i <= 40; i++) {
             tally.completed("write", Reply.ok(null, i, "n1"), 3L * i * second - 1, 3L * i * second);
@@ -63,8 +64,8 @@ final class LivenessTest {
     void aLoneSuccessIsNoRecoveryInTheHistoryOrInTheTally() {
         long tick = Duration.ofMillis(100).toNanos();
         HistoryBuilder builder = History.builder();
-        RunningTally tally =
-                new RunningTally(NODES, COUNTED, new Liveness.Rule(Set.of(), Duration.ofSeconds(15), true));
+        RunningTally tally = new RunningTally(
+                NODES, COUNTED, new Liveness.Rule(Set.of(), Duration.ofSeconds(15), true, Promises.DEFAULT));
         tally.fault(entry(FaultLog.Phase.INSTALLED, 100));
         tally.fault(entry(FaultLog.Phase.HEALED, 200));
         for (int i = 1; i < 60; i++) {
@@ -121,7 +122,7 @@ final class LivenessTest {
     }
 
     private static List<LivenessViolation> stalls(List<FaultTimeline.Span> faults, Duration bound) {
-        return new Liveness(NODES, new Liveness.Rule(Set.of("write", "consistent"), bound, true))
+        return new Liveness(NODES, new Liveness.Rule(Set.of("write", "consistent"), bound, true, Promises.DEFAULT))
                 .stalls(history(), WORKLOAD.kind(), faults, 0, 500);
     }
 
@@ -154,8 +155,8 @@ final class LivenessTest {
     @Test
     void theTallySaysTheSameWhileTheRunGoesOn() {
         try (MachineLoad machine = new MachineLoad(() -> 0)) {
-            RunningTally tally =
-                    new RunningTally(NODES, COUNTED, new Liveness.Rule(Set.of("write"), Duration.ofNanos(239), true));
+            RunningTally tally = new RunningTally(
+                    NODES, COUNTED, new Liveness.Rule(Set.of("write"), Duration.ofNanos(239), true, Promises.DEFAULT));
             tally.begin(0, machine);
             tally.completed("write", OK, 80, 90);
             tally.fault(entry(FaultLog.Phase.INSTALLED, 100));
@@ -197,7 +198,8 @@ final class LivenessTest {
 
     /** Of one fault from 100 to 200, in which these kinds were answered. */
     private static List<Window> windowsWhenStoppedAt(long nanos, Set<String> answered) {
-        RunningTally tally = new RunningTally(NODES, COUNTED, new Liveness.Rule(Set.of(), Duration.ofSeconds(1), true));
+        RunningTally tally = new RunningTally(
+                NODES, COUNTED, new Liveness.Rule(Set.of(), Duration.ofSeconds(1), true, Promises.DEFAULT));
         tally.fault(entry(FaultLog.Phase.INSTALLED, 100));
         answered.forEach(kind -> tally.completed(kind, OK, 110, 120));
         tally.fault(entry(FaultLog.Phase.HEALED, 200));

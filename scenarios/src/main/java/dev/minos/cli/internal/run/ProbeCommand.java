@@ -14,6 +14,7 @@ import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.described.SystemDescription;
 import dev.minos.system.internal.preflight.Probeable;
+import dev.minos.system.internal.spi.ForwardingSystem;
 import dev.minos.testbed.internal.Links;
 import dev.minos.testbed.internal.Place;
 import dev.minos.testbed.internal.Places;
@@ -149,7 +150,9 @@ public final class ProbeCommand implements Callable<Integer> {
                 system.capabilities().stream().map(Capability::name).sorted().toList();
         terminal.println("capabilities: " + (capabilities.isEmpty() ? "none" : String.join(", ", capabilities)));
         Printer printer = new Printer(terminal);
-        if (!((Probeable) system).probe(printer::exchanged, printer::warned, () -> false)) {
+        if (!ForwardingSystem.find(system, Probeable.class)
+                .orElseThrow()
+                .probe(printer::exchanged, printer::warned, () -> false)) {
             system.fetchLogs();
             throw new IOException(whyAborted(system, directory));
         }

@@ -1,6 +1,7 @@
 package dev.minos.cli.internal.run;
 
 import dev.minos.cli.UsageException;
+import dev.minos.cli.internal.support.HoldToOption;
 import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.cli.internal.support.OutOption;
 import dev.minos.cli.internal.support.Subcommand;
@@ -44,7 +45,7 @@ import picocli.CommandLine.Parameters;
             "or a system file that does not match its store."
         })
 public final class RunCommand extends Subcommand {
-    private static final String DEFAULT_SUITE = "quick";
+
     static final int MOST_NODES = 15;
     private static final List<String> NETWORKS = List.of("auto", "proxy", "namespace");
 
@@ -151,6 +152,9 @@ public final class RunCommand extends Subcommand {
     @Mixin
     private ComposeOptions compose = new ComposeOptions();
 
+    @Mixin
+    private HoldToOption holdTo = new HoldToOption();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         Place place = place();
@@ -223,7 +227,7 @@ public final class RunCommand extends Subcommand {
     }
 
     private Suite suite(long drawn, Place place) throws IOException {
-        List<String> wanted = names.isEmpty() ? List.of(DEFAULT_SUITE) : names;
+        List<String> wanted = names.isEmpty() ? List.of(Testbed.DEFAULT_SUITE) : names;
         if (wanted.contains(Swarm.SUITE)) {
             if (wanted.size() > 1) {
                 throw new UsageException("'" + Swarm.SUITE + "' is generated as a whole; run it by itself.");
@@ -270,6 +274,9 @@ public final class RunCommand extends Subcommand {
         if (reachWithin != null) {
             Duration limit = OptionValues.duration("--reach-within", reachWithin);
             adjusted = ScenarioBuilder.of(adjusted, draft -> draft.reachWithin = limit);
+        }
+        if (!holdTo.demands().isEmpty()) {
+            adjusted = ScenarioBuilder.of(adjusted, draft -> draft.holdTo = holdTo.demands());
         }
         return stopAtViolation ? adjusted.withStopAtViolation() : adjusted;
     }

@@ -7,6 +7,7 @@ import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.run.ComposeOptions;
 import dev.minos.cli.internal.run.MaelstromCommand;
 import dev.minos.cli.internal.run.Relaunch;
+import dev.minos.cli.internal.support.HoldToOption;
 import dev.minos.cli.internal.support.Interruption;
 import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.cli.internal.support.Terminal;
@@ -88,6 +89,9 @@ public final class SearchCommand implements Callable<Integer> {
     @Mixin
     private ComposeOptions compose = new ComposeOptions();
 
+    @Mixin
+    private HoldToOption holdTo = new HoldToOption();
+
     @Option(names = "--hosts", paramLabel = "FILE", description = "Start the nodes on these hosts, over SSH.")
     private @Nullable Path hosts;
 
@@ -101,7 +105,7 @@ public final class SearchCommand implements Callable<Integer> {
     @Option(
             names = "--time",
             paramLabel = "10m",
-            description = "Duration of the search; the last episode and the replays of a late finding may exceed it."
+            description = "Duration of the search; the final checks and the replays of a late finding may exceed it."
                     + " Default: 10m.")
     private String time = "10m";
 
@@ -244,7 +248,7 @@ public final class SearchCommand implements Callable<Integer> {
                 json ? Terminal.standardError(line.getErr()) : Terminal.standardOutput(line.getOut()),
                 settings.time())) {
             Clusters systems = new Clusters(place, start.seed(), Links.AS_NEEDED, noPreflight ? null : terminal::line);
-            SearchedSystem searched = SearchedPlace.of(place, systems, nodes);
+            SearchedSystem searched = SearchedPlace.of(place, systems, nodes, holdTo.demands());
             Scope scope = new Scope(searched, wish);
             SearchDirectory directory = new SearchDirectory(out, start);
             terminal.begin(start, scope.entry(), directory.earlier());

@@ -40,7 +40,7 @@ public final class FaultSupport {
                     : "needs the capability " + needed + ", which this system does not declare";
         }
         return !capabilities.contains(Capability.LEADER) && Targets.dependOnALeader(fault)
-                ? "targets the leader, and this system does not report its leader"
+                ? "targets the leader, and this system does not report its leader ('next' is each node in turn)"
                 : null;
     }
 

@@ -42,6 +42,9 @@ public final class Generator {
     static final long LONGEST_SCALE_MILLIS = 5_000;
 
     private static final Speed UNMEASURED = new Speed(USUAL_FAILOVER, USUAL_FAILOVER, USUAL_FAILOVER, Duration.ZERO);
+    /** What is allowed for a failover that neither a status nor a stall shows. */
+    private static final Duration UNSEEN_FAILOVER = Duration.ofSeconds(10);
+
     private static final Duration BURST = Duration.ofSeconds(1);
     /** Long enough to pay for the final reads, and short enough that they find what a later fault would repair. */
     private static final long SHORTEST_DENSE_MILLIS = 3_000;
@@ -296,11 +299,11 @@ public final class Generator {
         String longest = wait.longest().toSeconds() + "s";
         String untilWrites = " until 30 writes within " + longest + ": " + line;
         // A step cannot end at an event, but the same fault can take over there.
-        List<String> lines = wait.forNewLeader()
+        List<String> lines = wait.forNewLeader() && repertoire.reportsLeader()
                 ? List.of(
                         "0s +" + longest + " " + line,
                         "instead 0s +" + usual + "ms on new-leader within " + longest + untilWrites)
-                : List.of("0s +" + usual + "ms" + untilWrites);
+                : List.of("0s +" + (wait.forNewLeader() ? UNSEEN_FAILOVER.toMillis() : usual) + "ms" + untilWrites);
         // The liveness bound is five failovers, so a store stalls if it needs more than three quarters of the wait.
         Duration assumed = wait.longest().multipliedBy(3).dividedBy(20);
         Faults faults = new Faults(lines, List.of(fault));

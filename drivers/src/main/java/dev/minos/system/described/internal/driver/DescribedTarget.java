@@ -1,9 +1,11 @@
 package dev.minos.system.described.internal.driver;
 
 import dev.minos.fault.RaftControl;
+import dev.minos.history.Outcome;
 import dev.minos.system.Capability;
 import dev.minos.system.EventStream;
 import dev.minos.system.ReadMode;
+import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
@@ -76,6 +78,23 @@ public record DescribedTarget(StoreAccess store, SystemUnderTest system, Boolean
 
     @Override
     public Exchange send(String node, Request request) {
+        Exchange own = sendTo(node, request);
+        // A node may refuse the keys of another.
+        return isRefusal(own.reply()) && system.capabilities().contains(Capability.SHARDED)
+                ? system.nodes().stream()
+                        .filter(other -> !other.equals(node))
+                        .map(other -> sendTo(other, request))
+                        .filter(other -> !isRefusal(other.reply()))
+                        .findFirst()
+                        .orElse(own)
+                : own;
+    }
+
+    private static boolean isRefusal(Reply reply) {
+        return reply.outcome() == Outcome.FAIL && !reply.decided();
+    }
+
+    private Exchange sendTo(String node, Request request) {
         try (DriverClient client = store.client(system, node, TIMEOUT, new UnexplainedTally())) {
             return client.exchange(request);
         }

@@ -37,6 +37,13 @@ public final class CapabilityReader {
             capabilities.add(Capability.LEADER);
         }
         YamlMap routed = driver.routing().declaration();
+        if (file.truth(Capability.SHARDED.name())) {
+            if (routed != null) {
+                throw routed.mistake(Routing.KEY, "'at: primary' needs one leader, but the file says 'sharded: true'.");
+            }
+            capabilities.add(Capability.SHARDED);
+            capabilities.remove(Capability.LEADER);
+        }
         if (routed != null && !capabilities.contains(Capability.LEADER)) {
             throw routed.mistake(
                     Routing.KEY, "'at: primary' needs a status that names the leader, or a command 'leads'.");
@@ -44,9 +51,7 @@ public final class CapabilityReader {
         if (file.has("log") && file.map("log").has("snapshot")) {
             capabilities.add(Capability.SNAPSHOT_LOG);
         }
-        if (file.has("failover") && !file.truth("failover")) {
-            capabilities.add(Capability.NO_FAILOVER);
-        }
+        capabilities.addAll(PromiseReader.read(file).restrictions());
         if (file.has(KEY)) {
             List<String> names = file.texts(KEY);
             for (int i = 0; i < names.size(); i++) {

@@ -4,6 +4,7 @@ import dev.minos.fault.LocalProcess;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.ProcessGuard;
 import dev.minos.fault.internal.support.Commands;
+import dev.minos.system.Capability;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.described.internal.driver.Connector;
 import dev.minos.system.described.internal.driver.Nodes;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +33,7 @@ public final class Statuses implements AutoCloseable {
     private final @Nullable Launch launch;
     private final Connector connector;
     private final boolean asksDriver;
+    private final boolean isSharded;
     private final Nodes nodes;
     /** How each command ended the last time, by key and node. */
     private final Map<String, String> lastRuns = new ConcurrentHashMap<>();
@@ -40,7 +43,13 @@ public final class Statuses implements AutoCloseable {
 
     /** @param launch null for an external cluster */
     public Statuses(
-            Checks checks, @Nullable Launch launch, Connector connector, boolean driverTellsLeader, Nodes nodes) {
+            Checks checks,
+            @Nullable Launch launch,
+            Connector connector,
+            boolean driverTellsLeader,
+            Nodes nodes,
+            Set<Capability> capabilities) {
+        this.isSharded = capabilities.contains(Capability.SHARDED);
         this.checks = checks;
         this.launch = launch;
         this.connector = connector;
@@ -48,7 +57,15 @@ public final class Statuses implements AutoCloseable {
         this.nodes = nodes;
     }
 
+    /** The leader of a shard is not the cluster's, and the logs of two shards cannot be compared. */
     public NodeStatus of(String node) throws IOException {
+        NodeStatus status = reported(node);
+        return isSharded
+                ? new NodeStatus(node, status.leads() ? "shard leader" : status.role(), null, 0, 0, 0, status.ready())
+                : status;
+    }
+
+    private NodeStatus reported(String node) throws IOException {
         Checks.Check ready = checks.ready();
         Checks.Check leads = checks.leads();
         if (ready == null && leads == null) {
@@ -96,6 +113,13 @@ public final class Statuses implements AutoCloseable {
                     lines.append("\n  " + node + ": '" + check.key() + "' (" + check.location() + ") " + last);
                 }
             }
+        }
+        Lifecycle lifecycle = new Lifecycle(this::of);
+        if (started.stream()
+                        .filter(node -> lifecycle.leader(List.of(node)) != null)
+                        .count()
+                > 1) {
+            lines.append("\n  Several nodes lead. If each leads a shard, add 'sharded: true' to the system file.");
         }
         return lines.toString();
     }

@@ -1,0 +1,131 @@
+package dev.minos.scenario.internal.shrink;
+
+import dev.minos.fault.Alias;
+import dev.minos.fault.Fault;
+import dev.minos.fault.PowerFault;
+import dev.minos.fault.Target;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.kind.Services;
+import dev.minos.scenario.Scenario;
+import dev.minos.system.internal.spi.Promises;
+import dev.minos.system.internal.spi.Promises.Hazard;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Which faults may cost a cluster of so many nodes its acknowledged writes, by its own account. */
+public record Hazards(Promises promises, int nodes) {
+    /** Under these, every node still hears its leader in time. */
+    private static final Set<FaultKind> HARMLESS = Set.of(
+            FaultKind.SLOW,
+            FaultKind.DUPLICATE,
+            FaultKind.REORDER,
+            FaultKind.STROBE,
+            FaultKind.SLOW_FSYNC,
+            FaultKind.SNAPSHOT,
+            FaultKind.PURGE,
+            FaultKind.ADMIN,
+            FaultKind.ADD);
+
+    private static final Pattern INVENTED =
+            Pattern.compile("unwritten|invented|future|phantom|unexpected|aborted|G1[ab]|internal");
+
+    /**
+     * What the fault risks beyond the promises; null if nothing.
+     *
+     * @param beside the faults that may be active at the same time
+     */
+    public @Nullable Hazard of(Fault fault, List<Fault> beside) {
+        boolean sparesLeader = fault.targets().stream().anyMatch(Hazards::isFollower);
+        int crashed = crashed(fault);
+        int spare = promises.failsOverSafely() || sparesLeader ? nodes - promises.quorum(nodes) : 0;
+        Set<Hazard> risked = EnumSet.noneOf(Hazard.class);
+        // Even one node's unsynced data may be the copy that completes a quorum.
+        if (fault instanceof PowerFault) {
+            risked.add(Hazard.POWER_FAILURE);
+        }
+        if (crashed > 0 && crashed + beside.stream().mapToInt(this::crashed).sum() > spare) {
+            risked.add(Hazard.CRASH);
+        }
+        if (promises.failsOver()
+                && nodes > 1
+                && crashed < nodes
+                && !sparesLeader
+                && !HARMLESS.contains(FaultKind.of(fault))) {
+            risked.add(Hazard.FAILOVER);
+        }
+        risked.removeAll(promises.survives());
+        return risked.stream().findFirst().orElse(null);
+    }
+
+    /** All that its faults risk beyond the promises. */
+    public Set<Hazard> of(Scenario scenario) {
+        Set<Hazard> all = EnumSet.noneOf(Hazard.class);
+        List<Fault> unused =
+                scenario.faults().stream().filter(within(scenario, all::add)).toList();
+        return all;
+    }
+
+    /**
+     * Tests the faults of a scenario in their order. Those of a plan may overlap.
+     *
+     * @param beyond gets the reason for each fault that does not pass
+     */
+    public Predicate<Fault> within(Scenario scenario, Consumer<Hazard> beyond) {
+        List<Fault> earlier = new ArrayList<>();
+        return fault -> {
+            Hazard hazard = of(fault, earlier);
+            if (hazard != null) {
+                beyond.accept(hazard);
+            } else if (scenario.schedule().isEmpty()) {
+                earlier.add(fault);
+            }
+            return hazard == null;
+        };
+    }
+
+    /** Whether lost writes can cause the anomaly of this name. They cannot invent or corrupt data. */
+    public static boolean couldExplain(String anomaly) {
+        return !INVENTED.matcher(anomaly).find();
+    }
+
+    private static boolean isFollower(Target target) {
+        return target == Target.Role.FOLLOWER
+                || (target instanceof Target.Named named
+                        && named.nodes().stream()
+                                .allMatch(node -> Alias.isFixed(node) && !node.equals(Alias.FIRST_LEADER)));
+    }
+
+    /** How many nodes the fault may restart at once. */
+    private int crashed(Fault fault) {
+        FaultKind kind = FaultKind.of(fault);
+        if (!kind.impact().restartsNodes() && !kind.impact().mayStartNodesOnHealing()) {
+            return 0;
+        }
+        return kind == FaultKind.ROLL
+                ? 1
+                : fault.targets().stream().mapToInt(this::size).sum();
+    }
+
+    private int size(Target target) {
+        if (target instanceof Target.Named named) {
+            return named.nodes().contains(Alias.OTHERS)
+                    ? nodes - 1
+                    : (int) named.nodes().stream()
+                            .filter(node -> !node.startsWith(Services.PREFIX))
+                            .count();
+        }
+        return switch ((Target.Role) target) {
+            case ALL -> nodes;
+            case FOLLOWERS -> nodes - 1;
+            case MAJORITY -> nodes / 2 + 1;
+            case MINORITY, MINORITY_THIRD -> (nodes - 1) / 2;
+            case LEADER, FOLLOWER, ONE -> 1;
+        };
+    }
+}

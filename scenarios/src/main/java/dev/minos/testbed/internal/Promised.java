@@ -1,0 +1,67 @@
+package dev.minos.testbed.internal;
+
+import dev.minos.scenario.Catalogue;
+import dev.minos.scenario.Fitting;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.fit.FaultOmission;
+import dev.minos.scenario.internal.shrink.Hazards;
+import dev.minos.system.internal.spi.Promises;
+import dev.minos.system.internal.spi.Promises.Hazard;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Keeps the scenarios that Minos chooses within the promises of a store. */
+final class Promised {
+    /** Their faults cause no failover. */
+    private static final List<String> SUBSTITUTES = List.of("isolated-follower", "slow-links", "kill-all");
+
+    private Promised() {}
+
+    /** @throws Fitting.UnfitException if the scenario exists for a fault that is beyond the promises */
+    static Scenario within(Scenario scenario, Place place, Consumer<String> told) {
+        Hazards hazards = new Hazards(
+                Promises.of(place.fitting().capabilities(), scenario.holdTo()),
+                place.fixedNodes() > 0 ? place.fixedNodes() : scenario.nodes());
+        Set<Hazard> beyond = EnumSet.noneOf(Hazard.class);
+        Set<String> lines = new LinkedHashSet<>();
+        Scenario rest = FaultOmission.of(scenario, line -> line, hazards.within(scenario, beyond::add), lines::add);
+        if (beyond.isEmpty()) {
+            return scenario;
+        }
+        String why = beyond.stream().map(Hazard::disclaimer).collect(Collectors.joining(", and ")) + " (--hold-to "
+                + beyond.stream().map(Hazard::text).collect(Collectors.joining(",")) + " tests that)";
+        if (scenario.generated() ? !rest.breaks() : scenario.workload().kind().isOfRegisters()) {
+            throw new Fitting.UnfitException(
+                    (scenario.generated() ? "" : scenario.name() + " is left out because ") + why);
+        }
+        told.accept(scenario.name() + " runs without " + String.join(", ", lines) + ", because " + why);
+        return ScenarioBuilder.of(rest, draft -> draft.reach = List.of());
+    }
+
+    /** What takes the place of the scenario in a suite that the promises have left without any fault. */
+    static List<Scenario> substitutes(Scenario omitted, Place place, Consumer<String> told) {
+        List<Scenario> fitted = new ArrayList<>();
+        for (String name : SUBSTITUTES) {
+            Scenario substitute = ScenarioBuilder.of(
+                    Catalogue.scenario(name).orElseThrow().withNodes(omitted.nodes()),
+                    draft -> draft.holdTo = omitted.holdTo());
+            try {
+                // Without a leader, its fault is aimed anew when it is fitted.
+                Scenario scenario = within(place.fitted(substitute, line -> {}), place, told);
+                if (scenario.misfit() == null) {
+                    fitted.add(scenario);
+                    told.accept("added: " + name + ", whose faults are within the store's promises");
+                }
+            } catch (Fitting.UnfitException alsoLeftOut) {
+                // Nobody has asked for it.
+            }
+        }
+        return fitted;
+    }
+}
