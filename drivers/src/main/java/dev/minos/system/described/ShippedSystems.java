@@ -21,6 +21,7 @@ public final class ShippedSystems {
             "pysyncobj",
             "raftdb",
             "redis",
+            "redis-cluster",
             "redis-sentinel",
             "rqlite",
             "zookeeper");

@@ -35,7 +35,7 @@ record Product(JsonNode row) {
     /** A pattern under {@code rules}, filled from this row. A key that the row lacks matches nothing. */
     String rule(String name) {
         String pattern = TABLE.path("rules").path(name).asText();
-        for (String key : List.of("runs", "image", "signs", "starts", "tools", "variant", "stores")) {
+        for (String key : List.of("runs", "image", "signs", "starts", "tools", "variant", "sharded", "stores")) {
             pattern = pattern.replace("<" + key + ">", "(?:" + row.path(key).asText("(?!)") + ")");
         }
         return pattern;

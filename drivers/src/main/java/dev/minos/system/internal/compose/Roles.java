@@ -159,7 +159,8 @@ public final class Roles {
         if (product.row().has("alone") && !isVariant && size(group) > 1) {
             throw unclear("The servers " + names(group) + " show no cluster that a shipped system describes");
         }
-        return group.get(0).isShipped() ? product.texts("names").get(isVariant ? 1 : 0) : "";
+        int index = any(group, part -> part.fits("is-sharded")) ? 2 : isVariant ? 1 : 0;
+        return group.get(0).isShipped() ? product.texts("names").get(index) : "";
     }
 
     /** The servers of the one store that is plainly meant. */

@@ -24,6 +24,7 @@ rules:
   idles: '\A(?![\s\S]*^@(command|script) (?!((ba)?sh|sleep|tail|true|echo|chown|chmod|mkdir|cp|openssl)( |$)))'
   runs-tools: '^@(command|script) <tools>( |$)'
   is-variant: <variant>
+  is-sharded: <sharded>
   stores: <stores>
   keeps-data: '(?i)^\w*(DATA_?DIR|PEERS|SEEDS)\w*=|--(data-?dir|peers|seeds|join)\b'
   mentions: '(?<![\w-])(?<!@image )<host>(?![\w-])'
@@ -37,7 +38,7 @@ rules:
   # An arbiter may be appointed by hand, and look like any other member until it is asked.
   suspect-name: '(?i).*(arbit|witness).*|(.*\W)?arb\d*'
 
-# names       its shipped systems: the usual one, and perhaps a variant
+# names       its shipped systems: the usual one, and perhaps a variant and a sharded one
 # role        what it is in a project, if it has no shipped system
 # runs        a command that starts its server, whatever the image
 # image       its image; a prefix such as 'my-' and a suffix such as '-15' or '-replica' may be added
@@ -46,6 +47,7 @@ rules:
 # tools       its client programs
 # coordinates other stores keep their configuration in it
 # variant     settings that select the second system; 'several' selects that for more than one node
+# sharded     settings that select the third system
 # alone       the first system promises what only a single server keeps
 # stores      settings that make a server hold data; one that lacks them beside one that has them only routes
 # others      by role, the settings of a server that holds no data
@@ -124,7 +126,7 @@ products:
   cluster: ['--replSet|replSet(Name)?|MONGODB_REPLICA_SET_NAME']
   ports: {client: ['mongod (?:.* )?--port', '(--)?port', MONGODB_PORT_NUMBER]}
 
-- names: [redis, redis-sentinel]
+- names: [redis, redis-sentinel, redis-cluster]
   runs: '(redis|valkey)(-stack)?-server(?!.*--sentinel)( .*)?'
   image: '(redis|valkey)(-stack)?'
   starts: '\S+\.conf'
@@ -132,7 +134,7 @@ products:
   variant: '^@(command|script) (\w+-sentinel\b|.*--sentinel\b)'
   # A server may have the configuration of a Sentinel that runs in the same container, or from the same image.
   others: {sentinel: '(?s)\A(?!.*^@(command|script) \w+-server(?![^\n]*--sentinel)).*^\s*sentinel monitor\b'}
-  unsupported: {Redis Cluster: 'cluster-enabled\W+yes|^(REDIS|VALKEY)_NODES='}
+  sharded: 'cluster-enabled\W+yes|^(REDIS|VALKEY)_NODES='
   ports: {client: ['\w+-server (?:.* )?--port', '(--)?port', '(REDIS|VALKEY)_PORT_NUMBER']}
   # 'AUTH default PASSWORD' also succeeds at a server that has no password.
   login: [{user: [=default], password: ['(--)?requirepass', '(REDIS|VALKEY)_PASSWORD']}]

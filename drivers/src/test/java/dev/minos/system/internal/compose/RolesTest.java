@@ -136,6 +136,20 @@ class RolesTest {
     }
 
     @Test
+    void theJobThatCreatesARedisClusterIsNoNode() throws IOException {
+        Layout layout = recognize("""
+                a: {image: redis, command: redis-server --cluster-enabled yes --port 7000 --requirepass word}
+                b: {image: redis, command: redis-server --cluster-enabled yes --port 7001 --requirepass word}
+                create: {image: redis, command: 'redis-cli --cluster create a:7000 b:7001 --cluster-yes'}
+                """);
+
+        assertEquals("redis-cluster", system);
+        assertEquals(List.of("a:7000", "b:7001"), layout.entries(layout.nodes()));
+        assertEquals(List.of(), layout.doubtful());
+        assertEquals("word", layout.login(system, "redis").get("password"));
+    }
+
+    @Test
     void whatTheFileLeavesOpenIsDoubted() throws IOException {
         Layout layout = recognize("""
                 a: {image: redis}
@@ -223,7 +237,7 @@ class RolesTest {
             could be a or b | a: {image: postgres} ~b: {image: redis}
             could be a or b | a: {image: zookeeper, scale: 3} ~b: {image: apache/kafka, depends_on: [a]}
             separate clusters | a: {image: mongo, command: --replSet x, scale: 2} ~b: {image: mongo, command: --replSet y, scale: 2}
-            uses Redis Cluster | a: {image: redis, command: redis-server --cluster-enabled yes}
+            uses sharding | a: {image: mongo, command: mongod --shardsvr}
             show no cluster | a: {image: mariadb} ~b: {image: mariadb, depends_on: [a]}
             No service starts | a: {image: etcd, command: sleep infinity}
             """)

@@ -16,7 +16,8 @@ public final class ComposeReader {
     /** The keys of a launch that also apply to containers. */
     public static final List<String> SHARED_KEYS = List.of("ports", "peers", "rejoin");
 
-    private static final String STORES = "galera mariadb nats patroni postgres postgres-replica redis redis-sentinel";
+    private static final String STORES =
+            "galera mariadb nats patroni postgres postgres-replica redis redis-cluster redis-sentinel";
     private static final int MAX_PORT = 65_535;
 
     private ComposeReader() {}

@@ -9,8 +9,19 @@ import java.util.stream.Collectors;
 record Command(List<String> words) {
     private static final Set<String> SCRIPTS = Set.of("EVAL", "EVALSHA", "FCALL");
     /** Any other command is assumed to change data. */
-    private static final Set<String> HARMLESS =
-            Set.of("GET", "MGET", "HGET", "EXISTS", "WATCH", "UNWATCH", "MULTI", "PING", "ROLE", "SELECT", "READONLY");
+    private static final Set<String> HARMLESS = Set.of(
+            "GET",
+            "MGET",
+            "HGET",
+            "EXISTS",
+            "WATCH",
+            "UNWATCH",
+            "MULTI",
+            "PING",
+            "ROLE",
+            "SELECT",
+            "READONLY",
+            "ASKING");
 
     private static final String MASK = "***";
 

@@ -22,6 +22,9 @@ final class Conversation {
     private final long deadlineNanos;
     private final List<Command> sent = new ArrayList<>();
     private final List<@Nullable Object> received = new ArrayList<>();
+    private final boolean isAsking;
+    private @Nullable Redirect redirect;
+    private boolean isReadOnly;
     private boolean isWatching;
     private boolean isQueueing;
     private boolean mayHaveChanged;
@@ -46,7 +49,9 @@ final class Conversation {
     /** The reason of a request whose EXEC did nothing, because a watched key had changed. */
     static final String CONFLICT = "a watched key changed";
 
-    Conversation(RedisConnection connection, RedisErrors errors, long deadlineNanos) {
+    /** @param cause what has sent the request to this server, if anything */
+    Conversation(RedisConnection connection, RedisErrors errors, long deadlineNanos, @Nullable Redirect cause) {
+        this.isAsking = cause != null && cause.isAsk();
         this.connection = connection;
         this.errors = errors;
         this.deadlineNanos = deadlineNanos;
@@ -73,6 +78,10 @@ final class Conversation {
 
     @Nullable
     Object send(Command command) throws Stop {
+        // ASKING lasts for one command, or for one MULTI block.
+        if (isAsking && !isQueueing && !command.is("ASKING")) {
+            send(Command.of("ASKING"));
+        }
         boolean hadChanged = mayHaveChanged;
         boolean isExec = command.is("EXEC");
         mayHaveChanged |= isExec || (!isQueueing && command.mayChangeData());
@@ -82,8 +91,10 @@ final class Conversation {
             if (rule != null && rule.means().equals(RedisErrors.FAIL)) {
                 mayHaveChanged = hadChanged;
             }
+            redirect = Redirect.of(error.text());
             throw new Stop(Excerpt.of(error.text()), rule);
         }
+        isReadOnly |= command.is("READONLY");
         isWatching = command.is("WATCH") || (isWatching && !isExec && !command.is("UNWATCH"));
         isQueueing = command.is("MULTI") || (isQueueing && !isExec);
         if (isExec && response == null) {
@@ -151,14 +162,23 @@ final class Conversation {
         return mayHaveChanged && request.changes() ? Reply.info(reason, responder) : Reply.fail(reason, responder);
     }
 
-    /** Leaves the connection without a WATCH or MULTI that would affect the next request, or closes it. */
+    /** Null unless the request was redirected before it could have any effect, so that it can be sent again. */
+    @Nullable
+    Redirect redirect(Request request) {
+        return mayHaveChanged && request.changes() ? null : redirect;
+    }
+
+    /** Leaves the connection without a WATCH, MULTI or READONLY that would affect the next request, or closes it. */
     void end() {
-        if (connection.isOpen() && (isWatching || isQueueing)) {
-            try {
+        try {
+            if (connection.isOpen() && (isWatching || isQueueing)) {
                 connection.require(Command.of(isQueueing ? "DISCARD" : "UNWATCH"), deadlineNanos);
-            } catch (IOException e) {
-                connection.close();
             }
+            if (connection.isOpen() && isReadOnly) {
+                connection.require(Command.of("READWRITE"), deadlineNanos);
+            }
+        } catch (IOException e) {
+            connection.close();
         }
     }
 

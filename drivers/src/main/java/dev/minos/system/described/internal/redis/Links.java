@@ -170,6 +170,17 @@ final class Links implements AutoCloseable {
         }
     }
 
+    /** The node to which a server has redirected a request; null if the address is not a node's. */
+    @Nullable
+    String destination(String server, Redirect redirect) {
+        InetSocketAddress address = redirect.address();
+        return nodeAt(
+                address.getHostString().isEmpty()
+                        ? InetSocketAddress.createUnresolved(
+                                nodes.address(server).getHostString(), address.getPort())
+                        : address);
+    }
+
     private @Nullable String nodeAt(InetSocketAddress announced) {
         return nodes.names().stream()
                 .filter(node -> nodes.isAt(node, announced))

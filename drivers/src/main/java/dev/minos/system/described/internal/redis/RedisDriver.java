@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * A store that speaks RESP.
  *
  * @param greeting sent on every new connection to a server
- * @param hasPrimary false if every node takes every request
  * @param sentinel null if the servers themselves are asked for the primary
  * @param join sent once to every node but the first
  * @param setup sent once to the primary, when the cluster serves
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 record RedisDriver(
         List<Command> greeting,
-        boolean hasPrimary,
+        Primary primary,
         @Nullable Sentinel sentinel,
         Commands join,
         Commands setup,
@@ -36,6 +35,19 @@ record RedisDriver(
         implements Driver {
     RedisDriver {
         greeting = List.copyOf(greeting);
+    }
+
+    /** The values of {@code primary}. */
+    enum Primary {
+        ROLE,
+        SENTINEL,
+        CLUSTER,
+        NONE
+    }
+
+    /** Whether one node takes all writes. */
+    boolean hasPrimary() {
+        return primary == Primary.ROLE || primary == Primary.SENTINEL;
     }
 
     /**
@@ -69,7 +81,7 @@ record RedisDriver(
     @Override
     public Set<Capability> capabilities() {
         Set<Capability> capabilities = new HashSet<>(requests.capabilities());
-        if (hasPrimary) {
+        if (hasPrimary()) {
             capabilities.add(Capability.LEADER);
         }
         return capabilities;

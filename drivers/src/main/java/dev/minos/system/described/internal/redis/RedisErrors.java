@@ -28,7 +28,9 @@ record RedisErrors(List<Rule> rules) {
             "NOSCRIPT",
             "EXECABORT",
             "MOVED",
-            "ASK");
+            "ASK",
+            "TRYAGAIN",
+            "CLUSTERDOWN");
     /** The command is wrong. A script may have written before it came to such a command, and is not rolled back. */
     private static final List<String> INVALID = List.of(
             "WRONGTYPE", "NOPERM", "CROSSSLOT", "ERR unknown command", "ERR wrong number of", "ERR syntax error");

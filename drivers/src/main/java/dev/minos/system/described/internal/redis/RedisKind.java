@@ -5,10 +5,12 @@ import dev.minos.system.described.internal.driver.Driver;
 import dev.minos.system.described.internal.driver.DriverKind;
 import dev.minos.system.described.internal.driver.Fields;
 import dev.minos.system.described.internal.driver.NodeShape;
+import dev.minos.system.described.internal.redis.RedisDriver.Primary;
 import dev.minos.yaml.YamlMap;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -25,19 +27,19 @@ public final class RedisKind {
     private RedisKind() {}
 
     private static Driver read(YamlMap file, NodeShape node) {
-        String primary = Fields.word(
+        Primary primary = Fields.word(
                 file,
                 "primary",
-                new String[] {"role", SENTINEL, "none"},
-                Function.identity(),
-                file.has(SENTINEL) ? SENTINEL : "role");
-        if (file.has(SENTINEL) && !primary.equals(SENTINEL)) {
+                Primary.values(),
+                one -> one.name().toLowerCase(Locale.ROOT),
+                file.has(SENTINEL) ? Primary.SENTINEL : Primary.ROLE);
+        if (file.has(SENTINEL) && primary != Primary.SENTINEL) {
             throw file.mistake("primary", "With 'sentinel', the primary is found by Sentinel: remove 'primary'.");
         }
         return new RedisDriver(
                 greeting(file),
-                !primary.equals("none"),
-                primary.equals(SENTINEL) ? sentinel(file, node) : null,
+                primary,
+                primary == Primary.SENTINEL ? sentinel(file, node) : null,
                 Commands.read(file, "join", node.placeholders()),
                 Commands.read(file, "setup", node.placeholders()),
                 RedisRequests.read(file.map("requests")),

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks nodes for their state. A node is ready if its server is a primary or a replica in sync, and its Sentinel names the
  * same primary and sees no failure. The final reads wait for that, so they come after an old primary has been demoted and
- * has discarded the writes that only it had. Thread-safe.
+ * has discarded the writes that only it had. In Redis Cluster, the node must also see all slots served. Thread-safe.
  */
 final class RedisStatus {
     private static final Duration PATIENCE = Duration.ofMillis(800);
@@ -44,7 +44,7 @@ final class RedisStatus {
         try (Links links = new Links(driver, nodes)) {
             // A server that is loading its data responds to ROLE, but not to PING.
             links.server(node, deadline).require(Command.of("PING"), deadline);
-            if (!driver.hasPrimary()) {
+            if (driver.primary() == RedisDriver.Primary.NONE) {
                 findings.put(node, "ready");
                 return new NodeStatus(node, "unknown", null, 0, 0, 0, true);
             }
@@ -62,6 +62,9 @@ final class RedisStatus {
         String obstacle = role.isPrimary() || role.state().equals("connected")
                 ? null
                 : "its link to it is in the state '" + Excerpt.of(role.state()) + "'";
+        if (obstacle == null && driver.primary() == RedisDriver.Primary.CLUSTER) {
+            obstacle = clustersObstacle(links.server(node, deadlineNanos), deadlineNanos);
+        }
         long epoch = 0;
         if (driver.sentinel() != null) {
             String named = links.sentinelsPrimary(node, deadlineNanos);
@@ -76,6 +79,17 @@ final class RedisStatus {
                         + (obstacle == null ? "" : ", but " + obstacle));
         String word = role.isPrimary() ? "leader" : "follower";
         return new NodeStatus(node, word, leader, epoch, role.offset(), role.offset(), obstacle == null);
+    }
+
+    private static @Nullable String clustersObstacle(RedisConnection server, long deadlineNanos) throws IOException {
+        // While a cluster is being created, its future replicas are such primaries.
+        if (String.valueOf(server.require(Command.of("CLUSTER", "NODES"), deadlineNanos))
+                .lines()
+                .anyMatch(line -> line.contains("myself,master") && line.endsWith("connected"))) {
+            return "it has no slots, which 'redis-cli --cluster create' assigns";
+        }
+        String info = String.valueOf(server.require(Command.of("CLUSTER", "INFO"), deadlineNanos));
+        return info.contains("cluster_state:ok") ? null : "it reports that the cluster is down";
     }
 
     private static @Nullable String sentinelsObstacle(String leader, String named, Map<String, String> view) {
@@ -112,9 +126,9 @@ final class RedisStatus {
         long primaries =
                 started.stream().map(findings::get).filter("primary"::equals).count();
         return lines
-                + (primaries > 1
+                + (primaries > 1 && driver.hasPrimary()
                         ? "\nSeveral nodes are primaries. Make the others replicas, for example with REPLICAOF under"
-                                + " 'join', or use 'primary: none'."
+                                + " 'join', or use 'primary: cluster' or 'primary: none'."
                         : "");
     }
 }

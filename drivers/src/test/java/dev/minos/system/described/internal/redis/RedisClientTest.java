@@ -47,6 +47,7 @@ final class RedisClientTest {
               read:
                 default: {commands: 'GET {key}'}
                 stale: {commands: 'GET {key}'}
+                replica: {commands: [READONLY, 'GET {key}'], guarantee: none}
               write: {commands: ['SET {key} {value}', WAIT 1 100]}
               delete: {commands: 'EVAL "return {x}" 1 {key}'}
               cas: {commands: ['WATCH {key}', 'GET {key}', MULTI, 'SET {key} {value}', EXEC]}
@@ -88,6 +89,9 @@ final class RedisClientTest {
                     write    ^ -READONLY replica|                               ^ FAIL
                     write    ^ -OOM full|                                       ^ FAIL
                     write    ^ -MOVED 1 127.0.0.1:1|                            ^ FAIL
+                    write    ^ -ASK 1 127.0.0.1:99999|                          ^ FAIL
+                    write    ^ -CLUSTERDOWN The cluster is down|                ^ FAIL
+                    script   ^ -TRYAGAIN Multiple keys|                         ^ FAIL
                     write    ^ -WRONGTYPE list|                                 ^ FAIL
                     write    ^ -ERR over quota|                                 ^ FAIL
                     write    ^ -BUSY but applied|                               ^ INFO
@@ -265,6 +269,91 @@ final class RedisClientTest {
         assertNull(reply.node());
         assertTrue(
                 client(connector, "n1").execute(new Request.Read("k", "other")).isUnsupported());
+    }
+
+    @Test
+    void aRedirectIsFollowedAndNotRemembered() throws IOException {
+        ScriptedServer owner = responding("+OK|", ":1|");
+        DriverClient client = inCluster(responding(redirect("MOVED", owner), "+OK|", ":1|"), owner);
+
+        assertEquals(Reply.ok(null, -1, "n2"), client.execute(new Request.Write("k", "1")));
+        assertEquals(Reply.ok(null, -1, "n1"), client.execute(new Request.Write("k", "2")));
+    }
+
+    @Test
+    void askingPrecedesEachCommandOutsideABlock() throws IOException {
+        ScriptedServer next = responding("+OK|", "+OK|", "+OK|", "+old|", "+OK|", "+OK|", "+QUEUED|", "*1|+OK|");
+        ScriptedServer home = responding("+OK|", redirect("ASK", next), "+OK|");
+
+        assertEquals(Reply.ok(null, -1, "n2"), inCluster(home, next).execute(new Request.Cas("k", "old", "new")));
+        assertEquals(List.of("WATCH", "GET", "UNWATCH"), home.names());
+        assertEquals(List.of("ASKING", "WATCH", "ASKING", "GET", "ASKING", "MULTI", "SET", "EXEC"), next.names());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MOVED, INFO", "ASK, FAIL"})
+    void aRedirectedWriteIsIndeterminateOnceItIsSent(String kind, Outcome expected) throws IOException {
+        ScriptedServer silent = responding();
+        DriverClient client = inCluster(responding(redirect(kind, silent)), silent);
+
+        assertEquals(expected, client.execute(new Request.Write("k", "v")).outcome());
+    }
+
+    @Test
+    void aRequestThatHasWrittenIsNotSentAgain() throws IOException {
+        ScriptedServer other = responding();
+        DriverClient client = inCluster(responding("+OK|", redirect("MOVED", other)), other);
+
+        assertEquals(Outcome.INFO, client.execute(new Request.Write("k", "v")).outcome());
+        assertEquals(List.of(), other.names());
+    }
+
+    @Test
+    void aRedirectOutOfTheClusterIsNotFollowed() throws IOException {
+        ScriptedServer stranger = responding();
+        DriverClient client = inCluster(responding(redirect("MOVED", stranger)));
+
+        assertEquals(Outcome.FAIL, client.execute(new Request.Write("k", "v")).outcome());
+        assertEquals(List.of(), stranger.names());
+    }
+
+    @Test
+    void aCircleOfRedirectsEndsInAFailure() throws IOException {
+        AtomicReference<String> response = new AtomicReference<>("");
+        ScriptedServer server = server(command -> String.valueOf(response.get()));
+        response.set("-MOVED 1 :" + server.address().getPort() + "|");
+
+        assertEquals(
+                Outcome.FAIL,
+                inCluster(server).execute(new Request.Write("k", "v")).outcome());
+        assertEquals(6, server.names().size());
+    }
+
+    @Test
+    void readOnlyEndsWithItsRequest() throws IOException {
+        ScriptedServer server = responding("+OK|", "-CLUSTERDOWN down|", "+OK|");
+
+        inCluster(server).execute(new Request.Read("k", "replica"));
+
+        assertEquals(List.of("READONLY", "GET", "READWRITE"), server.names());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"connected 0-9, ok, true", "connected 0-9, fail, false", "connected, ok, false"})
+    void aPrimaryOfAClusterNeedsSlotsAndItsPeers(String slots, String state, boolean isReady) throws IOException {
+        ScriptedServer server = responding(
+                "+PONG|", PRIMARY, "+id :1@2 myself,master - 0 0 1 " + slots + "|", "+cluster_state:" + state + "|");
+
+        assertEquals(
+                isReady, connector("primary: cluster\n", server).status("n1").ready());
+    }
+
+    private DriverClient inCluster(ScriptedServer... servers) {
+        return client(connector("primary: cluster\n", servers), "n1");
+    }
+
+    private static String redirect(String kind, ScriptedServer to) {
+        return "-" + kind + " 1 127.0.0.1:" + to.address().getPort() + "|";
     }
 
     private static String replicaOf(ScriptedServer primary, String state) {

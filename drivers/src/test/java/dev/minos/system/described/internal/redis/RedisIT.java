@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.minos.fault.Fault;
 import dev.minos.history.Outcome;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -108,6 +110,36 @@ final class RedisIT {
                 assertEquals(
                         Reply.MISMATCH,
                         client.execute(new Request.Release("a lock", 1)).error());
+            }
+        }
+    }
+
+    @Test
+    void aKeyOfAClusterIsFollowedThroughAMoveAndAFailover(@TempDir Path directory) throws Exception {
+        try (DescribedSystem system = cluster(Path.of("../systems/redis-cluster.yaml"), 6, directory)) {
+            system.start(PATIENT);
+            try (SystemClient client = system.client("n5", PATIENT)) {
+                // The slot of "b" is 3300.
+                assertEquals(Reply.ok(null, -1, "n1"), client.execute(new Request.Write("b", "0")));
+                FutureTask<Boolean> move = new FutureTask<>(() -> {
+                    system.effect(Fault.parse("admin move-slots n1")).install();
+                    return true;
+                });
+                new Thread(move, "move-slots").start();
+                int count = 0;
+                for (; !move.isDone(); count++) {
+                    Reply reply = client.execute(new Request.Cas("b", "" + count, "" + (count + 1)));
+                    assertEquals(Outcome.OK, reply.outcome(), reply::toString);
+                }
+                move.get();
+                Reply atReplica = Reply.ok("" + count, -1, "n5");
+                Await.until(
+                        "the replica's copy", () -> atReplica.equals(client.execute(new Request.Read("b", "replica"))));
+                Request read = new Request.Read("b", "primary");
+                assertEquals(Reply.ok("" + count, -1, "n2"), client.execute(read));
+
+                system.process("n2").kill();
+                Await.until("the replica's promotion", () -> atReplica.equals(client.execute(read)));
             }
         }
     }
