@@ -3,6 +3,8 @@
 # Tested with Consul 1.7.3; docs/findings/README.md lists the findings.
 name: consul
 description: Consul's key-value store in its three consistency modes.
+# Raft commits a write once a majority has it on disk.
+promises: {serves: majority, survives: [failover, crash, power-failure]}
 compose: {port: 8500, other-ports: {raft: 8300}}
 network: namespace
 peers: {each: '-retry-join={host}', separator: ' '}

@@ -4,6 +4,8 @@
 # Its nodes advertise their addresses to each other, so links are cut in network namespaces.
 name: etcd
 description: etcd; consistent reads are its linearizable ranges, stale reads its serializable ones.
+# Raft commits a write once a majority has it on disk.
+promises: {serves: majority, survives: [failover, crash, power-failure]}
 compose: {port: 2379, other-ports: {raft: 2380}}
 network: namespace
 peers: {each: '{id}=http://{raft}'}

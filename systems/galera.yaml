@@ -3,6 +3,9 @@
 #   ./minos run --system galera halves
 name: galera
 description: MariaDB Galera Cluster, in which every node takes writes; reads wait for the cluster's earlier commits, or do not.
+# Its quorum is a majority of the last primary component, not of all nodes, so after earlier faults the loss of one node can
+# stop it (manual, "Crash Recovery"). InnoDB syncs each commit.
+promises: {serves: all, survives: [failover, crash, power-failure]}
 driver: jdbc
 compose: {store: galera, port: 3306}
 # Members announce their addresses, so links are cut in network namespaces.

@@ -2,9 +2,11 @@
 # Tested with Apache Kafka 4.4.0. Set KAFKA_HOME to an installation, or download its jars from Maven Central:
 #   mvn -f systems/kafka.pom.xml
 #   ./minos run --system kafka isolated-leader
-# Kafka acknowledges a record before it is synced, so search it with --without power.
 name: kafka
 description: Three Kafka brokers in KRaft mode and one partition; sends with acks=all and acks=1 side by side.
+# The partition needs two of its three replicas, however many brokers there are. Kafka does not sync a record before it
+# acknowledges it (manual, "Application vs. OS Flush Management").
+promises: {tolerates: 1, survives: [failover, crash]}
 driver: process
 compose: {port: 9092}
 nodes: 3

@@ -5,6 +5,8 @@
 # Members replicate on their client port, so links are cut in network namespaces.
 name: mongodb
 description: A MongoDB replica set; four read concerns, transactions, and writes with w=majority and w=1 side by side.
+# w=majority waits for the journals of a majority (writeConcernMajorityJournalDefault, on by default).
+promises: {serves: majority, survives: [failover, crash, power-failure]}
 driver: process
 compose: {port: 27017}
 network: namespace

@@ -1,9 +1,11 @@
 # yaml-language-server: $schema=system.schema.json
 # Tested with NATS 2.9.10 from Debian (apt install nats-server). The client below needs only Python 3.
 #   ./minos run --system nats isolated-leader log
-# JetStream acknowledges a write before it is synced, so search it with --without power.
 name: nats
 description: A NATS JetStream stream with three replicas, as a key-value bucket and as logs; reads go to the stream's leader or to any replica.
+# The stream needs two of its three replicas, however many servers there are. JetStream syncs only every two minutes
+# (manual, "Syncing data to disk").
+promises: {tolerates: 1, survives: [failover, crash]}
 driver: process
 compose: {store: nats, port: 4222, other-ports: {cluster: 6222}}
 nodes: 3

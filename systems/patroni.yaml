@@ -4,6 +4,8 @@
 #   ./minos run --system patroni isolated-leader
 name: patroni
 description: PostgreSQL under Patroni, which holds the primary's lease in etcd; reads go to the primary or to the client's own node.
+# The lease needs a majority of etcd. Only in synchronous mode does a commit survive a failover (manual, "Replication modes").
+promises: {serves: majority, survives: [crash, power-failure]}
 driver: jdbc
 compose: {store: patroni, port: 5432}
 # Members announce their addresses, so links are cut in network namespaces.

@@ -4,10 +4,11 @@
 #   ./minos run --system postgres-replica isolation
 name: postgres-replica
 description: PostgreSQL with one asynchronous streaming replica; reads and read-only transactions go to the primary or to the client's own node.
+# A commit waits until the primary's log is synced, and not for the replica.
+promises: {serves: leader, survives: [crash, power-failure]}
 driver: jdbc
 compose: {store: postgres-replica, port: 5432}
 nodes: 2
-failover: false
 program: postgres
 path: ['/usr/lib/postgresql/*/bin', '/usr/pgsql-*/bin']
 user: postgres

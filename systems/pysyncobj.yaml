@@ -3,6 +3,8 @@
 #   ./minos run --system pysyncobj isolated-leader
 name: pysyncobj
 description: A dictionary replicated by PySyncObj; consistent reads go through its log, stale ones do not.
+# With a journal file, it is held to the promises of Raft.
+promises: {serves: majority, survives: [failover, crash, power-failure]}
 network: namespace
 peers: {each: '{raft}', separator: ' '}
 program: /usr/bin/python3

@@ -2,6 +2,8 @@
 # Not run by Minos' own tests. It applies each DELETE twice, which is visible without any fault (docs/findings/README.md).
 name: raftdb
 description: raftdb in its three read levels.
+# Raft commits a write once a majority has it on disk.
+promises: {serves: majority, survives: [failover, crash, power-failure]}
 network: namespace
 command: [raftdb, -id, '{id}', -haddr, '{http}', -raddr, '{raft}']
 first: ['{data}']

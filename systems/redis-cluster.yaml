@@ -3,6 +3,10 @@
 #   ./minos search --system redis-cluster --hold-to failover
 name: redis-cluster
 description: Redis Cluster with three shards of two nodes; reads go to the key's primary, or to the client's own node if it has the key.
+# It needs a majority of the primaries and a node of every shard. A primary syncs each write, but waits for no replica
+# (cluster specification, "Availability" and "Write safety").
+promises: {tolerates: 1, survives: [crash, power-failure]}
+sharded: true
 driver: redis
 compose: {store: redis-cluster, port: 6379}
 nodes: 6
@@ -67,6 +71,7 @@ operations:
       - -Ic
       - &move |
         import collections, contextlib, re, socket, sys, time
+        sys.tracebacklimit = 0
 
         class Node:
             def __init__(self, address):
@@ -130,9 +135,12 @@ operations:
             followed = next(line[3] for line in target.view if line[0] == name)
             return primaries.get(name) or primaries.get(followed) or sys.exit('a shard has no reachable primary')
 
-        # One move at a time in each cluster. Minos repeats an attempt that finds this name taken.
+        # One move at a time in each cluster. Minos repeats the attempt.
         lock = socket.socket(socket.AF_UNIX)
-        lock.bind('\0minos-move-slots-{first-redis}')
+        try:
+            lock.bind('\0minos-move-slots-{first-redis}')
+        except OSError:
+            sys.exit('another move is running')
         target, primaries, moves = Node(sys.argv[1]), dict(), dict()
         for line in sorted(target.view):
             with contextlib.suppress(OSError):

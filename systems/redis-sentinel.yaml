@@ -3,6 +3,8 @@
 # Replicas and Sentinels announce their addresses, so links are cut in network namespaces.
 name: redis-sentinel
 description: Redis with asynchronous replication and Sentinel; reads go to the primary or to the client's own node.
+# A failover needs a majority of the Sentinels. The primary syncs each write, but waits for no replica.
+promises: {serves: majority, survives: [crash, power-failure]}
 driver: redis
 compose: {store: redis-sentinel, port: 6379, other-ports: {sentinel: 26379}}
 network: namespace
@@ -21,6 +23,7 @@ files:
     protected-mode no
     save ""
     appendonly yes
+    appendfsync always
     repl-diskless-sync-delay 0
     replica-announce-ip {host}
   sentinel.conf: |

@@ -2,6 +2,8 @@
 #   ./minos run --system redis kill-all
 name: redis
 description: A single Redis server with an append-only file; transactions are MULTI/EXEC.
+# Without Sentinel, nothing promotes the replicas that a Compose project may have.
+promises: {serves: leader, survives: [crash, power-failure]}
 driver: redis
 compose: {store: redis, port: 6379}
 nodes: 1

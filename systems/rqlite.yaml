@@ -4,6 +4,8 @@
 # With 'redirect' a follower responds 301 instead of forwarding, and the client repeats the POST at the leader.
 name: rqlite
 description: rqlite; default reads are its weak ones, consistent reads its linearizable ones, stale reads its level none.
+# Raft commits a write once a majority has it on disk.
+promises: {serves: majority, survives: [failover, crash, power-failure]}
 compose: {port: 4001, other-ports: {raft: 4002}}
 network: namespace
 peers: {each: '{raft}'}

@@ -3,6 +3,8 @@
 # Servers announce their election addresses, so links are cut in network namespaces.
 name: zookeeper
 description: ZooKeeper; reads are plain, after a sync, or after a write that a quorum acknowledges.
+# A quorum has synced a write before it is acknowledged (forceSync, on by default).
+promises: {serves: majority, survives: [failover, crash, power-failure]}
 driver: zookeeper
 compose: {port: 2181, other-ports: {quorum: 2888, election: 3888}}
 network: namespace
