@@ -25,7 +25,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Not API. A described store whose nodes are the containers of a Compose project. */
@@ -157,6 +156,7 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
                     address(node).getHostString(),
                     "number",
                     Integer.toString(nodes().indexOf(node) + 1)));
+            own.put("index", Integer.toString(nodes().indexOf(node)));
             for (Port port : description.ports()) {
                 InetSocketAddress address = address(node, port.name());
                 String advertised = hostName(node, address.getPort()) + ":" + address.getPort();
@@ -199,11 +199,7 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
         public void rejoin(String node, List<String> members) {
             ComposeSettings settings = description.compose();
             Map<String, String> all = new HashMap<>(values(node));
-            all.put(
-                    "peers",
-                    members.stream()
-                            .map(peer -> settings.peers().each().fill(member(peer)))
-                            .collect(Collectors.joining(settings.peers().separator())));
+            settings.peers().addTo(all, node, members, this::member);
             rejoinWith(node, Template.fill(settings.rejoin(), all));
         }
     }

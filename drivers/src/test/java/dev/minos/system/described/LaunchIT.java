@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import dev.minos.fault.Effect;
 import dev.minos.fault.Fault;
 import dev.minos.fault.NodeProcess;
@@ -81,6 +83,26 @@ final class LaunchIT {
             assertEquals(written + "started\n", read("n2/app.conf"));
             assertEquals(init + init, read("n2/node.log"));
             assertEquals(List.of(), system.crashes());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            3 | each: '{id}'                    | <2><n1,n2><-s5><all=n1,n2,n3>
+            1 | each: '{id}'                    | <0><><-s5><all=n1>
+            3 | arguments: [-p, '{index} {id}'] | <2><-p><0 n1><-p><1 n2><-s5><all=-p 0 n1 -p 1 n2 -p 2 n3>
+            1 | arguments: [-p, '{id}']         | <0><-s5><all=-p n1>
+            """)
+    void theLastNodeGetsTheOthersAsOneArgumentOrAsSeveral(int nodes, String peers, String expected) throws Exception {
+        SystemDescription description = SystemFile.parse("mine.yaml", LaunchKeysTest.BASE + """
+                command: [sh, -c, 'printf "<%s>" "$@"; touch up; exec sleep 600', sh,
+                          '{index}', '{other-peers}', '{options}', 'all={peers}']
+                options: {snapshot-every: ['-s{value}']}
+                ready: [test, -f, '{home}/up']
+                """ + "peers: {" + peers + "}");
+        try (DescribedSystem system = new DescribedSystem(description, nodes, directory, Map.of("snapshot-every", "5"), 1, Rig.plain())) {
+            system.start(PATIENCE);
+            assertEquals(expected, read("n" + nodes + "/node.log"));
         }
     }
 

@@ -53,6 +53,8 @@ final class LaunchKeysTest {
                 "processes: {command: [sh]}      ^ 'command' is not a valid name",
                 "processes: {side: [sh, '{key}']} ^ '{key}' is not available here",
                 "init: [sh, '{port}']            ^ The port numbers are {http-port}, {raft-port}.",
+                "peers: {each: a, arguments: b}  ^ needs either 'each' or 'arguments'",
+                "peers: {arguments: ['{data}']}  ^ '{data}' is not available here",
                 "user: -x                        ^ '-x' is not the name of a user",
                 "path: [bin]                     ^ starts with / or {here}",
                 "path: ['/a:/b']                 ^ is one directory",
@@ -110,9 +112,9 @@ final class LaunchKeysTest {
     }
 
     @Test
-    void portsMayBeNamedLikeThePlaceholdersHomeAndNumber() {
-        SystemDescription description = with("ports: {client: home, peer: number}\nothers: ['{first-number}']");
-        assertEquals(List.of(Port.client("home"), Port.peer("number")), description.ports());
+    void portsMayBeNamedLikeThePlaceholdersHomeNumberAndIndex() {
+        SystemDescription description = with("ports: {client: home, peer: [number, index]}\nothers: ['{first-number}']");
+        assertEquals(List.of(Port.client("home"), Port.peer("number"), Port.peer("index")), description.ports());
     }
 
     @Test

@@ -12,9 +12,12 @@ description: My key-value store.
 #   {id}     n1, n2, ...               {http}   host:port for clients; also {host} and {http-port}
 #   {data}   its data directory        {raft}   host:port for the other nodes; also {raft-port}
 #   {peers}  all members, as below     {here}   the directory in which minos was started
+#   {other-peers}  all but this node   {number} 1, 2, ...; {index} counts from 0
 command: [TODO-your-program, '--id={id}', '--data={data}', '--listen={http}', '--raft={raft}', '--peers={peers}']
 # TODO: the format of one member in {peers}. Members are separated by commas.
 peers: {each: '{id}={raft}'}
+# To repeat a flag for each member, make '{peers}' or '{other-peers}' an argument of its own, and write:
+# peers: {arguments: [--peer, '{id}={raft}']}
 # If the nodes advertise their addresses to each other, only network namespaces can cut their links:
 # network: namespace
 # If a node needs more than a command line ({home} is the directory that contains {data}):

@@ -3,6 +3,7 @@ package dev.minos.system.described.internal.driver;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
@@ -25,6 +26,9 @@ public record Template(String text) {
             "base64", value -> Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)),
             "url", value -> URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20"),
             "json", value -> TextNode.valueOf(value).toString());
+
+    /** No name and no argument of a process can contain it. */
+    private static final String END = "\0";
 
     public static final List<String> FORM_NAMES = List.of("base64", "json", "url");
 
@@ -63,7 +67,20 @@ public record Template(String text) {
         });
     }
 
+    /** Makes an argument that is just {@code {name}} stand for all of these, in a command filled with the values. */
+    public static void putArguments(Map<String, String> values, String name, List<String> arguments) {
+        String joined = arguments.stream().map(word -> word + END).collect(Collectors.joining());
+        values.put(END + "{" + name + "}", joined);
+    }
+
+    /** The arguments of a command. */
     public static List<String> fill(Collection<Template> templates, Map<String, String> values) {
-        return templates.stream().map(template -> template.fill(values)).toList();
+        return templates.stream().flatMap(word -> word.arguments(values)).toList();
+    }
+
+    private Stream<String> arguments(Map<String, String> values) {
+        String several = values.get(END + text);
+        String[] words = several == null ? null : several.split(END, -1);
+        return words == null ? Stream.of(fill(values)) : Arrays.stream(words, 0, words.length - 1);
     }
 }

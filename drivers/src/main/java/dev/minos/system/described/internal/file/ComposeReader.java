@@ -3,6 +3,7 @@ package dev.minos.system.described.internal.file;
 import dev.minos.system.Port;
 import dev.minos.system.described.internal.driver.Fields;
 import dev.minos.system.described.internal.launch.ComposeSettings;
+import dev.minos.system.described.internal.launch.Launch;
 import dev.minos.system.described.internal.launch.Placeholders;
 import dev.minos.yaml.YamlMap;
 import java.util.Collections;
@@ -45,7 +46,7 @@ public final class ComposeReader {
                 nodes,
                 Collections.unmodifiableMap(numbers),
                 file.has("rejoin")
-                        ? Fields.words(file, "rejoin", Fields.concat(Placeholders.ofNode(ports), List.of("peers")))
+                        ? Fields.words(file, "rejoin", Fields.concat(Placeholders.ofNode(ports), Launch.Peers.NAMES))
                         : List.of(),
                 LaunchReader.peers(file, ports));
     }

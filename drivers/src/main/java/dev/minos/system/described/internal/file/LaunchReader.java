@@ -6,6 +6,7 @@ import static dev.minos.system.described.internal.driver.Fields.template;
 import static dev.minos.system.described.internal.driver.Fields.templates;
 import static dev.minos.system.described.internal.driver.Fields.words;
 
+import java.util.Objects;
 import dev.minos.system.Port;
 import dev.minos.system.described.internal.driver.Template;
 import dev.minos.system.described.internal.launch.Checks;
@@ -51,7 +52,7 @@ public final class LaunchReader {
         List<Port> ports = yaml.has("ports") ? PortReader.ports(yaml) : usual;
         Launch.Peers peers = peers(yaml, ports);
         ElectionTimeout election = ElectionTimeout.read(yaml);
-        List<String> own = concat(Placeholders.ofNode(ports), List.of("peers"));
+        List<String> own = concat(Placeholders.ofNode(ports), Launch.Peers.NAMES);
         // Without a default, the forms have values only where a scenario sets the option.
         List<String> names = election.usual() == null ? own : concat(own, election.names());
         List<Template> command = templates(yaml, "command", concat(names, List.of("options")));
@@ -160,12 +161,17 @@ public final class LaunchReader {
 
     static Launch.Peers peers(YamlMap yaml, List<Port> ports) {
         if (!yaml.has("peers")) {
-            return new Launch.Peers(new Template("{id}"), ",");
+            return new Launch.Peers(List.of(new Template("{id}")), ",", false);
         }
-        YamlMap map = yaml.map("peers").allowing(List.of("each", "separator"));
-        String separator = map.textOrNull("separator");
+        YamlMap map = yaml.map("peers").allowing(List.of("each", "arguments", "separator"));
+        boolean areArguments = map.has("arguments");
+        if (areArguments == map.has("each")) {
+            throw yaml.mistake("peers", "'peers' needs either 'each' or 'arguments'.");
+        }
+        List<String> names = Placeholders.ofMember(ports);
         return new Launch.Peers(
-                template(map, "each", Placeholders.ofMember(ports)), separator == null ? "," : separator);
+                areArguments ? templates(map, "arguments", names) : List.of(template(map, "each", names)),
+                Objects.requireNonNullElse(map.textOrNull("separator"), areArguments ? " " : ","), areArguments);
     }
 
     private static String program(YamlMap yaml, List<Template> command) {

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -70,8 +71,31 @@ public record Launch(
      */
     public record Provision(List<ConfigFile> files, List<Template> init, String initLocation) {}
 
-    /** How {@code {peers}} is written: each member, and what stands between two. */
-    public record Peers(Template each, String separator) {}
+    /**
+     * How a list of members is written: each member, and what stands between two.
+     *
+     * @param areArguments whether each template gives an argument of its own where the list is a whole argument
+     */
+    public record Peers(List<Template> each, String separator, boolean areArguments) {
+        public static final List<String> NAMES = List.of("peers", "other-peers");
+
+        /** Adds both lists to the values of a node; {@code at} gives the placeholders of each member. */
+        public void addTo(
+                Map<String, String> values,
+                String node,
+                List<String> members,
+                Function<String, Map<String, String>> at) {
+            for (String name : NAMES) {
+                List<String> words = members.stream()
+                        .filter(peer -> name.equals("peers") || !peer.equals(node))
+                        .flatMap(peer -> Template.fill(each, at.apply(peer)).stream())
+                        .toList();
+                if (values.putIfAbsent(name, String.join(separator, words)) == null && areArguments) {
+                    Template.putArguments(values, name, words);
+                }
+            }
+        }
+    }
 
     /** The programs that a node runs, the store's own first, as far as they are known without a node. */
     public List<String> programs() {
@@ -131,7 +155,7 @@ public record Launch(
         processes.values().forEach(templates::addAll);
         provision.files().forEach(file -> templates.addAll(file.templates()));
         templates.addAll(provision.init());
-        templates.add(peers.each());
+        templates.addAll(peers.each());
         return templates.stream();
     }
 }

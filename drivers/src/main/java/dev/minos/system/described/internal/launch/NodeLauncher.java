@@ -130,7 +130,8 @@ public final class NodeLauncher implements ProcessGroup.Starter {
             templates.removeIf(Launch.OPTIONS::equals);
         }
         List<String> words = new ArrayList<>(Template.fill(templates, current));
-        words.addAll(place < 0 ? words.size() : place, options(current));
+        List<Template> before = place < 0 ? templates : templates.subList(0, place);
+        words.addAll(Template.fill(before, current).size(), options(current));
         String upgraded = nodeOptions.get(SystemFactory.UPGRADE_OPTION);
         if (upgraded != null && hasServed) {
             words.set(0, upgraded);

@@ -10,7 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The names in braces that describe a node, and their values in a cluster. Each port adds its own. */
@@ -26,6 +25,7 @@ public final class Placeholders {
 
     private static final String HOME = "home";
     private static final String NUMBER = "number";
+    private static final String INDEX = "index";
 
     private final Launch launch;
     private final Wiring wiring;
@@ -46,9 +46,9 @@ public final class Placeholders {
         List<String> names = new ArrayList<>(List.of("id", "count", "data", "here", "host"));
         ports.forEach(port -> names.addAll(List.of(port.name(), port.name() + PORT)));
         ofMember(ports).stream()
-                .filter(name -> !name.equals("id") && (!name.equals(NUMBER) || hasPort(ports, NUMBER)))
+                .filter(name -> !List.of("id", NUMBER, INDEX).contains(name) || hasPort(ports, name))
                 .forEach(name -> names.add(FIRST + name));
-        Stream.of(HOME, NUMBER).filter(name -> !hasPort(ports, name)).forEach(names::add);
+        Stream.of(HOME, NUMBER, INDEX).filter(name -> !hasPort(ports, name)).forEach(names::add);
         return names;
     }
 
@@ -61,18 +61,16 @@ public final class Placeholders {
                 names.addAll(List.of(PEER + port.name(), PEER + port.name() + PORT));
             }
         }
-        if (!hasPort(ports, NUMBER)) {
-            names.add(NUMBER);
-        }
+        Stream.of(NUMBER, INDEX).filter(name -> !hasPort(ports, name)).forEach(names::add);
         return names;
     }
 
-    /** A port named {@code home} or {@code number} hides that placeholder. */
+    /** A port named {@code home}, {@code number} or {@code index} hides that placeholder. */
     private static boolean hasPort(List<Port> ports, String name) {
         return ports.stream().anyMatch(port -> port.name().equals(name));
     }
 
-    /** The values of {@link #ofNode} and of {@code peers} at a node, in a cluster of these members. */
+    /** The values of {@link #ofNode} and of the lists of peers at a node, in a cluster of these members. */
     public Map<String, String> values(String node, Path home, Path data, List<String> members) {
         Map<String, String> values = member(node, node);
         member(node, nodes.get(0)).forEach((name, value) -> values.putIfAbsent(FIRST + name, value));
@@ -80,11 +78,7 @@ public final class Placeholders {
         values.putIfAbsent(HOME, home.toString());
         values.put("data", data.toString());
         values.put("here", HERE);
-        values.put(
-                "peers",
-                members.stream()
-                        .map(peer -> launch.peers().each().fill(member(node, peer)))
-                        .collect(Collectors.joining(launch.peers().separator())));
+        launch.peers().addTo(values, node, members, peer -> member(node, peer));
         return Map.copyOf(values);
     }
 
@@ -92,6 +86,7 @@ public final class Placeholders {
     private Map<String, String> member(String node, String member) {
         Map<String, String> values = new HashMap<>(Map.of("id", member, "host", host(wiring.httpOf(member))));
         values.put(NUMBER, Integer.toString(nodes.indexOf(member) + 1));
+        values.put(INDEX, Integer.toString(nodes.indexOf(member)));
         for (Port port : wiring.ports()) {
             String name = port.name();
             if (port.kind() == Port.Kind.PEER) {
