@@ -184,6 +184,7 @@ final class PemTlsTest {
             assertEquals(Set.of("v1"), Set.copyOf(store.values()));
             // Java's own authorities have not signed it.
             assertThrows(IOException.class, () -> written(server.getAddress().getPort(), "{}", Duration.ZERO));
+            assertEquals("v1", written(server.getAddress().getPort(), "{verify: false}", Duration.ofSeconds(60)));
         } finally {
             server.stop(0);
         }

@@ -100,6 +100,38 @@ final class HttpRequestsTest {
     }
 
     @Test
+    void aRequestHasANewIdThatARedirectKeeps() {
+        String file = SYSTEM.replace("body: '{value}'", "body: '{value} {request-id}'");
+        server.then(200, "").thenRedirect(307, leader.then(200, ""), "/kv/x-k");
+        execute(file, new Request.Write("k", "v"));
+        execute(file, new Request.Write("k", "v"));
+        assertEquals(
+                2,
+                server.requests().stream()
+                        .filter(sent -> sent.matches(".* v \\d+"))
+                        .distinct()
+                        .count());
+        assertEquals(server.requests().subList(1, 2), leader.requests());
+    }
+
+    @Test
+    void anEmptyBodyMayMeanAbsent() {
+        String file = SYSTEM.replace("{status: 200, means: ok, value: /v,", "{is: '', means: absent}, {means: ok,");
+        server.then(200, "").then(200, " ");
+        assertEquals(Reply.ok(null, -1, "n1"), execute(file, new Request.Read("k", "default")));
+        assertEquals(" ", execute(file, new Request.Read("k", "default")).value());
+    }
+
+    @Test
+    void aLineLosesOneFinalLineBreakAndNothingElse() {
+        String file = SYSTEM.replace("means: ok, value: /v,", "means: ok, encoding: line,");
+        Map.of("a\n", "a", "a\r\n", "a", "a", "a", " a \n\n", " a \n").forEach((body, value) -> {
+            server.then(200, body);
+            assertEquals(value, execute(file, new Request.Read("k", "default")).value());
+        });
+    }
+
+    @Test
     void rqliteRepeatsARedirectedPostWithItsBodyAtTheLeader() throws IOException {
         server.thenRedirect(301, leader, "/db/execute?redirect");
         leader.then(200, "{'results':[{'rows_affected':1}]}");

@@ -55,6 +55,7 @@ final class LaunchKeysTest {
                 "init: [sh, '{port}']            ^ The port numbers are {http-port}, {raft-port}.",
                 "peers: {each: a, arguments: b}  ^ needs either 'each' or 'arguments'",
                 "peers: {arguments: ['{data}']}  ^ '{data}' is not available here",
+                "tls: {verify: false, ca: a.pem} ^ 'verify: false' cannot be combined",
                 "user: -x                        ^ '-x' is not the name of a user",
                 "path: [bin]                     ^ starts with / or {here}",
                 "path: ['/a:/b']                 ^ is one directory",
@@ -113,7 +114,8 @@ final class LaunchKeysTest {
 
     @Test
     void portsMayBeNamedLikeThePlaceholdersHomeNumberAndIndex() {
-        SystemDescription description = with("ports: {client: home, peer: [number, index]}\nothers: ['{first-number}']");
+        SystemDescription description =
+                with("ports: {client: home, peer: [number, index]}\nothers: ['{first-number}']");
         assertEquals(List.of(Port.client("home"), Port.peer("number"), Port.peer("index")), description.ports());
     }
 

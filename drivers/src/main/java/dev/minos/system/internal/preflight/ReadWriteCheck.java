@@ -109,6 +109,10 @@ final class ReadWriteCheck {
                     written.write(),
                     read);
         }
+        if (read.response().status() > 0
+                && (read.returned(written.value() + "\n") || read.returned(written.value() + "\r\n"))) {
+            return Finding.ofRule(start + "A line break follows it: give the rule 'encoding: line'.", read);
+        }
         return Finding.ofRule(
                 start
                         + (read.means("ok")

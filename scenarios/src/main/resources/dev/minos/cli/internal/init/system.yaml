@@ -7,6 +7,8 @@ description: My key-value store.
 # For another protocol choose a driver, which has its own keys in place of `status` and `requests`
 # (docs/reference/drivers): jdbc, redis, zookeeper, or process for a client in any language.
 # driver: http
+# For HTTPS with self-signed certificates:
+# tls: {verify: false}
 
 # TODO: the command that starts one node, one entry for each argument. Quote everything that has braces.
 #   {id}     n1, n2, ...               {http}   host:port for clients; also {host} and {http-port}
@@ -43,11 +45,13 @@ requests:
       get: /kv/{key}
       answers:
         # The value is the whole body. For JSON, add its pointer: value: /value
+        # If a line break follows the value, add: encoding: line
         - {status: 200, means: ok}
         - {status: 404, means: absent}
   write:
     put: /kv/{key}
     body: '{value}'
+    # headers: {X-Request-ID: '{request-id}'}
     answers:
       - {status: 2xx, means: ok}
   # Optional:

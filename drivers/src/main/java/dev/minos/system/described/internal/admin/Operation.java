@@ -56,7 +56,7 @@ public record Operation(
                 node.placeholders().stream().map(name -> LEADER + name).toList();
         NodeShape both = new NodeShape(node.ports(), Fields.concat(node.placeholders(), ofLeader));
         return Fields.named(file, KEY, name -> {
-            Operation operation = read(file.map(KEY), name, both);
+            Operation operation = read(file, name, both);
             if (operation.needsLeader() && !capabilities.contains(Capability.LEADER)) {
                 throw file.map(KEY)
                         .mistake(name, "'" + name + "' refers to the leader, which this file does not find.");
@@ -65,9 +65,10 @@ public record Operation(
         });
     }
 
-    private static Operation read(YamlMap all, String name, NodeShape node) {
+    private static Operation read(YamlMap file, String name, NodeShape node) {
+        YamlMap all = file.map(KEY);
         YamlMap yaml = all.map(name);
-        Step action = step(yaml, node, OWN_KEYS, false);
+        Step action = step(file, yaml, node, OWN_KEYS, false);
         Duration timeout = yaml.duration("timeout", TIMEOUT);
         if (timeout.isZero()) {
             throw yaml.mistake("timeout", "'timeout' must be greater than zero.");
@@ -77,8 +78,8 @@ public record Operation(
             return new Operation(
                     new AdminFault(name, at),
                     action,
-                    yaml.has("verify") ? step(yaml.map("verify"), node, List.of(), true) : null,
-                    yaml.has("undo") ? step(yaml.map("undo"), node, List.of(), false) : null,
+                    yaml.has("verify") ? step(file, yaml.map("verify"), node, List.of(), true) : null,
+                    yaml.has("undo") ? step(file, yaml.map("undo"), node, List.of(), false) : null,
                     yaml.has("new-leader") && yaml.truth("new-leader"),
                     !yaml.has("compose") || yaml.truth("compose"),
                     timeout);
@@ -87,7 +88,7 @@ public record Operation(
         }
     }
 
-    private static Step step(YamlMap yaml, NodeShape node, List<String> more, boolean isCheck) {
+    private static Step step(YamlMap file, YamlMap yaml, NodeShape node, List<String> more, boolean isCheck) {
         if (yaml.has("command")) {
             yaml.allowing(Fields.concat(List.of("command"), more));
             List<Template> words = LaunchReader.command(yaml, "command", node.placeholders());
@@ -98,7 +99,7 @@ public record Operation(
             throw yaml.mistake("command", "Give 'command', or a request with one of get, put, post or delete.");
         }
         String to = Fields.word(yaml, "to", new String[] {"node", "leader"}, word -> word, "node");
-        return new Step(null, HttpStep.read(yaml, node, isCheck), to.equals("leader"));
+        return new Step(null, HttpStep.read(file, yaml, node, isCheck), to.equals("leader"));
     }
 
     public List<Checks.Check> commands() {

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 public enum Encoding {
     /** As it is. */
     PLAIN,
+    /** Followed by a line break, which is no part of the value. */
+    LINE,
     BASE64,
     /** JSON within the text: a string with its quotes, for example; null is that of an absent key. */
     JSON;
@@ -20,6 +22,7 @@ public enum Encoding {
     String decode(String written) {
         return switch (this) {
             case PLAIN -> written;
+            case LINE -> written.replaceFirst("\\r?\\n\\z", "");
             case BASE64 -> new String(Base64.getDecoder().decode(written), StandardCharsets.UTF_8);
             case JSON -> fromJson(written);
         };

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +48,7 @@ final class HttpEvents implements EventStream, Traced {
         this.partialVersion = Long.parseLong(cursor[0]);
         this.toSkip = cursor.length > 1 ? Integer.parseInt(cursor[1]) : 0;
         long last = cursor.length > 1 ? partialVersion - 1 : partialVersion;
-        this.values = new HashMap<>(RangeScan.bounds(keyPrefix + subject.prefix()));
+        this.values = RequestTemplate.withNewId(RangeScan.bounds(keyPrefix + subject.prefix()));
         values.put("key", keyPrefix + subject.prefix());
         values.put("last-version", Long.toString(last));
         values.put("next-version", Long.toString(last + 1));

@@ -1,5 +1,6 @@
 package dev.minos.system.described.internal.http;
 
+import dev.minos.kv.internal.pem.PemManagers;
 import dev.minos.system.PemTls;
 import dev.minos.system.Port;
 import dev.minos.system.described.internal.driver.Driver;
@@ -7,6 +8,7 @@ import dev.minos.system.described.internal.driver.DriverKind;
 import dev.minos.system.described.internal.driver.NodeShape;
 import dev.minos.system.described.internal.driver.Routing;
 import dev.minos.yaml.YamlMap;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +27,7 @@ public final class HttpKind {
 
     private static Driver read(YamlMap file, NodeShape node) {
         HttpApi api = new HttpApi(
-                file.has("tls") ? tls(file) : null,
+                tls(file),
                 file.has("ready") && !file.has("status") ? null : RequestReader.status(file.map("status"), node),
                 OperationReader.requests(file));
         return new HttpDriver(
@@ -36,13 +38,20 @@ public final class HttpKind {
                 OperationReader.members(file, node));
     }
 
-    /** HTTPS is for clusters that are there: nodes that are started here are asked on this machine. */
-    private static SSLContext tls(YamlMap yaml) {
-        if (!yaml.has("endpoints")) {
-            throw yaml.mistake("tls", "'tls' applies only to an external cluster ('endpoints').");
+    /** Null for plain HTTP. */
+    static @Nullable SSLContext tls(YamlMap yaml) {
+        if (!yaml.has("tls")) {
+            return null;
         }
-        YamlMap files = yaml.map("tls").allowing(List.of("ca", "cert", "key"));
+        YamlMap files = yaml.map("tls").allowing(List.of("ca", "cert", "key", "verify"));
         try {
+            if (files.has("verify") && !files.truth("verify")) {
+                if (files.keys().size() > 1) {
+                    throw files.mistake("verify", "'verify: false' cannot be combined with 'ca', 'cert' or 'key'.");
+                }
+                return PemManagers.context(
+                        null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0]);
+            }
             return new PemTls(file(files, "ca"), file(files, "cert"), file(files, "key")).context();
         } catch (IOException | IllegalArgumentException e) {
             throw yaml.mistake("tls", "'tls' cannot be used: " + e.getMessage());

@@ -27,7 +27,7 @@ public final class RequestReader {
     public static final List<String> ASK = List.of("get", "put", "post", "delete", "headers", "body", "answers");
     public static final List<String> STATUS = List.of("port", "where", "id", "leader", "term", "commit", "applied");
     public static final List<String> RULE =
-            List.of("status", "has", "lacks", "where", "contains", "means", "value", "encoding", "version");
+            List.of("status", "has", "lacks", "where", "contains", "is", "means", "value", "encoding", "version");
 
     static final String BEFORE = "before";
 
@@ -66,7 +66,7 @@ public final class RequestReader {
      * @param names the placeholders that it may use
      */
     static RequestTemplate operation(YamlMap yaml, List<String> names, List<ResponseRule> errors) {
-        return ask(yaml, names, errors, true);
+        return ask(yaml, concat(names, List.of(RequestTemplate.ID)), errors, true);
     }
 
     /** Reads a request of the testbed's own, for which any 2xx is a success unless it has rules. */
@@ -76,6 +76,7 @@ public final class RequestReader {
                 List.of(),
                 List.of(),
                 Map.of(),
+                null,
                 null,
                 ResponseRule.Meaning.OK,
                 null,
@@ -146,6 +147,7 @@ public final class RequestReader {
                     places(rule, "lacks"),
                     where(rule),
                     rule.textOrNull("contains"),
+                    rule.textOrNull("is"),
                     word(rule, "means", ResponseRule.Meaning.values(), ResponseRule.Meaning::text, null),
                     placeOrNull(rule, "value"),
                     word(rule, "encoding", Encoding.values(), Encoding::text, Encoding.PLAIN),

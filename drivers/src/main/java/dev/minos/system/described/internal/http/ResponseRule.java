@@ -3,6 +3,7 @@ package dev.minos.system.described.internal.http;
 import dev.minos.system.HttpExchange;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
+import dev.minos.system.internal.preflight.Excerpt;
 import dev.minos.system.internal.preflight.Exchange;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param lacks places that are not
  * @param where what is written at some places
  * @param contains a piece of the body; null for any
+ * @param is the whole body; null for any
  * @param value where the value stands: a place in the JSON; null for the whole body
  * @param version where the version of the key stands: a place in the JSON or {@code header:NAME}; null for nowhere
  * @param location file and line
@@ -31,6 +33,7 @@ public record ResponseRule(
         List<String> lacks,
         Map<String, String> where,
         @Nullable String contains,
+        @Nullable String is,
         Meaning means,
         @Nullable String value,
         Encoding encoding,
@@ -75,6 +78,7 @@ public record ResponseRule(
                 && has.stream().allMatch(place -> body.at(place).isPresent())
                 && lacks.stream().noneMatch(place -> body.at(place).isPresent())
                 && body.meets(where)
+                && (is == null || answer.body().equals(is))
                 && (contains == null || answer.body().contains(contains));
     }
 
@@ -87,6 +91,9 @@ public record ResponseRule(
         new TreeMap<>(where).forEach((place, text) -> parts.add("where: {" + place + ": '" + text + "'}"));
         if (contains != null) {
             parts.add("contains: '" + contains + "'");
+        }
+        if (is != null) {
+            parts.add("is: '" + Excerpt.of(is) + "'");
         }
         parts.add("means: " + means.text());
         if (value != null) {
@@ -110,6 +117,7 @@ public record ResponseRule(
                 && has.isEmpty()
                 && where.isEmpty()
                 && contains == null
+                && is == null
                 && (statuses.isEmpty()
                         || statuses.stream().anyMatch(status -> status.matches("5xx|500|502|503|504|408")));
     }

@@ -82,7 +82,7 @@ final class Transport implements AutoCloseable {
     }
 
     Call call(Request request, RequestTemplate ask, Map<String, String> values, Success success) {
-        Map<String, String> all = values;
+        Map<String, String> all = RequestTemplate.withNewId(values);
         if (ask.before() != null) {
             Call first =
                     call(new Query("before " + request.f(), request.key()), ask.before(), values, Success.AS_RULED);
@@ -92,7 +92,6 @@ final class Transport implements AutoCloseable {
                 String why = Objects.requireNonNullElse(first.reply().error(), "no value");
                 return first.with(Reply.fail("not sent: " + why, first.reply().node()));
             }
-            all = new HashMap<>(values);
             all.put("before", value);
         }
         InetSocketAddress target = Objects.requireNonNull(nodes.get(home), home);
