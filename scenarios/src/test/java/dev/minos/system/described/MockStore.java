@@ -61,6 +61,7 @@ public final class MockStore implements AutoCloseable {
         CORRUPTS_EVERY_THIRD_READ,
         UNAVAILABLE_FOR_TWENTY_SECONDS,
         WRITES_ONLY_AT_B,
+        DECLINES_FOR_TWENTY_SECONDS,
         B_ANSWERS_READS_WITH_302,
         B_REJECTS_QUORUM_READS,
         APPENDS,
@@ -124,6 +125,9 @@ public final class MockStore implements AutoCloseable {
         }
         if (quirk == Quirk.UNAVAILABLE_FOR_TWENTY_SECONDS && clock.getAsLong() < 20 * SECOND) {
             return new Response(500, "no leader");
+        }
+        if (quirk == Quirk.DECLINES_FOR_TWENTY_SECONDS && clock.getAsLong() < 20 * SECOND) {
+            return new Response(202, "later");
         }
         String[] parts = line.split(" /data/", -1);
         if (parts.length != 2) {

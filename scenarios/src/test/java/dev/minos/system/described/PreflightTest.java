@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The preflight against a store over HTTP, on a clock that only the preflight's pauses advance. */
 final class PreflightTest {
@@ -96,11 +97,31 @@ final class PreflightTest {
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"APPENDS", "B_ANSWERS_READS_WITH_302", "B_REJECTS_QUORUM_READS"})
+            names = {"APPENDS", "B_ANSWERS_READS_WITH_302", "B_REJECTS_QUORUM_READS", "DECLINES_FOR_TWENTY_SECONDS"})
     void aBuggyOrUnusualStoreGetsThrough(Quirk quirk) throws IOException {
         try (MockStore store = new MockStore(quirk, now::get)) {
             assertTrue(preflight(store.description(), false));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "errors: [{contains: later, means: fail}]"})
+    void withoutAReportedLeaderAnyRefusalWaitsForTheFirstElection(String rule) throws IOException {
+        try (MockStore store = new MockStore(Quirk.DECLINES_FOR_TWENTY_SECONDS, now::get)) {
+            assertTrue(preflight(store.description().replace(", leader: /primary", "") + rule, false));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {"put: '/data/ | put: '/date/", "[200, 201], means: ok | 204, means: ok"})
+    void aWrongWriteWaitsForNoElection(String right, String wrong) throws IOException {
+        String message = mismatch(
+                Quirk.NONE, text -> text.replace(", leader: /primary", "").replace(right, wrong));
+        assertTrue(message.contains("No node acknowledged a write"), message);
+        assertTrue(now.get() <= Duration.ofSeconds(3).toNanos(), now::toString);
     }
 
     @Test

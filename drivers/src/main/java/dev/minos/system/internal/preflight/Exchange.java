@@ -1,6 +1,7 @@
 package dev.minos.system.internal.preflight;
 
 import dev.minos.history.Outcome;
+import dev.minos.system.Capability;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.Transaction;
@@ -26,6 +27,7 @@ public record Exchange(
         @Nullable Rule rule,
         Reply reply) {
     private static final Set<Integer> TRY_LATER = Set.of(408, 429, 502, 503, 504);
+    private static final Set<Integer> MALFORMED = Set.of(400, 401, 403, 404, 405, 415, 422, 501);
     private static final Pattern STARTING = Pattern.compile(
             "leader|elect(ion|ing|ed)|quorum|starting|not ready|unavailable|timed? ?out", Pattern.CASE_INSENSITIVE);
 
@@ -116,6 +118,18 @@ public record Exchange(
                         || ((response.status() >= 300 || response.status() == Response.NO_STATUS)
                                 && STARTING.matcher(response.body()).find())
                 : response.body().contains("timeout") || response.body().contains("refused");
+    }
+
+    /**
+     * Whether a store could respond like this to a change before its first election. If it reports its leader, the start
+     * has waited for one, so the response must say so. Otherwise any refusal may, unless it is that of a malformed request.
+     */
+    boolean mayAwaitElection(ProbeTarget target) {
+        return request.changes()
+                && !reply.decided()
+                && (STARTING.matcher(response.body()).find()
+                        || (!target.has(Capability.LEADER)
+                                && (rule != null || !MALFORMED.contains(response.status()))));
     }
 
     /** A heading and four indented lines: request, response, rule and result. */

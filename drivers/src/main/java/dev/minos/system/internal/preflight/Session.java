@@ -19,6 +19,9 @@ final class Session {
     /** Never written, and a prefix of keys that are: a request that matches by prefix finds those. */
     static final String MISSING_KEY = "preflight-1";
 
+    private static final String NO_ELECTION =
+            " If the nodes elect no leader, check their peers: {peers} includes the node itself, {other-peers} does not.";
+
     private static final Duration POLL = Duration.ofMillis(100);
     /** For a response that waiting is unlikely to change. */
     private static final Duration SHORT_PATIENCE = Duration.ofSeconds(2);
@@ -37,6 +40,7 @@ final class Session {
     private @Nullable List<String> modes;
     private int keys = 10;
     private int values = 10;
+    private boolean hasChanged;
 
     Session(ProbeTarget target, Preflight.Listener listener, Preflight.Time time) {
         this.target = target;
@@ -101,6 +105,7 @@ final class Session {
             written.addAll(request.keys());
         }
         Exchange exchange = target.send(node, request);
+        hasChanged |= request.changes() && exchange.isOk();
         if (!exchange.reply().isUnsupported()) {
             listener.exchanged(exchange);
         }
@@ -120,16 +125,26 @@ final class Session {
                     nodes.add(0, node);
                     return write;
                 }
-                if (telling == null || (isTransient && !write.isTransient())) {
+                if (telling == null || (isTransient && !isTransient(write))) {
                     telling = write;
                 }
-                isTransient &= write.isTransient();
+                isTransient &= isTransient(write);
             }
             if (telling != null && hasPassed(since, isTransient ? STARTUP_PATIENCE : SHORT_PATIENCE)) {
-                throw mismatch(Finding.ofRule("No node acknowledged a write. " + advice(telling), telling));
+                String advice = advice(telling) + (isTransient && nodes.size() > 1 ? NO_ELECTION : "");
+                throw mismatch(Finding.ofRule("No node acknowledged a write. " + advice, telling));
+            }
+            if (telling != null && !telling.isTransient() && hasPassed(since, SHORT_PATIENCE)) {
+                // If the write took effect, the rules misread its response.
+                Request read = new Request.Read(key, modes().get(0));
+                hasChanged |= send(home(), read).returned(value);
             }
             pause();
         }
+    }
+
+    private boolean isTransient(Exchange exchange) {
+        return exchange.isTransient() || (!hasChanged && exchange.mayAwaitElection(target));
     }
 
     /** What to look at when a request was not successful. */
@@ -169,7 +184,7 @@ final class Session {
             if (finding == null) {
                 return;
             }
-            boolean isTransient = finding.exchanges().stream().anyMatch(Exchange::isTransient);
+            boolean isTransient = finding.exchanges().stream().anyMatch(this::isTransient);
             boolean isOver = isTransient
                     ? hasPassed(since, STARTUP_PATIENCE)
                     : attempts >= MAX_ATTEMPTS || hasPassed(since, ATTEMPTS_PATIENCE);

@@ -12,7 +12,9 @@ import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.preflight.Exchange;
 import dev.minos.system.internal.preflight.Preflight;
 import dev.minos.system.internal.preflight.ProbeTarget;
+import dev.minos.system.internal.startup.LoggedException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +33,16 @@ public record DescribedTarget(StoreAccess store, SystemUnderTest system, Boolean
 
     public boolean preflight(Preflight.Listener listener, Preflight.Time time) throws DescriptionMismatchException {
         store.driver().review(listener);
-        return Preflight.run(this, listener, time);
+        try {
+            return Preflight.run(this, listener, time);
+        } catch (DescriptionMismatchException e) {
+            StringBuilder logged = new StringBuilder();
+            for (String node : system.isExternal() ? List.<String>of() : system.nodes()) {
+                Path home = system.cluster().process(node).log().resolveSibling("");
+                LoggedException.of(node, home, system.logRules()).ifPresent(text -> logged.append(text + "\n"));
+            }
+            throw new DescriptionMismatchException(logged + e.getMessage());
+        }
     }
 
     @Override

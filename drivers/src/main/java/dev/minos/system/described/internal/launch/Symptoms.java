@@ -1,9 +1,11 @@
 package dev.minos.system.described.internal.launch;
 
+import dev.minos.system.LogRules;
 import dev.minos.system.NodeOutput;
 import dev.minos.system.Port;
 import dev.minos.system.Wiring;
 import dev.minos.system.internal.preflight.Excerpt;
+import dev.minos.system.internal.startup.LoggedException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -26,6 +28,7 @@ public final class Symptoms {
                         + "); a node must listen on {host}, at {" + port.name() + "-port}");
             }
         }
+        LoggedException.of(node, home, LogRules.general()).ifPresent(text -> lines.append("\n  " + text));
         return lines + "\n  " + node + ": end of node.log: " + Excerpt.of(new NodeOutput(home).lastWords());
     }
 
