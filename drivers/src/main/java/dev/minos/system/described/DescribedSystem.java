@@ -136,12 +136,14 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
 
     @Override
     protected void startNodes(long deadlineNanos) throws IOException, InterruptedException {
-        if (launch.arguments().others().isEmpty() && !description.driver().joins()) {
+        boolean joins = description.driver().joins() || description.checks().initCluster() != null;
+        if (launch.arguments().others().isEmpty() && !joins) {
             super.startNodes(deadlineNanos);
             return;
         }
         String first = nodes().get(0);
         process(first).start();
+        description.checks().runInitCluster(statuses, access.nodes(), deadlineNanos);
         await(() -> isUp(first), deadlineNanos);
         for (String node : nodes().subList(1, nodes().size())) {
             process(node).start();

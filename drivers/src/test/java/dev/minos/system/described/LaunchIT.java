@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import dev.minos.fault.Effect;
 import dev.minos.fault.Fault;
 import dev.minos.fault.NodeProcess;
@@ -26,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Starts nodes that are shell scripts, and whose status comes from commands. */
 final class LaunchIT {
@@ -94,15 +94,39 @@ final class LaunchIT {
             1 | arguments: [-p, '{id}']         | <0><-s5><all=-p n1>
             """)
     void theLastNodeGetsTheOthersAsOneArgumentOrAsSeveral(int nodes, String peers, String expected) throws Exception {
-        SystemDescription description = SystemFile.parse("mine.yaml", LaunchKeysTest.BASE + """
+        SystemDescription description =
+                SystemFile.parse("mine.yaml", LaunchKeysTest.BASE + """
                 command: [sh, -c, 'printf "<%s>" "$@"; touch up; exec sleep 600', sh,
                           '{index}', '{other-peers}', '{options}', 'all={peers}']
                 options: {snapshot-every: ['-s{value}']}
                 ready: [test, -f, '{home}/up']
                 """ + "peers: {" + peers + "}");
-        try (DescribedSystem system = new DescribedSystem(description, nodes, directory, Map.of("snapshot-every", "5"), 1, Rig.plain())) {
+        try (DescribedSystem system =
+                new DescribedSystem(description, nodes, directory, Map.of("snapshot-every", "5"), 1, Rig.plain())) {
             system.start(PATIENCE);
             assertEquals(expected, read("n" + nodes + "/node.log"));
+        }
+    }
+
+    @Test
+    void theClusterIsInitializedOnceBeforeTheOthersStart() throws Exception {
+        try (DescribedSystem system = system(2, """
+                command: [sh, -c, 'echo {id} >> ../order; touch up; exec sleep 600']
+                init-cluster: [sh, -c, 'cd "$0"; test -f up && ! mkdir tried && echo init {id} >> ../order', '{home}']
+                ready: [test, -f, '{home}/up']
+                """)) {
+            system.start(PATIENCE);
+            assertEquals("n1\ninit n1\nn2\n", read("order"));
+        }
+    }
+
+    @Test
+    void aClusterThatCannotBeInitializedShowsTheCommandsError() throws Exception {
+        try (DescribedSystem system = system(1, SERVER + "init-cluster: [sh, -c, 'echo no such verb; exit 2']")) {
+            assertEquals(
+                    "'init-cluster' did not succeed in time: the command at mine.yaml:9 exited with 2: no such verb",
+                    assertThrows(IOException.class, () -> system.start(Duration.ZERO))
+                            .getMessage());
         }
     }
 

@@ -25,6 +25,8 @@ peers: {each: '{id}={raft}'}
 # If a node needs more than a command line ({home} is the directory that contains {data}):
 # files: {app.conf: "id={number}\nport={http-port}\n"}
 # init: [your-init-program, '--config={home}/app.conf']
+# If the first node must be told to form a cluster before the others start:
+# init-cluster: [your-admin-program, '--server={http}', init]
 
 # To test a running cluster (docs/guides/running-cluster.md), replace `command` and `peers` by:
 # endpoints: {n1: '127.0.0.1:8001', n2: '127.0.0.1:8002', n3: '127.0.0.1:8003'}

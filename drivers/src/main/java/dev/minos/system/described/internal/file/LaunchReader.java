@@ -6,7 +6,6 @@ import static dev.minos.system.described.internal.driver.Fields.template;
 import static dev.minos.system.described.internal.driver.Fields.templates;
 import static dev.minos.system.described.internal.driver.Fields.words;
 
-import java.util.Objects;
 import dev.minos.system.Port;
 import dev.minos.system.described.internal.driver.Template;
 import dev.minos.system.described.internal.launch.Checks;
@@ -18,6 +17,7 @@ import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the keys that say how nodes are started. */
@@ -29,6 +29,7 @@ public final class LaunchReader {
             "user",
             "files",
             "init",
+            "init-cluster",
             "processes",
             "rejoin",
             "program",
@@ -88,9 +89,9 @@ public final class LaunchReader {
         return nodes;
     }
 
-    /** Reads {@code ready} and {@code leads}. */
+    /** Reads {@code ready}, {@code leads} and {@code init-cluster}. */
     public static Checks checks(YamlMap yaml, List<String> names) {
-        return new Checks(check(yaml, "ready", names), check(yaml, "leads", names));
+        return new Checks(check(yaml, "ready", names), check(yaml, "leads", names), check(yaml, "init-cluster", names));
     }
 
     private static Checks.@Nullable Check check(YamlMap yaml, String key, List<String> names) {
@@ -171,7 +172,8 @@ public final class LaunchReader {
         List<String> names = Placeholders.ofMember(ports);
         return new Launch.Peers(
                 areArguments ? templates(map, "arguments", names) : List.of(template(map, "each", names)),
-                Objects.requireNonNullElse(map.textOrNull("separator"), areArguments ? " " : ","), areArguments);
+                Objects.requireNonNullElse(map.textOrNull("separator"), areArguments ? " " : ","),
+                areArguments);
     }
 
     private static String program(YamlMap yaml, List<Template> command) {

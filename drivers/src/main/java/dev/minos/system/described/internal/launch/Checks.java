@@ -1,14 +1,20 @@
 package dev.minos.system.described.internal.launch;
 
+import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.described.internal.driver.Template;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The commands {@code ready} and {@code leads}, whose exit codes override the driver's status; null where not given. */
-public record Checks(@Nullable Check ready, @Nullable Check leads) {
+/** The commands that run on this machine; null where not given. The first two override the driver's status. */
+public record Checks(
+        @Nullable Check ready,
+        @Nullable Check leads,
+        @Nullable Check initCluster) {
     /** @param location its file and line */
     public record Check(String key, List<Template> command, String location) {
         /** With {@code --hosts} it runs on another machine than the nodes. */
@@ -23,7 +29,23 @@ public record Checks(@Nullable Check ready, @Nullable Check leads) {
     }
 
     public List<Check> all() {
-        return Stream.concat(Stream.ofNullable(ready), Stream.ofNullable(leads)).toList();
+        return Stream.of(ready, leads, initCluster).filter(Objects::nonNull).toList();
+    }
+
+    /** Repeats {@code init-cluster} until it succeeds or a node has crashed. The node need not listen yet. */
+    public void runInitCluster(Statuses commands, Nodes nodes, long deadlineNanos)
+            throws IOException, InterruptedException {
+        while (initCluster != null && !nodes.hasCrashed()) {
+            try {
+                commands.run(initCluster, nodes.values(nodes.names().get(0)), Duration.ofSeconds(30));
+                return;
+            } catch (IOException e) {
+                if (System.nanoTime() - deadlineNanos > 0) {
+                    throw new IOException("'init-cluster' did not succeed in time: " + e.getMessage(), e);
+                }
+                Thread.sleep(200);
+            }
+        }
     }
 
     public List<String> programs() {
