@@ -134,7 +134,8 @@ client:
                       retry-policy.class = "minos.Client$NoRetries"
                       speculative-execution-policy.class = NoSpeculativeExecutionPolicy
                       reconnection-policy { class = ConstantReconnectionPolicy, base-delay = 200ms }
-                      protocol.version = V5
+                      # With V5, the driver drops its connection when a lightweight transaction times out.
+                      protocol.version = V4
                       metadata { schema.enabled = false, token-map.enabled = false }
                       timestamp-generator.class = ServerSideTimestampGenerator
                       netty { io-group.size = 1, admin-group.size = 1 }
@@ -209,13 +210,14 @@ client:
           }
 
           /**
-           * The driver's CqlRequestHandler reports NoNodeAvailableException only if it had no connection to write to.
-           * StorageProxy.doPaxos reports Unavailable at SERIAL before a round, and starts another round only if every replica
-           * has refused its proposal. Unavailable at QUORUM can come from commitPaxos, after the proposal was accepted.
-           * After that, a timeout or CASWriteUnknownException, the next round on the key may complete the write.
+           * The driver's CqlRequestHandler reports NodeUnavailableException, or no error of any node, only if it had no
+           * connection to write to. StorageProxy.doPaxos reports Unavailable at SERIAL before a round, and starts another
+           * round only if every replica has refused its proposal. Unavailable at QUORUM can come from commitPaxos, after the
+           * proposal was accepted. Then, as after any timeout, the next round on the key may complete the write.
            */
           static boolean isDefinite(Exception e) {
-              return e instanceof NoNodeAvailableException
+              return e instanceof AllNodesFailedException failed
+                              && failed.getAllErrors().values().stream().flatMap(List::stream).allMatch(NodeUnavailableException.class::isInstance)
                       || e instanceof UnavailableException unavailable && unavailable.getConsistencyLevel().isSerial();
           }
 
