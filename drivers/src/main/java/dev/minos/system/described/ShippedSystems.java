@@ -8,6 +8,7 @@ import java.util.Optional;
 public final class ShippedSystems {
     private static final String ROOT = "/dev/minos/systems/";
     private static final List<String> NAMES = List.of(
+            "cassandra",
             "consul",
             "etcd",
             "galera",
