@@ -263,7 +263,12 @@ final class OneVerdictTest {
 
     private void assertSameEverywhere(RunResult run) throws IOException {
         assertEquals(run.sentence(), recheck(run).path("sentence").asText());
-        assertTrue(minos("check", directory.toString()).text().contains(run.sentence()));
+        String text = minos("check", directory.toString()).text();
+        assertTrue(text.contains(run.sentence()), text);
+        run.modes().stream().flatMap(mode -> mode.anomalies().stream().limit(1)).forEach(anomaly -> {
+            String words = anomaly.description().replaceFirst("^The ", "");
+            assertTrue(text.contains(words) && text.indexOf(words) == text.lastIndexOf(words), text);
+        });
         // The files of release 0.2.0 have no observations, and those of 0.1.0 no cause either.
         Path file = directory.resolve("verdict.json");
         ObjectNode verdict = (ObjectNode) JSON.readTree(file.toFile());

@@ -46,11 +46,17 @@ public final class ViolationText {
 
     /** These lines without what the run says elsewhere: the anomaly that its sentence quotes, and its staleness bounds. */
     public static List<String> below(RunResult result, List<String> lines) {
-        List<String> rest = new ArrayList<>(lines);
+        List<String> rest = unquoted(RunVerdict.of(result), lines);
         rest.removeIf(line -> line.strip().startsWith("staleness bound: "));
-        result.modes().stream()
+        return rest;
+    }
+
+    /** These lines without the anomaly that the verdict's sentence quotes. */
+    public static List<String> unquoted(RunVerdict verdict, List<String> lines) {
+        List<String> rest = new ArrayList<>(lines);
+        verdict.modes().stream()
                 .flatMap(mode -> mode.anomalies().stream().limit(1))
-                .filter(first -> result.sentence().contains(first.description().replaceFirst("^The ", "")))
+                .filter(first -> verdict.sentence().contains(first.description().replaceFirst("^The ", "")))
                 .forEach(quoted -> {
                     String named = AnomalyText.plain(quoted.name() + ": " + quoted.description());
                     rest.replaceAll(line -> line.replace(named, AnomalyText.plain(quoted.name() + ":")));

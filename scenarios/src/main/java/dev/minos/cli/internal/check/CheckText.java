@@ -8,6 +8,7 @@ import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.ModeStatus;
 import dev.minos.scenario.internal.result.OperationPicture;
 import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.result.ViolationText;
 import java.io.PrintWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -53,12 +54,15 @@ public record CheckText(PrintWriter out) {
         }
         List<Counterexample> found = mode.counterexamples();
         List<Anomaly> anomalies = mode.check().anomalies();
+        List<String> lines = found.isEmpty()
+                ? AnomalyText.lines(anomalies, mode.check().details(), judged.history())
+                : List.of(
+                        AnomalyText.names(anomalies, mode.check().details()),
+                        found.get(0).sentence());
+        (judged.isOfRun() ? ViolationText.unquoted(judged.verdict(), lines) : lines)
+                .forEach(line -> out.println(indented(line)));
         if (!found.isEmpty()) {
-            out.println("    " + AnomalyText.names(anomalies, mode.check().details()));
-            explain(found);
-        } else {
-            AnomalyText.lines(anomalies, mode.check().details(), judged.history())
-                    .forEach(line -> out.println(indented(line)));
+            draw(found);
         }
         String undecided = mode.undecidedNote();
         if (undecided != null) {
@@ -74,11 +78,9 @@ public record CheckText(PrintWriter out) {
         }
     }
 
-    private void explain(List<Counterexample> found) {
-        Counterexample first = found.get(0);
-        out.println("    " + first.sentence());
+    private void draw(List<Counterexample> found) {
         out.println();
-        for (String line : OperationPicture.draw(first)) {
+        for (String line : OperationPicture.draw(found.get(0))) {
             out.println("      " + line);
         }
         out.println();
