@@ -25,6 +25,9 @@ final class LogState implements WorkloadState {
     /** Ends the read of a log that never ends. */
     private static final Duration LONGEST_READ = Duration.ofSeconds(60);
 
+    /** Marks a final poll that is made again if it fails or lags, so that it proves nothing alone. */
+    private static final String RETRIABLE = "retriable";
+
     /** By key and message. */
     private final Map<String, Map<Object, Operation>> sends = new TreeMap<>();
 
@@ -47,7 +50,8 @@ final class LogState implements WorkloadState {
     /** One poll in the history, which succeeds only if it has reached the end of the log. */
     @Override
     public Read read(WorkloadRun run, String key, String mode) {
-        Invocation poll = new Invocation(Logs.POLL, null, List.of(List.of(Logs.POLL, Map.of(key, 0L))), mode);
+        Invocation poll = new Invocation(
+                Logs.POLL, null, List.of(List.of(Logs.POLL, Map.of(key, 0L), Logs.FINAL, RETRIABLE)), mode);
         return new Read(
                 poll,
                 session -> whole(session, key, mode),

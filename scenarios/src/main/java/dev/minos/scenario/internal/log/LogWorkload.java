@@ -54,12 +54,18 @@ public final class LogWorkload implements WorkloadProvider {
         // The model would blame the store for what a failed final read did not return.
         CheckResult result =
                 checkLogs(tried.select(i -> tried.f(i).equals(SEND) || tried.outcome(i) == Outcome.OK), context);
+        // Release 0.4.0 recorded one final read for each node, and made no other check of them.
+        int[] reads = IntStream.range(0, tried.size())
+                .filter(i -> isOnlyAttempt(tried, i))
+                .toArray();
         if (!result.anomalies().isEmpty()) {
-            return result;
+            // Only the final checks know whether every node had its time to catch up.
+            return reads.length == 0
+                            && result.anomalies().stream()
+                                    .allMatch(one -> one.name().equals("unseen-message"))
+                    ? CheckResult.unknown("no poll returned the last acknowledged messages")
+                    : result;
         }
-        // Only histories of release 0.4.0 mark final reads; their runs made no other check of them.
-        int[] reads =
-                IntStream.range(0, tried.size()).filter(i -> isFinal(tried, i)).toArray();
         String gap = null;
         for (int read : reads) {
             if (tried.outcome(read) != Outcome.OK) {
@@ -75,11 +81,11 @@ public final class LogWorkload implements WorkloadProvider {
         return gap == null ? result : CheckResult.unknown(gap);
     }
 
-    private static boolean isFinal(History history, int i) {
+    private static boolean isOnlyAttempt(History history, int i) {
         return history.f(i).equals(POLL)
                 && history.values().get(history.argument(i)) instanceof List<?> steps
                 && steps.get(0) instanceof List<?> step
-                && step.contains(Logs.FINAL);
+                && Logs.FINAL.equals(step.get(step.size() - 1));
     }
 
     private record Clients(LogKeys keys) implements WorkloadClients, LogClient.Broker {

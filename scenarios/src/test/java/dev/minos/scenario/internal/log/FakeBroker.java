@@ -1,7 +1,9 @@
 package dev.minos.scenario.internal.log;
 
 import dev.minos.system.Capability;
+import dev.minos.system.Guarantee;
 import dev.minos.system.InProcessSystem;
+import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
@@ -31,6 +33,10 @@ final class FakeBroker extends InProcessSystem implements WriteModes, BoundedLag
         STORES_REFUSED,
         /** Whatever the clients have polled, n2 ends without the last message of a log. */
         TRUNCATES_AT_ONE_NODE,
+        /** The mode {@code stale} has neither a role nor a guarantee, like a cache, and n2 returns nothing in it. */
+        EMPTY_WEAK_POLLS,
+        /** The first final polls return nothing. */
+        CATCHES_UP,
         FINAL_READ_BREAKS_OFF,
         REFUSES_SENDS,
         REFUSES_POLLS,
@@ -50,6 +56,7 @@ final class FakeBroker extends InProcessSystem implements WriteModes, BoundedLag
     private long offset;
     private long requests;
     private long dropped;
+    private long finalPolls;
     private boolean isAtEnd;
 
     FakeBroker(Bug bug) {
@@ -65,6 +72,13 @@ final class FakeBroker extends InProcessSystem implements WriteModes, BoundedLag
     @Override
     public Set<Capability> capabilities() {
         return Set.of(Logs.CAPABILITY, Logs.ONLY);
+    }
+
+    @Override
+    public List<ReadMode> readModes() {
+        return bug == Bug.EMPTY_WEAK_POLLS
+                ? List.of(ReadMode.STANDARD.get(0), new ReadMode("stale", Guarantee.NONE, ReadMode.Role.OTHER))
+                : super.readModes();
     }
 
     @Override
@@ -154,6 +168,10 @@ final class FakeBroker extends InProcessSystem implements WriteModes, BoundedLag
                 || (bug == Bug.FINAL_READ_BREAKS_OFF && isOfWorkload && isLateAtSecond && poll.offset() > 0)
                 || (bug == Bug.WITHHOLDS_WEAK_LOGS && poll.key().startsWith("weak") && isLateAtSecond)) {
             return Reply.fail("unavailable", null);
+        }
+        if ((bug == Bug.EMPTY_WEAK_POLLS && isOfWorkload && node.equals("n2") && "stale".equals(poll.mode()))
+                || (bug == Bug.CATCHES_UP && isAtEnd && finalPolls++ < 2)) {
+            return Reply.data(List.of(), node);
         }
         boolean lacksLast = (bug == Bug.TRUNCATES_AT_ONE_NODE && isOfWorkload && isLateAtSecond)
                 || (bug == Bug.ONLY_UNRELIABLE && !isAtEnd);

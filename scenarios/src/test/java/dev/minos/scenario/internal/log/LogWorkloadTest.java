@@ -4,7 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.checker.CheckOptions;
+import dev.minos.checker.Validity;
+import dev.minos.history.Histories;
+import dev.minos.history.History;
 import dev.minos.scenario.Catalogue;
+import dev.minos.scenario.CheckContext;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.Fitting;
@@ -67,6 +72,8 @@ final class LogWorkloadTest {
     @CsvSource(delimiter = '|', textBlock = """
             NONE                  | EXPECTED | consistent: holds, stale: holds
             ONLY_UNRELIABLE       | EXPECTED | consistent: holds, stale: holds
+            CATCHES_UP            | EXPECTED | consistent: holds, stale: holds
+            EMPTY_WEAK_POLLS      | VIOLATED | stale reads on n2 miss the acknowledged send
             LOSES                 | VIOLATED | poll-skip
             DUPLICATES            | VIOLATED | duplicate-message
             REORDERS              | VIOLATED | nonmonotonic-poll
@@ -126,6 +133,16 @@ final class LogWorkloadTest {
         Scenario reread = ScenarioFile.parse("scenario.yaml", ScenarioYaml.text(fitted));
         assertEquals(
                 ScenarioYaml.text(fitted), ScenarioYaml.text(BROKER.of(reread).scenario()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"POLLS_NOTHING, INVALID", "CATCHES_UP, VALID"})
+    void theHistoryAloneShowsWhetherATailWasLost(FakeBroker.Bug bug, Validity expected) throws Exception {
+        run(new FakeBroker(bug), "30s");
+
+        History history = Histories.read(directory.resolve("history.jsonl"));
+        CheckContext context = new CheckContext("consistent", null, Guarantee.NONE, 2, CheckOptions.defaults());
+        assertEquals(expected, LogWorkload.checkLogs(history, context).validity());
     }
 
     @Test
