@@ -40,14 +40,24 @@ public final class Claims {
     private final Workload workload;
     private final String mode;
     private final History history;
+    private final Supplier<@Nullable WorkloadState> stored;
     private final List<Check> checks = new ArrayList<>();
     private CheckResult shown;
 
-    /** @param shown the result to report if no claim is broken */
-    public Claims(Workload workload, String mode, History history, CheckResult shown) {
+    /**
+     * @param stored gives the workload's state of this history
+     * @param shown the result to report if no claim is broken
+     */
+    public Claims(
+            Workload workload,
+            String mode,
+            History history,
+            Supplier<@Nullable WorkloadState> stored,
+            CheckResult shown) {
         this.workload = workload;
         this.mode = mode;
         this.history = history;
+        this.stored = stored;
         this.shown = shown;
     }
 
@@ -117,7 +127,7 @@ public final class Claims {
     }
 
     private CheckResult writtenValues(CheckResult own) {
-        WorkloadState state = workload.kind().state(history, workload);
+        WorkloadState state = stored.get();
         if (state == null) {
             return own.validity() == Validity.VALID ? own : CheckResult.unknown(Checks.NO_STATE);
         }
@@ -159,9 +169,7 @@ public final class Claims {
                                     ? "Minos decides it only for each key alone, where it holds"
                                     : found.reason());
         }
-        return workload.kind().state(history, workload) instanceof OrderedState state
-                ? monotonicReads(state)
-                : undecidable();
+        return stored.get() instanceof OrderedState state ? monotonicReads(state) : undecidable();
     }
 
     private CheckResult monotonicReads(OrderedState state) {

@@ -19,6 +19,7 @@ import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.WorkloadState;
 import dev.minos.scenario.internal.claim.Claims;
 import dev.minos.scenario.internal.verdict.BoundCheck;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
@@ -30,6 +31,8 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -66,8 +69,9 @@ public record Judge(
         // With the many indeterminate writes of an episode, measuring can take longer than the episode did.
         Judge judge =
                 new Judge(scenario.workload(), OPTIONS, scenario.generated() ? null : OPTIONS.withTimeout(MEASURING));
+        BiFunction<String, Expectation, Checked> check = judge.ofModes(history);
         return scenario.workload().modes().stream()
-                .map(mode -> judge.check(history, mode, scenario.expected(mode)).result())
+                .map(mode -> check.apply(mode, scenario.expected(mode)).result())
                 .toList();
     }
 
@@ -78,11 +82,24 @@ public record Judge(
     }
 
     public Checked check(History history, String mode, Expectation expectation) {
+        return ofModes(history).apply(mode, expectation);
+    }
+
+    /** Checks any mode of one history, and builds the workload's state at most once. */
+    public BiFunction<String, Expectation, Checked> ofModes(History history) {
+        AtomicReference<@Nullable WorkloadState> built = new AtomicReference<>();
+        Supplier<@Nullable WorkloadState> state = () -> built.updateAndGet(
+                known -> known != null ? known : workload.kind().state(history, workload));
+        return (mode, expectation) -> check(history, state, mode, expectation);
+    }
+
+    private Checked check(
+            History history, Supplier<@Nullable WorkloadState> state, String mode, Expectation expectation) {
         long started = System.nanoTime();
         CheckResult own = WorkloadCheck.check(workload.kind(), history, WorkloadCheck.context(workload, mode, options));
         ModeResult.Size size = size(own, workload.keys(), workload.kind().word(), System.nanoTime() - started);
         BoundCheck bounded = BoundCheck.of(workload, mode, history, own, options);
-        Claims claims = new Claims(workload, mode, history, bounded.shown());
+        Claims claims = new Claims(workload, mode, history, state, bounded.shown());
         List<Check> claimed = claims.check(
                 own, expectation, options.withTimeout(Collections.min(List.of(options.timeout(), REFUTING))));
         CheckResult check = claims.shown();

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -151,9 +152,10 @@ public final class RecordedRun {
         if (history.size() == 0 && stored.modes().isEmpty()) {
             return verdict(history, List.of());
         }
-        Judge judge = new Judge(workload(), Judge.OPTIONS, null);
+        BiFunction<String, Expectation, Judge.Checked> check =
+                new Judge(workload(), Judge.OPTIONS, null).ofModes(history);
         List<ModeResult> results = modes().stream()
-                .map(mode -> judge.check(history, mode, expectations.getOrDefault(mode, Expectation.ANY))
+                .map(mode -> check.apply(mode, expectations.getOrDefault(mode, Expectation.ANY))
                         .result())
                 .toList();
         return verdict(history, results);

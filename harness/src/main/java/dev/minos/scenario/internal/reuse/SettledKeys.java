@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.reuse;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.claim.ValueText;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.ClientLog;
 import dev.minos.scenario.internal.verdict.LossProof;
@@ -33,8 +34,6 @@ import org.jspecify.annotations.Nullable;
 final class SettledKeys {
     /** Keys that an episode settles. The next one rereads these, and as many older ones. */
     private static final int PER_EPISODE = 6;
-
-    private static final int SHOWN = 60;
 
     private final List<Settled> settled = new ArrayList<>();
 
@@ -179,11 +178,7 @@ final class SettledKeys {
     }
 
     private static String text(@Nullable Object value) {
-        String text = String.valueOf(value);
-        String shown = text.codePointCount(0, text.length()) > SHOWN
-                ? text.substring(0, text.offsetByCodePoints(0, SHOWN)) + "…"
-                : text;
-        return value == null ? "no value" : value instanceof String ? "\"" + shown + "\"" : shown;
+        return value == null ? "no value" : ValueText.of(value);
     }
 
     /** Reads keys as they are stored. A read that fails proves nothing: some stores serve them only at the leader. */

@@ -41,6 +41,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -186,10 +187,10 @@ public record HistoryJudge(
                     "the run did not check the mode " + mode + "; its modes are " + String.join(", ", run.modes()));
         }
         List<JudgedMode> judged = new ArrayList<>();
+        BiFunction<String, Expectation, Judge.Checked> check = judge.ofModes(history);
         for (String each : mode == null ? run.modes() : List.of(mode)) {
             progress.checking(each, 0);
-            Judge.Checked one =
-                    judge.check(history, each, Objects.requireNonNullElse(run.expectation(each), Expectation.ANY));
+            Judge.Checked one = check.apply(each, Objects.requireNonNullElse(run.expectation(each), Expectation.ANY));
             // An order for a history that a workload derives from this one is no order of these operations.
             History reads = judge.isOfRegisters() ? history.withReadsOf(each) : null;
             JudgedMode found = new JudgedMode(one.result(), one.check(), reads, one.vacuous(), List.of());
