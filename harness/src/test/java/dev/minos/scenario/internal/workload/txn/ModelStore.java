@@ -8,6 +8,7 @@ import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.Transaction;
 import dev.minos.system.Transaction.Step;
+import dev.minos.system.internal.spi.BoundedLag;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,16 +27,19 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code unchecked} runs on an older state and never aborts.
  *   <li>{@code read-only} rejects every write of the workload's clients.
  *   <li>{@code short} breaks the contract: its reply has no entries.
+ *   <li>{@code zeroing} runs on the current state, and sets every key to 0 when the final checks begin.
  * </ul>
  */
-final class ModelStore extends InProcessSystem {
+final class ModelStore extends InProcessSystem implements BoundedLag {
     private static final int LAG = 4;
 
     private final List<Map<String, Object>> states = new ArrayList<>(List.of(Map.of()));
+    private final Duration longestLag;
     private int serialRequests;
 
-    ModelStore() {
+    ModelStore(Duration longestLag) {
         super("model", 1);
+        this.longestLag = longestLag;
     }
 
     @Override
@@ -45,7 +49,13 @@ final class ModelStore extends InProcessSystem {
                 new ReadMode("snapshot", Guarantee.SNAPSHOT_ISOLATION, ReadMode.Role.OTHER),
                 new ReadMode("unchecked", Guarantee.NONE, ReadMode.Role.OTHER),
                 new ReadMode("read-only", Guarantee.NONE, ReadMode.Role.OTHER),
+                new ReadMode("zeroing", Guarantee.SERIALIZABLE, ReadMode.Role.OTHER),
                 new ReadMode("short", Guarantee.NONE, ReadMode.Role.OTHER));
+    }
+
+    @Override
+    public Duration longestLag() {
+        return longestLag;
     }
 
     @Override
@@ -77,6 +87,12 @@ final class ModelStore extends InProcessSystem {
                                         step.isRead() || Objects.equals(older.get(step.key()), current.get(step.key())))
                         ? run(transaction, older, current)
                         : Reply.mismatch(null, -1, null);
+            case "zeroing" -> {
+                if (transaction.key().startsWith("final-")) {
+                    current.replaceAll((key, value) -> 0L);
+                }
+                yield run(transaction, current, current);
+            }
             case "unchecked" -> run(transaction, older, current);
             case "read-only" ->
                 transaction.changes() && !transaction.key().startsWith("final-")

@@ -12,6 +12,7 @@ import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.scenario.Cause;
 import dev.minos.scenario.CheckContext;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
@@ -28,6 +29,7 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -42,6 +44,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class TransactionWorkloadsTest {
     @TempDir
     private Path directory = Path.of("");
+
+    private Duration longestLag = Duration.ofSeconds(30);
 
     private static String scenario(String workload, String mix, String expect, String within) {
         return """
@@ -59,7 +63,8 @@ final class TransactionWorkloadsTest {
 
     private RunResult run(String scenario) throws Exception {
         Progress.Display display = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
-        ScenarioRun.Setup setup = new ScenarioRun.Setup(1, null, "test", (any, run) -> new ModelStore(), display);
+        ScenarioRun.Setup setup =
+                new ScenarioRun.Setup(1, null, "test", (any, run) -> new ModelStore(longestLag), display);
         RunDirectory run = new RunDirectory(Files.createDirectories(directory.resolve("run")));
         return new ScenarioRun(ScenarioFile.parse("f.yaml", scenario), setup, run).run();
     }
@@ -100,9 +105,11 @@ final class TransactionWorkloadsTest {
         assertEveryKeyIsReadAfterItsLastWrite(history);
     }
 
+    /** After the final reads, a mode whose last transaction failed commits once more, to show that it can. */
     private static void assertEveryKeyIsReadAfterItsLastWrite(History history) {
         Set<Object> all = new HashSet<>();
         Set<Object> unread = new HashSet<>();
+        Set<Integer> later = new HashSet<>();
         for (int i = 0; i < history.size(); i++) {
             Operation operation = history.operation(i);
             if (operation.outcome() == Outcome.OK && operation.argument() instanceof List<?> steps) {
@@ -113,11 +120,15 @@ final class TransactionWorkloadsTest {
                         unread.remove(step.get(1));
                     } else {
                         unread.add(step.get(1));
+                        later.add(i);
                     }
+                }
+                if (unread.isEmpty()) {
+                    later.clear();
                 }
             }
         }
-        assertEquals(Set.of(), unread);
+        assertEquals(later.stream().map(history::mode).distinct().count(), later.size(), "unread: " + unread);
         assertTrue(all.size() > 30, "keys are retired: " + all);
     }
 
@@ -233,6 +244,14 @@ final class TransactionWorkloadsTest {
         String text = scenario(workload, "serial-txn: 1", "serial: " + expect, "1s");
         String message = Reason.of(assertThrows(FileMistakeException.class, () -> ScenarioFile.parse("f.yaml", text)));
         assertTrue(message.contains(words), message);
+    }
+
+    @Test
+    void aBankThatLostItsMoneyFailsWhateverIsExpected() throws Exception {
+        longestLag = Duration.ZERO;
+        RunResult result = run(scenario("kind: bank, keys: 3", "zeroing-txn: 1", "zeroing: any", "60s"));
+
+        assertEquals(Cause.LOST_WRITES, result.cause(), result.sentence());
     }
 
     @Test
