@@ -22,9 +22,15 @@ final class ModeTable {
 
     private final List<RunResult> results;
     private final List<Availability> runs;
+    private final boolean isPartial;
 
-    ModeTable(List<RunResult> results) {
-        this.results = results;
+    /** Beside reads of registers it leaves out other workloads, whose modes also name scans and transactions. */
+    ModeTable(List<RunResult> all) {
+        List<RunResult> registers = all.stream()
+                .filter(result -> result.scenario().workload().kind().isOfRegisters())
+                .toList();
+        this.results = registers.isEmpty() ? all : registers;
+        this.isPartial = results.size() < all.size();
         this.runs = results.stream().map(Availability::of).toList();
     }
 
@@ -58,7 +64,7 @@ final class ModeTable {
         return lines;
     }
 
-    /** Each staleness bound that was checked, with its source, and the partitions that the table leaves out. */
+    /** Each staleness bound that was checked, with its source, and what the table leaves out. */
     List<String> notes() {
         Map<String, List<String>> bounds = new LinkedHashMap<>();
         for (RunResult result : results) {
@@ -75,6 +81,9 @@ final class ModeTable {
         List<String> lines = new ArrayList<>();
         bounds.forEach((text, names) ->
                 lines.add(text + " in " + (names.size() == 1 ? names.get(0) : names.size() + " scenarios")));
+        if (isPartial) {
+            lines.add("only the scenarios of registers are compared");
+        }
         long omitted = runs.stream().mapToLong(Availability::shortPartitions).sum();
         if (omitted > 0) {
             lines.add("the sides of " + omitted + (omitted == 1 ? " partition" : " partitions")
