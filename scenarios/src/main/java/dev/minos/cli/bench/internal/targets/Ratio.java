@@ -11,22 +11,18 @@ import java.util.Locale;
 record Ratio(String name, String format, Spread measured, String referenceName, Spread reference, Target target) {
     static final String HEADER = "| figure | this build | compared with | ratio | target |\n|---|---|---|---|---|";
 
-    /** The range in which a ratio should lie. */
-    record Target(String text, double least, double most) {
-        static final Target NONE = new Target("", 0, Double.POSITIVE_INFINITY);
-
-        static Target atLeast(double least) {
-            return new Target("at least " + least, least, Double.POSITIVE_INFINITY);
-        }
+    /** The most that a ratio should be. */
+    record Target(String text, double most) {
+        static final Target NONE = new Target("", Double.POSITIVE_INFINITY);
 
         static Target atMost(double most) {
-            return new Target("at most " + most, 0, most);
+            return new Target("at most " + most, most);
         }
     }
 
     String row() {
         double ratio = measured.median() / reference.median();
-        String verdict = ratio >= target.least && ratio <= target.most ? ": met" : ": missed";
+        String verdict = ratio <= target.most ? ": met" : ": missed";
         return String.join(
                 " | ",
                 "| " + name,

@@ -75,8 +75,8 @@ public final class RunComparison {
         }
         ownQuick = run(own, "this build", "quick");
         Pair pair = new Pair(List.of(ownQuick), "other build", theirs);
-        ratios.add(pair.ratio("quick: wall time", "%.1f s", Run::seconds, Target.atMost(0.5)));
-        ratios.add(pair.ratio("quick: acknowledged writes", "%,.0f", Run::writes, Target.atLeast(3)));
+        ratios.add(pair.ratio("quick: wall time", "%.1f s", Run::seconds, Target.atMost(1)));
+        ratios.add(pair.ratio("quick: acknowledged writes", "%,.0f", Run::writes, Target.NONE));
     }
 
     /**

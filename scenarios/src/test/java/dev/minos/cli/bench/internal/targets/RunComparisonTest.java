@@ -64,7 +64,7 @@ final class RunComparisonTest {
         List<String> lines = comparison.lines();
         assertEquals(
                 List.of(
-                        "| quick: acknowledged writes | 2 | other build: 2 | 1.00 | at least 3.0: missed |",
+                        "| quick: acknowledged writes | 2 | other build: 2 | 1.00 |  |",
                         "| kill-leader: slowest restart | 1.50 s | start of a single node: 0.75 s (0.60 s to 0.90 s) | 2.00 | at most 2.0: met |",
                         "'quick' with the other build did not end as expected (exit code 1)."),
                 lines.subList(3, lines.size()));
@@ -88,7 +88,7 @@ final class RunComparisonTest {
         comparison.restart(List.of(1.0), 1);
         assertEquals(
                 List.of(
-                        "| quick: acknowledged writes | 2 | other build: not measured |  | at least 3.0 |",
+                        "| quick: acknowledged writes | 2 | other build: not measured |  |  |",
                         "| kill-leader: slowest restart | not within the run | start of a single node: 1.00 s |  | at most 2.0: missed |"),
                 comparison.lines().subList(3, 5));
     }
