@@ -7,6 +7,8 @@ workload:
   timeout: 700ms
   clients:
     - {count: 6, rate: 25, mix: {strongest-txn: 1}}
+# With less, transactions would rarely overlap.
+load: 30%..100%
 warm-up: 1s
 time: 13s
 schedule:

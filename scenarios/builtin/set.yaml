@@ -1,8 +1,8 @@
 name: set
 description: Sets must not lose an added element or regain a removed one.
 nodes: 5
-# Frequent snapshots, so that nodes also recover from one.
-node-options: {snapshot-every: 300}
+# Frequent snapshots, so that nodes also recover from one at the lowest load.
+node-options: {snapshot-every: 100}
 workload:
   kind: set
   keys: 2

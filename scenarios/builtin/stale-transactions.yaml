@@ -9,6 +9,8 @@ workload:
   clients:
     - {count: 3, rate: 25, mix: {strongest-txn: 1}}
     - {count: 6, rate: 20, mix: {node-local-txn: 1}}
+# With less, transactions would rarely overlap.
+load: 30%..100%
 warm-up: 1s
 time: 13s
 schedule:

@@ -12,6 +12,10 @@ suites:
       - paused-leader
       - kill-leader
       - halves
+      - stale-transactions
+      - list-append
+      - rw-register
+      - bank
       # On one cluster of five nodes.
       - leader-minority
       - bridge
@@ -29,11 +33,6 @@ suites:
       - kill-minority
       - kill-all
       - rolling-restart
-      # On one cluster of three nodes, at fixed rates.
-      - stale-transactions
-      - list-append
-      - rw-register
-      - bank
       # Each on a cluster of its own.
       - isolated-leader
       - contended
