@@ -7,16 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.kv.fixture.TestCluster;
+import dev.minos.testing.Await;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +77,11 @@ final class HttpSemanticsIT {
         version = ask("n1", "GET /key/a").header("ETag").get(0).replace("\"", "");
     }
 
+    @BeforeEach
+    void awaitLeader() {
+        cluster.leader();
+    }
+
     @AfterAll
     static void stop() throws Exception {
         cluster.close();
@@ -92,7 +100,18 @@ final class HttpSemanticsIT {
         return send(node, request, "", headers);
     }
 
+    /** A pause of this JVM deposes the leader, and a request that gets a 503 has had no effect. */
     private static Raw send(String node, String request, String body, String... headers) throws IOException {
+        Raw first = sendOnce(node, request, body, headers);
+        return first.status() != 503
+                ? first
+                : Await.value(() -> "a response other than " + first, Duration.ofMinutes(1), () -> {
+                    Raw next = sendOnce(node, request, body, headers);
+                    return next.status() == 503 ? null : next;
+                });
+    }
+
+    private static Raw sendOnce(String node, String request, String body, String... headers) throws IOException {
         return Raw.of(exchange(
                 node,
                 request + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: " + body.length() + "\r\n"

@@ -19,6 +19,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -28,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,7 +48,7 @@ final class SecurityIT {
     static TestCertificates ours;
     static Path tokens;
     static TestCluster cluster;
-    static String leader;
+    static String leader = "";
 
     @BeforeAll
     static void start() throws Exception {
@@ -69,7 +71,13 @@ final class SecurityIT {
                 .withProcesses("n1", "n2");
         cluster.launchAlone("n1");
         cluster.join("n2", "n1");
+        cluster.awaitReady("n1");
         cluster.awaitJoined("n2");
+    }
+
+    /** A busy machine can cause an election at any time. */
+    @BeforeEach
+    void findLeader() {
         cluster.awaitReady("n2");
         leader = cluster.leader();
     }
@@ -281,22 +289,27 @@ final class SecurityIT {
         List<String> before = Files.readAllLines(tokens);
         List<String> with = new ArrayList<>(before);
         with.add(line("guest", guest, "read guest/"));
-        Files.write(tokens, with);
+        replaceTokens(with);
         cluster.await("the guest to be let in", () -> status(guest) == 404);
         BlockingQueue<String> ended =
                 cluster.watchUntilItEnds(leader, "prefix=guest/", "Authorization", "Bearer " + guest);
         assertEquals("open", ended.poll(30, TimeUnit.SECONDS));
-        Files.write(tokens, before);
+        replaceTokens(before);
         cluster.await("the guest to be turned away", () -> status(guest) == 401);
         assertEquals("ended", ended.poll(30, TimeUnit.SECONDS));
 
         // Half a file is no reason to let everybody or nobody in.
-        Files.writeString(tokens, String.join("\n", before) + "\nbroken");
+        replaceTokens(List.of(String.join("\n", before), "broken"));
         cluster.await(
                 "the broken line to be told",
                 () -> cluster.log(leader).contains(before.size() + 1 + ": expected NAME"));
         assertEquals(200, as(OPERATOR, "GET", "/status", null).statusCode());
-        Files.write(tokens, before);
+        replaceTokens(before);
+    }
+
+    /** In one step, so that no node reads an empty file. */
+    private static void replaceTokens(List<String> lines) throws IOException {
+        Files.move(Files.write(directory.resolve("tokens.new"), lines), tokens, StandardCopyOption.ATOMIC_MOVE);
     }
 
     private static int status(String token) throws IOException {
