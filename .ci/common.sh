@@ -34,9 +34,9 @@ install() {
     podman podman-compose runc netavark aardvark-dns flake8 mypy postgresql mariadb-server redis-server redis-sentinel zookeeper)
   $sudo apt-get update || return 1
   local package
-  for package in "${wanted[@]}"; do
-    DEBIAN_FRONTEND=noninteractive $sudo apt-get install -y --no-install-recommends "$package" ||
-      echo "could not install $package; what needs it will say so"
+  add() { DEBIAN_FRONTEND=noninteractive $sudo apt-get install -y --no-install-recommends "$@"; }
+  add "${wanted[@]}" || for package in "${wanted[@]}"; do
+    add "$package" || echo "could not install $package; what needs it will say so"
   done
   # Debian has no Consul.
   micromamba create -y -q -p "$work/consul" -c conda-forge consul=1.7.3 ||

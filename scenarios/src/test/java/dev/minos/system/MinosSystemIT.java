@@ -42,7 +42,7 @@ class MinosSystemIT {
 
     @Test
     void aFollowerThatCannotReachTheLeaderConfirmsNoReadAndStillRedirectsToTheAddressOfClients() throws Exception {
-        try (MinosSystem system = system(3, Map.of("election-timeout", "20s..40s", "failpoints", "true"))) {
+        try (MinosSystem system = system(3, Map.of("election-timeout", "10s..12s", "failpoints", "true"))) {
             system.start(PATIENCE);
             Cluster cluster = system.cluster();
             String leader = Objects.requireNonNull(cluster.leader());
@@ -61,7 +61,7 @@ class MinosSystemIT {
                         "a consistent read",
                         () -> Objects.equals(client.execute(read).value(), "1"));
 
-                // The follower goes on believing in its leader for longer than this test takes.
+                // The follower goes on believing in its leader for longer than the read may take.
                 Injection cut = injector.inject(Fault.parse("cut " + follower + ">" + leader));
                 assertTrue(cut.isInstalled(), String.valueOf(cut.entry()));
                 assertEquals(Outcome.FAIL, client.execute(read).outcome());

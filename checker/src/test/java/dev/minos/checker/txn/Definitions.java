@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 
 /**
  * The levels by brute force, without a dependency graph: tries each fate of the indeterminate transactions, each commit
@@ -30,8 +31,12 @@ final class Definitions {
 
     private void permute(List<Txn> rest) {
         if (rest.stream().allMatch(Txn::indeterminate)) {
+            boolean dirty = IntStream.range(0, order.size()).allMatch(i -> readsWrittenStates(i, true));
+            boolean clean = IntStream.range(0, order.size()).allMatch(i -> readsWrittenStates(i, false));
             IsolationLevel.decided().stream()
-                    .filter(level -> !holding.contains(level) && allows(level))
+                    .filter(level -> !holding.contains(level)
+                            && (level.name().endsWith("UNCOMMITTED") ? dirty : clean)
+                            && allows(level))
                     .forEach(holding::add);
         }
         for (int i = 0; i < rest.size(); i++) {
@@ -53,9 +58,6 @@ final class Definitions {
                 if (precedes.test(order.get(i), order.get(j))) {
                     return false;
                 }
-            }
-            if (!readsWrittenStates(i, name.contains("UNCOMMITTED"))) {
-                return false;
             }
         }
         return name.contains("COMMITTED") || canSee(0, new int[order.size()], level, precedes);

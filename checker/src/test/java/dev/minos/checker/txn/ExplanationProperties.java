@@ -10,10 +10,10 @@ import dev.minos.history.HistoryBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -91,7 +91,7 @@ class ExplanationProperties {
     private static Set<String> explained(History history, TransactionModel model, List<IsolationLevel> levels) {
         Transcript transcript = new Transcript(history, model);
         IsolationResult overview = Isolation.check(history, model, levels, TIMEOUT);
-        Set<String> seen = new TreeSet<>();
+        Set<String> seen = new HashSet<>();
         for (IsolationLevel level : levels) {
             if (overview.validity(level) != Validity.INVALID) {
                 continue;
@@ -108,7 +108,10 @@ class ExplanationProperties {
                             level + ", " + anomaly.name() + ": " + anomaly.description() + "\n" + text, e);
                 }
                 seen.add(anomaly.name());
-                seen.addAll(List.of(text.replace("and then", "").split("[\\s\\[]")));
+                seen.addAll(List.of(text.replace("and then", "")
+                        .replace('\n', ' ')
+                        .replace('[', ' ')
+                        .split(" ")));
             }
         }
         return seen;

@@ -65,7 +65,10 @@ final class Statement {
     Step read() {
         int txn = txn("");
         take(" read ");
-        String quote = take(history.lists ? "nil|\\[[\\d .]*]" : "nil|\\d+").replaceAll("nil|[\\[\\]]", "");
+        String quote = take(history.lists ? "nil|\\[[\\d .]*]" : "nil|\\d+")
+                .replace("nil", "")
+                .replace("[", "")
+                .replace("]", "");
         quoted = quote.isEmpty() ? List.of() : List.of(quote.split(" "));
         String pattern = quoted.stream()
                 .map(element -> element.equals("...") ? "(\\d+,)+" : element + ",")
@@ -73,10 +76,10 @@ final class Statement {
         long key = number(" from key ");
         return history.steps(txn).stream()
                 .filter(step -> step.isRead() && step.key() == key && isCited(step))
-                .filter(step -> step.values().stream()
-                        .map(value -> value + ",")
-                        .collect(Collectors.joining())
-                        .matches(pattern))
+                .filter(step -> PATTERNS.computeIfAbsent(pattern, Pattern::compile)
+                        .matcher(
+                                step.values().stream().map(value -> value + ",").collect(Collectors.joining()))
+                        .matches())
                 .reduce((first, second) -> second)
                 .orElseThrow(() -> new AssertionError("no such read: " + evidence));
     }

@@ -233,7 +233,10 @@ final class StoreTest {
 
     /** With a time of each client's own, as often as a look at the front of the queue is shortened. */
     @Test
-    void leasesThatAreRenewedOverAndOverExpireInTheirOrder() {
+    void leasesThatAreRenewedOverAndOverExpireInTheirOrder() throws IOException {
+        // Trimming a tiny watch history after every few writes would take seconds.
+        store.close();
+        store = Store.open(directory.resolve("leases"), new StoreLimits(500, 1 << 20, 2), memory);
         for (int i = 1; i <= 2500; i++) {
             byte[] key = ("lease" + i % 3).getBytes(UTF_8);
             apply(new Command.Write(List.of(new Change(key, key, 1000 + i)), List.of(), null));

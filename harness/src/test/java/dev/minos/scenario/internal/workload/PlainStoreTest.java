@@ -20,6 +20,7 @@ import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
+import dev.minos.system.internal.spi.BoundedLag;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -47,7 +48,7 @@ final class PlainStoreTest {
      * Its time is the number of writes. Of every 20, one is applied without a response, one is dropped without a
      * response, and one is applied seven writes later. A faulty store also acknowledges one that it drops.
      */
-    private static final class Store extends InProcessSystem {
+    private static final class Store extends InProcessSystem implements BoundedLag {
         private final Set<Capability> capabilities;
         private final boolean isFaulty;
         private final TreeMap<String, String> data = new TreeMap<>();
@@ -58,6 +59,12 @@ final class PlainStoreTest {
             super("plain", 1);
             this.capabilities = capabilities;
             this.isFaulty = isFaulty;
+        }
+
+        @Override
+        public Duration longestLag() {
+            // A loss is proved only after this time, which must also cover a retry of the set-up.
+            return Duration.ofSeconds(isFaulty ? 2 : 30);
         }
 
         @Override

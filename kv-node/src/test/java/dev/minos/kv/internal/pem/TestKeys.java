@@ -31,8 +31,10 @@ public record TestKeys(KeyPair pair, X509CertificateHolder certificate) {
     @SuppressWarnings("JavaUtilDate") // Bouncy Castle takes nothing else
     public static TestKeys of(String algorithm)
             throws GeneralSecurityException, OperatorCreationException, IOException {
-        // Unlike the JDK, this provider names the curve inside the key, as SEC1 requires.
-        KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm, PROVIDER);
+        // Unlike the JDK, this provider names the curve inside the key, as SEC1 requires. It takes seconds for RSA.
+        KeyPairGenerator generator = algorithm.equals("RSA")
+                ? KeyPairGenerator.getInstance(algorithm)
+                : KeyPairGenerator.getInstance(algorithm, PROVIDER);
         if (algorithm.equals("EC")) {
             generator.initialize(256);
         }

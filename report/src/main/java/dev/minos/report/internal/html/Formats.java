@@ -79,7 +79,10 @@ public final class Formats {
             int c = text.codePointAt(i);
             int type = Character.getType(c);
             if (type == Character.CONTROL || type == Character.FORMAT || type == Character.SURROGATE) {
-                out.append(String.format(Locale.ROOT, "\\u%04x", c));
+                String hex = Integer.toHexString(c);
+                out.append("\\u")
+                        .append("0".repeat(Math.max(0, 4 - hex.length())))
+                        .append(hex);
             } else {
                 out.appendCodePoint(c);
             }
