@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Trees;
 import dev.minos.scenario.Check;
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Progress;
 import dev.minos.scenario.RunDirectory;
@@ -107,7 +108,7 @@ final class TestbedProperties {
             if (result.conclusion() != Conclusion.UNKNOWN && (!shape.failsOver() || last.contains("1 failover"))) {
                 boolean isRight =
                         result.conclusion() == (stalls || shape.isWrong() ? Conclusion.VIOLATED : Conclusion.EXPECTED)
-                                && last.contains("all the time (allowed") == stalls
+                                && result.observations().reasons().stream().anyMatch(reason -> reason.kind() == Clause.Kind.STALL) == stalls
                                 && last.contains("1 failover") == shape.failsOver()
                                 && last.contains("no node accepts a write of k") == (shape == Shape.SHARDS_THAT_FREEZE)
                                 && last.contains("beyond the promise")

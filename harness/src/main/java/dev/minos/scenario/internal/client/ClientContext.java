@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -51,7 +52,7 @@ public final class ClientContext implements WorkloadRun {
 
     private final Set<String> earlyWriters = ConcurrentHashMap.newKeySet();
     private final Map<String, Set<String>> rejectionsByMode = new ConcurrentHashMap<>();
-    /** By mode, how nodes refused reads before the first fault. */
+    /** By mode, and for writes, how nodes refused requests before the first fault. */
     private final Map<String, Set<String>> earlyRefusals = new ConcurrentHashMap<>();
 
     private volatile long disturbedNanos = -1;
@@ -149,10 +150,10 @@ public final class ClientContext implements WorkloadRun {
     }
 
     void responded(String node, Request request, Reply reply) {
-        if (disturbedNanos < 0 && !request.changes()) {
+        if (disturbedNanos < 0) {
             Set<String> refusals = earlyRefusals.computeIfAbsent(
-                    String.valueOf(request.mode()), first -> ConcurrentHashMap.newKeySet());
-            if (reply.outcome() == Outcome.FAIL) {
+                    Objects.requireNonNullElse(request.mode(), Workload.WRITE), first -> ConcurrentHashMap.newKeySet());
+            if (reply.outcome() == Outcome.FAIL && !reply.decided()) {
                 refusals.add(LeaderOnlyReads.kindOf(reply.error()));
             }
         }
@@ -161,7 +162,10 @@ public final class ClientContext implements WorkloadRun {
         }
     }
 
-    /** The nodes that accepted a write before the first fault. */
+    /** Whether a node refused a write before the first fault. */
+boolean hasRefusedEarly() { return !earlyRefusals.getOrDefault(Workload.WRITE, Set.of()).isEmpty(); }
+
+/** The nodes that accepted a write before the first fault. */
     Set<String> earlyWriters() {
         return earlyWriters;
     }

@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.client;
 
 import dev.minos.history.Outcome;
+import dev.minos.system.Capability;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
@@ -34,7 +35,8 @@ public final class FinalWrites {
     public FinalWrites(ClientContext context, Function<String, Request> write) {
         this.context = context;
         this.write = write;
-        if (context.earlyWriters().containsAll(context.system().members())) {
+        // A node that has lost its shards in a failover may refuse every key.
+if (context.earlyWriters().containsAll(context.system().members()) && !(context.system().capabilities().contains(Capability.SHARDED) && context.hasRefusedEarly())) {
             nodes.addAll(context.system().members());
         }
     }

@@ -121,7 +121,7 @@ public final class Conditions {
                 // shards.
                 boolean isDue = isMissed && isOwed && (situations.isSilent() || has(Capability.SHARDED));
                 Duration wait =
-                        isDue ? scenario.reachWithin() : mayLinger || (isMissed && !isRandom) ? shortWait : step.hold();
+                        isDue ? scenario.reachWithin() : mayLinger || ((isMissed || situations.isInDoubt()) && !isRandom) ? shortWait : step.hold();
                 if (Duration.ofNanos(System.nanoTime() - start).compareTo(wait) > 0) {
                     String outage = (key == null ? "no other node took over" : key + " took no write") + " while "
                             + String.join(", ", away) + (away.size() == 1 ? " was" : " were") + " away for "

@@ -125,7 +125,10 @@ public final class Situations {
         return takeover != null && takeover.isSilent();
     }
 
-    /** See {@link Takeover#stoppedKey}. */
+    /** See {@link Takeover#isInDoubt}. */
+synchronized boolean isInDoubt() { return takeover != null && takeover.isInDoubt(); }
+
+/** See {@link Takeover#stoppedKey}. */
     synchronized @Nullable String stoppedKey() {
         return takeover == null ? null : takeover.stoppedKey();
     }

@@ -102,4 +102,7 @@ final class Takeover {
                 ? stopped.stream().findFirst().orElse(null)
                 : null;
     }
+
+/** Whether a key has failed too seldom to tell if it has stopped. */
+boolean isInDoubt() { return failing.values().stream().anyMatch(failures -> refusing.isEmpty() || failures.nodes.containsAll(writers)); }
 }
