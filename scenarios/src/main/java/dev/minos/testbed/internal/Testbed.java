@@ -95,7 +95,7 @@ public final class Testbed {
                 if (!mayLeaveOut && possible == null) {
                     throw new UnusableException("Nothing to run: " + lastReason + ".");
                 }
-                told.accept("skipped: " + lastReason);
+                told.accept("skipped: " + (possible == null ? "" : scenario.name() + ", because ") + lastReason);
                 skipped.put(scenario.name(), lastReason);
             }
         }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Scenario;
@@ -71,8 +72,11 @@ final class PromisedTest {
         suite.skipped().values().forEach(reason -> assertTrue(reason.contains("--hold-to"), reason));
     }
 
-    @Test
-    void aStoreCanBeHeldToMoreAndTheRunRecordsThat() throws IOException {
+    @Test void aWorkloadThatLosesAllItsFaultsGetsOthers() throws IOException {
+Scenario set = Promised.within(Catalogue.scenario("set").orElseThrow(), place(LED + "promises: {survives: [crash]}"), line -> {});
+assertEquals(List.of(Fault.parse("kill all")), set.faults()); }
+
+@Test void aStoreCanBeHeldToMoreAndTheRunRecordsThat() throws IOException {
         Scenario held = ScenarioBuilder.of(
                 Catalogue.scenario("kill-leader").orElseThrow(), draft -> draft.holdTo = Set.of("failover"));
         assertEquals(held, Promised.within(held, place(LED + "promises: {survives: []}"), line -> {}));
@@ -109,6 +113,6 @@ final class PromisedTest {
         String message = assertThrows(
                         FileMistakeException.class, () -> place(LED + "promises: {" + promises + "}\n" + more))
                 .getMessage();
-        assertTrue(message.contains("store.yaml:8") && message.contains(words), message);
+        assertTrue(message != null && message.contains("store.yaml:8") && message.contains(words), message);
     }
 }

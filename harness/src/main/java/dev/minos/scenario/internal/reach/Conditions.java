@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.reach;
 
 import dev.minos.fault.Fault;
+import dev.minos.fault.internal.kind.Impact;
 import dev.minos.fault.internal.kind.SnapshotReceipts;
 import dev.minos.fault.internal.kind.Targets;
 import dev.minos.history.History;
@@ -43,7 +44,9 @@ public final class Conditions {
     private final Situations situations;
     private final BooleanSupplier isOver;
     private final List<String> missed = new ArrayList<>();
-    /** The nodes without which every key was still served. */
+    /** The nodes that the faults of each step have taken away. */
+private final Map<List<String>, Set<String>> struck = new HashMap<>();
+/** The nodes without which every key was still served. */
     private final Set<String> dispensable = new HashSet<>();
     /** Why a failover that was not owed has not come; null if none has failed to. */
     private @Nullable String noFailover;
@@ -63,7 +66,7 @@ public final class Conditions {
         private final Map<Kind, Long> before = new EnumMap<>(Kind.class);
         private final long missedFaults = situations.missedFaults();
 
-        private boolean isInVain;
+        private boolean needsNextNode;
 
         private OfStep(Step step) {
             this.step = step;
@@ -83,12 +86,10 @@ public final class Conditions {
             return hasFailedOver;
         }
 
-        /** Whether the store did not need the node that was struck, and has others that were not struck yet. */
-        public boolean wasInVain() {
-            return isInVain;
-        }
+        /** Whether a node that has not been struck yet may show what this one did not. */
+public boolean needsNextNode() { return needsNextNode; }
 
-        private boolean awaitFailover(Condition condition) {
+private boolean awaitFailover(Condition condition) {
             boolean isRandom = step.faults().stream().allMatch(line -> Targets.maySpareTheLeader(Fault.parse(line)));
             Set<String> away = situations.away();
             int voters = system.voters().size();
@@ -101,14 +102,19 @@ public final class Conditions {
             if (has(Capability.LEADER) && isOwed) {
                 return awaitInStep(condition, "during", true);
             }
-            return watch(before.getOrDefault(Kind.FAILOVER, 0L) + condition.times(), away, isRandom, isOwed);
+            boolean hasFailedOver = watch(before.getOrDefault(Kind.FAILOVER, 0L) + condition.times(), away, isRandom, isOwed);
+// Each node has data of its own to lose, but only one can be the leader of an unsharded store.
+boolean isOneOfSeveral = has(Capability.SHARDED) || dispensable.containsAll(away) || step.faults().stream().anyMatch(line -> Impact.of(line).restartsNodes());
+Set<String> own = struck.computeIfAbsent(step.faults(), first -> new HashSet<>());
+needsNextNode = own.addAll(away) && !own.containsAll(system.nodes()) && isOneOfSeveral && missed.isEmpty();
+return hasFailedOver;
         }
 
         /** Waits for as long as what the clients see calls for. */
         private boolean watch(long target, Set<String> away, boolean isRandom, boolean isOwed) {
             // A node that is cut off may go on serving until another takes over. A stopped one is missed at once.
             boolean mayLinger =
-                    !isRandom && step.faults().stream().anyMatch(Fault::cutsLinks) && !dispensable.containsAll(away);
+                    !isRandom && step.faults().stream().anyMatch(Fault::cutsLinks) && !struck.getOrDefault(step.faults(), Set.of()).containsAll(away);
             Duration shortWait = scenario.reachWithin().dividedBy(SHORT_WAIT_DIVISOR);
             long start = System.nanoTime();
             while (situations.count(Kind.FAILOVER) < target) {
@@ -132,7 +138,7 @@ public final class Conditions {
                     } else if (isMissed) {
                         noFailover = outage;
                     } else {
-                        isInVain = dispensable.addAll(away) && !dispensable.containsAll(system.nodes());
+                        dispensable.addAll(away);
                     }
                     return false;
                 }

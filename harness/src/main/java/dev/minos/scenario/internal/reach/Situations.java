@@ -11,6 +11,7 @@ import dev.minos.system.Capability;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.Reply;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.Lifecycle;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -54,7 +55,7 @@ public final class Situations {
     private final List<Span> vacancies = new ArrayList<>();
 
     private final Set<String> ready = new HashSet<>();
-    private long missedFaults;
+    private final Map<String, String> roles = new HashMap<>(); private long missedFaults;
     private long writtenNanos;
 
     public Situations(SystemUnderTest system, LongSupplier clock, Predicate<Invocation> isWrite) {
@@ -66,9 +67,9 @@ public final class Situations {
 
     public synchronized void status(NodeStatus status) {
         leadership.answered(status, clock.getAsLong());
-        if (status.ready()) {
-            ready.add(status.node());
-        }
+        if (status.ready()) { ready.add(status.node());
+// Clients cannot tell a failover that no absence has caused.
+if ("follower".equals(roles.put(status.node(), status.role())) && status.role().equals(Lifecycle.SHARD_LEADER) && away().isEmpty()) { add(Kind.FAILOVER, 1); } }
     }
 
     public synchronized void snapshotReceived() {

@@ -155,7 +155,7 @@ public final class Nemesis {
             last = List.copyOf(newestFirst);
         }
         reach.healed();
-        if (reach.wasInVain()
+        if (reach.needsNextNode()
                 && step.faults().stream().anyMatch(line -> Alias.in(line).contains(Alias.NEXT))) {
             pass(AFTER_FAILOVER, step.until());
             perform(step, seed);

@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Which faults may cost a cluster of so many nodes its acknowledged writes, by its own account. */
 public record Hazards(Promises promises, int nodes) {
@@ -32,15 +31,15 @@ public record Hazards(Promises promises, int nodes) {
             FaultKind.ADMIN,
             FaultKind.ADD);
 
-    private static final Pattern INVENTED =
-            Pattern.compile("unwritten|invented|future|phantom|unexpected|aborted|G1[ab]|internal");
+    /** The anomalies, and the families of {@link FailureKind}, in which something that was written is missing or old. */
+private static final Pattern OF_LOSS = Pattern.compile(".*(lost|stale|missed|order).*|resurrected-value|false-cas-mismatch|nonlinearizable|dependency-cycle|G[2-].*");
 
-    /**
-     * What the fault risks beyond the promises; null if nothing.
+/**
+     * What the fault risks beyond the promises.
      *
      * @param beside the faults that may be active at the same time
      */
-    public @Nullable Hazard of(Fault fault, List<Fault> beside) {
+    private Set<Hazard> of(Fault fault, List<Fault> beside) {
         boolean sparesLeader = fault.targets().stream().anyMatch(Hazards::isFollower);
         int crashed = crashed(fault);
         int spare = promises.failsOverSafely() || sparesLeader ? nodes - promises.quorum(nodes) : 0;
@@ -60,7 +59,7 @@ public record Hazards(Promises promises, int nodes) {
             risked.add(Hazard.FAILOVER);
         }
         risked.removeAll(promises.survives());
-        return risked.stream().findFirst().orElse(null);
+        return risked;
     }
 
     /** All that its faults risk beyond the promises. */
@@ -79,19 +78,12 @@ public record Hazards(Promises promises, int nodes) {
     public Predicate<Fault> within(Scenario scenario, Consumer<Hazard> beyond) {
         List<Fault> earlier = new ArrayList<>();
         return fault -> {
-            Hazard hazard = of(fault, earlier);
-            if (hazard != null) {
-                beyond.accept(hazard);
-            } else if (scenario.schedule().isEmpty()) {
-                earlier.add(fault);
-            }
-            return hazard == null;
-        };
+            Set<Hazard> risked = of(fault, earlier); risked.forEach(beyond); if (risked.isEmpty() && scenario.schedule().isEmpty()) { earlier.add(fault); } return risked.isEmpty();};
     }
 
-    /** Whether lost writes can cause the anomaly of this name. They cannot invent or corrupt data. */
+    /** Whether lost writes can cause the anomaly of this name, or the failure of this key. They cannot invent or corrupt data. */
     public static boolean couldExplain(String anomaly) {
-        return !INVENTED.matcher(anomaly).find();
+        return OF_LOSS.matcher(anomaly.substring(anomaly.indexOf('/') + 1)).matches();
     }
 
     private static boolean isFollower(Target target) {

@@ -9,6 +9,7 @@ import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadKind;
 import dev.minos.system.ReadMode;
+import dev.minos.system.described.internal.redis.Conversation.Stop;
 import dev.minos.system.internal.spi.MaelstromTasks;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -139,7 +140,7 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
                 ? null
                 : "only " + linkBytes + " bytes crossed the links that faults cut, for " + writes
                         + " writes: the nodes communicate by another route (use {peer-http} instead of"
-                        + " {http}, or network: namespace)";
+                        + " {http}, or network: namespace), or do not replicate";
     }
 
     /** A search also draws faults that end before the failover does. Those that must outlast it wait for writes. */

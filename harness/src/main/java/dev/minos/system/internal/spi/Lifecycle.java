@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  * of the statuses is.
  */
 public record Lifecycle(StatusSource source) {
-    private static final long POLL_NANOS = Duration.ofMillis(60).toNanos();
+    /** The role of a node that leads only some keys. */
+public static final String SHARD_LEADER = "shard leader";
+
+private static final long POLL_NANOS = Duration.ofMillis(60).toNanos();
 
     public interface StatusSource {
         NodeStatus status(String node) throws IOException;
