@@ -39,30 +39,44 @@ final class Promised {
         }
         String why = beyond.stream().map(Hazard::disclaimer).collect(Collectors.joining(", and ")) + " (--hold-to "
                 + beyond.stream().map(Hazard::text).collect(Collectors.joining(",")) + " tests that)";
-        boolean isForItsFaults = !scenario.generated() && scenario.workload().kind().isOfRegisters();
-if (!rest.breaks() && !scenario.generated() && !isForItsFaults) {
-// A workload without faults would pass too easily.
-List<Step> others = SUBSTITUTES.stream().map(name -> Catalogue.scenario(name).orElseThrow())
-.filter(other -> hazards.of(other).isEmpty() && other.faults().stream().allMatch(fault -> isPossible(fault, place, hazards.nodes())))
-.reduce((milder, harsher) -> harsher).map(Scenario::schedule).orElse(List.of());
-rest = ScenarioBuilder.of(rest, draft -> draft.schedule = others);
-why += rest.faults().stream().map(fault -> "; it gets '" + fault.line() + "' instead").collect(Collectors.joining());
-}
-if (isForItsFaults || !rest.breaks()) { throw new Fitting.UnfitException(why); }
-told.accept(scenario.name() + " runs without " + String.join(", ", lines) + ", because " + why);
+        boolean isForItsFaults =
+                !scenario.generated() && scenario.workload().kind().isOfRegisters();
+        if (!rest.breaks() && !scenario.generated() && !isForItsFaults) {
+            // A workload without faults would pass too easily.
+            List<Step> others = SUBSTITUTES.stream()
+                    .map(name -> Catalogue.scenario(name).orElseThrow())
+                    .filter(other -> hazards.of(other).isEmpty()
+                            && other.faults().stream().allMatch(fault -> isPossible(fault, place, hazards.nodes())))
+                    .reduce((milder, harsher) -> harsher)
+                    .map(Scenario::schedule)
+                    .orElse(List.of());
+            rest = ScenarioBuilder.of(rest, draft -> draft.schedule = others);
+            why += rest.faults().stream()
+                    .map(fault -> "; it gets '" + fault.line() + "' instead")
+                    .collect(Collectors.joining());
+        }
+        if (isForItsFaults || !rest.breaks()) {
+            throw new Fitting.UnfitException(why);
+        }
+        told.accept(scenario.name() + " runs without " + String.join(", ", lines) + ", because " + why);
         return ScenarioBuilder.of(rest, draft -> draft.reach = List.of());
     }
 
     private static boolean isPossible(Fault fault, Place place, int nodes) {
-return place.obstacle(fault) == null && FaultSupport.obstacle(fault, place.fitting().capabilities()) == null && nodes > 1; }
+        return place.obstacle(fault) == null
+                && FaultSupport.obstacle(fault, place.fitting().capabilities()) == null
+                && nodes > 1;
+    }
 
-/** What takes the place of the scenario in a suite that the promises have left without any fault. */
+    /** What takes the place of the scenario in a suite that the promises have left without any fault. */
     static List<Scenario> substitutes(Scenario omitted, Place place, Consumer<String> told) {
         List<Scenario> fitted = new ArrayList<>();
         for (String name : SUBSTITUTES) {
-            Scenario substitute = ScenarioBuilder.of(
-                    Catalogue.scenario(name).orElseThrow().withNodes(omitted.nodes()),
-                    draft -> { draft.holdTo = omitted.holdTo(); draft.reachWithin = omitted.reachWithin(); });
+            Scenario substitute =
+                    ScenarioBuilder.of(Catalogue.scenario(name).orElseThrow().withNodes(omitted.nodes()), draft -> {
+                        draft.holdTo = omitted.holdTo();
+                        draft.reachWithin = omitted.reachWithin();
+                    });
             try {
                 // Without a leader, its fault is aimed anew when it is fitted.
                 Scenario scenario = within(place.fitted(substitute, line -> {}), place, told);

@@ -108,7 +108,9 @@ final class TestbedProperties {
             if (result.conclusion() != Conclusion.UNKNOWN && (!shape.failsOver() || last.contains("1 failover"))) {
                 boolean isRight =
                         result.conclusion() == (stalls || shape.isWrong() ? Conclusion.VIOLATED : Conclusion.EXPECTED)
-                                && result.observations().reasons().stream().anyMatch(reason -> reason.kind() == Clause.Kind.STALL) == stalls
+                                && result.observations().reasons().stream()
+                                                .anyMatch(reason -> reason.kind() == Clause.Kind.STALL)
+                                        == stalls
                                 && last.contains("1 failover") == shape.failsOver()
                                 && last.contains("no node accepts a write of k") == (shape == Shape.SHARDS_THAT_FREEZE)
                                 && last.contains("beyond the promise")

@@ -72,11 +72,15 @@ final class PromisedTest {
         suite.skipped().values().forEach(reason -> assertTrue(reason.contains("--hold-to"), reason));
     }
 
-    @Test void aWorkloadThatLosesAllItsFaultsGetsOthers() throws IOException {
-Scenario set = Promised.within(Catalogue.scenario("set").orElseThrow(), place(LED + "promises: {survives: [crash]}"), line -> {});
-assertEquals(List.of(Fault.parse("kill all")), set.faults()); }
+    @Test
+    void aWorkloadThatLosesAllItsFaultsGetsOthers() throws IOException {
+        Scenario set = Promised.within(
+                Catalogue.scenario("set").orElseThrow(), place(LED + "promises: {survives: [crash]}"), line -> {});
+        assertEquals(List.of(Fault.parse("kill all")), set.faults());
+    }
 
-@Test void aStoreCanBeHeldToMoreAndTheRunRecordsThat() throws IOException {
+    @Test
+    void aStoreCanBeHeldToMoreAndTheRunRecordsThat() throws IOException {
         Scenario held = ScenarioBuilder.of(
                 Catalogue.scenario("kill-leader").orElseThrow(), draft -> draft.holdTo = Set.of("failover"));
         assertEquals(held, Promised.within(held, place(LED + "promises: {survives: []}"), line -> {}));

@@ -163,9 +163,11 @@ public final class ClientContext implements WorkloadRun {
     }
 
     /** Whether a node refused a write before the first fault. */
-boolean hasRefusedEarly() { return !earlyRefusals.getOrDefault(Workload.WRITE, Set.of()).isEmpty(); }
+    boolean hasRefusedEarly() {
+        return !earlyRefusals.getOrDefault(Workload.WRITE, Set.of()).isEmpty();
+    }
 
-/** The nodes that accepted a write before the first fault. */
+    /** The nodes that accepted a write before the first fault. */
     Set<String> earlyWriters() {
         return earlyWriters;
     }

@@ -36,7 +36,8 @@ public final class FinalWrites {
         this.context = context;
         this.write = write;
         // A node that has lost its shards in a failover may refuse every key.
-if (context.earlyWriters().containsAll(context.system().members()) && !(context.system().capabilities().contains(Capability.SHARDED) && context.hasRefusedEarly())) {
+        if (context.earlyWriters().containsAll(context.system().members())
+                && !(context.system().capabilities().contains(Capability.SHARDED) && context.hasRefusedEarly())) {
             nodes.addAll(context.system().members());
         }
     }

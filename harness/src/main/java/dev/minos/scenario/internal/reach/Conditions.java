@@ -45,8 +45,8 @@ public final class Conditions {
     private final BooleanSupplier isOver;
     private final List<String> missed = new ArrayList<>();
     /** The nodes that the faults of each step have taken away. */
-private final Map<List<String>, Set<String>> struck = new HashMap<>();
-/** The nodes without which every key was still served. */
+    private final Map<List<String>, Set<String>> struck = new HashMap<>();
+    /** The nodes without which every key was still served. */
     private final Set<String> dispensable = new HashSet<>();
     /** Why a failover that was not owed has not come; null if none has failed to. */
     private @Nullable String noFailover;
@@ -87,9 +87,11 @@ private final Map<List<String>, Set<String>> struck = new HashMap<>();
         }
 
         /** Whether a node that has not been struck yet may show what this one did not. */
-public boolean needsNextNode() { return needsNextNode; }
+        public boolean needsNextNode() {
+            return needsNextNode;
+        }
 
-private boolean awaitFailover(Condition condition) {
+        private boolean awaitFailover(Condition condition) {
             boolean isRandom = step.faults().stream().allMatch(line -> Targets.maySpareTheLeader(Fault.parse(line)));
             Set<String> away = situations.away();
             int voters = system.voters().size();
@@ -102,19 +104,23 @@ private boolean awaitFailover(Condition condition) {
             if (has(Capability.LEADER) && isOwed) {
                 return awaitInStep(condition, "during", true);
             }
-            boolean hasFailedOver = watch(before.getOrDefault(Kind.FAILOVER, 0L) + condition.times(), away, isRandom, isOwed);
-// Each node has data of its own to lose, but only one can be the leader of an unsharded store.
-boolean isOneOfSeveral = has(Capability.SHARDED) || dispensable.containsAll(away) || step.faults().stream().anyMatch(line -> Impact.of(line).restartsNodes());
-Set<String> own = struck.computeIfAbsent(step.faults(), first -> new HashSet<>());
-needsNextNode = own.addAll(away) && !own.containsAll(system.nodes()) && isOneOfSeveral && missed.isEmpty();
-return hasFailedOver;
+            boolean hasFailedOver =
+                    watch(before.getOrDefault(Kind.FAILOVER, 0L) + condition.times(), away, isRandom, isOwed);
+            // Each node has data of its own to lose, but only one can be the leader of an unsharded store.
+            boolean isOneOfSeveral = has(Capability.SHARDED)
+                    || dispensable.containsAll(away)
+                    || step.faults().stream().anyMatch(line -> Impact.of(line).restartsNodes());
+            Set<String> own = struck.computeIfAbsent(step.faults(), first -> new HashSet<>());
+            needsNextNode = own.addAll(away) && !own.containsAll(system.nodes()) && isOneOfSeveral && missed.isEmpty();
+            return hasFailedOver;
         }
 
         /** Waits for as long as what the clients see calls for. */
         private boolean watch(long target, Set<String> away, boolean isRandom, boolean isOwed) {
             // A node that is cut off may go on serving until another takes over. A stopped one is missed at once.
-            boolean mayLinger =
-                    !isRandom && step.faults().stream().anyMatch(Fault::cutsLinks) && !struck.getOrDefault(step.faults(), Set.of()).containsAll(away);
+            boolean mayLinger = !isRandom
+                    && step.faults().stream().anyMatch(Fault::cutsLinks)
+                    && !struck.getOrDefault(step.faults(), Set.of()).containsAll(away);
             Duration shortWait = scenario.reachWithin().dividedBy(SHORT_WAIT_DIVISOR);
             long start = System.nanoTime();
             while (situations.count(Kind.FAILOVER) < target) {
@@ -126,8 +132,9 @@ return hasFailedOver;
                 // Nothing says that the shards of a store have replicas if its file does not even say that it has
                 // shards.
                 boolean isDue = isMissed && isOwed && (situations.isSilent() || has(Capability.SHARDED));
-                Duration wait =
-                        isDue ? scenario.reachWithin() : mayLinger || ((isMissed || situations.isInDoubt()) && !isRandom) ? shortWait : step.hold();
+                Duration wait = isDue
+                        ? scenario.reachWithin()
+                        : mayLinger || ((isMissed || situations.isInDoubt()) && !isRandom) ? shortWait : step.hold();
                 if (Duration.ofNanos(System.nanoTime() - start).compareTo(wait) > 0) {
                     String outage = (key == null ? "no other node took over" : key + " took no write") + " while "
                             + String.join(", ", away) + (away.size() == 1 ? " was" : " were") + " away for "

@@ -55,7 +55,8 @@ public final class Situations {
     private final List<Span> vacancies = new ArrayList<>();
 
     private final Set<String> ready = new HashSet<>();
-    private final Map<String, String> roles = new HashMap<>(); private long missedFaults;
+    private final Map<String, String> roles = new HashMap<>();
+    private long missedFaults;
     private long writtenNanos;
 
     public Situations(SystemUnderTest system, LongSupplier clock, Predicate<Invocation> isWrite) {
@@ -67,9 +68,15 @@ public final class Situations {
 
     public synchronized void status(NodeStatus status) {
         leadership.answered(status, clock.getAsLong());
-        if (status.ready()) { ready.add(status.node());
-// Clients cannot tell a failover that no absence has caused.
-if ("follower".equals(roles.put(status.node(), status.role())) && status.role().equals(Lifecycle.SHARD_LEADER) && away().isEmpty()) { add(Kind.FAILOVER, 1); } }
+        if (status.ready()) {
+            ready.add(status.node());
+            // Clients cannot tell a failover that no absence has caused.
+            if ("follower".equals(roles.put(status.node(), status.role()))
+                    && status.role().equals(Lifecycle.SHARD_LEADER)
+                    && away().isEmpty()) {
+                add(Kind.FAILOVER, 1);
+            }
+        }
     }
 
     public synchronized void snapshotReceived() {
@@ -127,9 +134,11 @@ if ("follower".equals(roles.put(status.node(), status.role())) && status.role().
     }
 
     /** See {@link Takeover#isInDoubt}. */
-synchronized boolean isInDoubt() { return takeover != null && takeover.isInDoubt(); }
+    synchronized boolean isInDoubt() {
+        return takeover != null && takeover.isInDoubt();
+    }
 
-/** See {@link Takeover#stoppedKey}. */
+    /** See {@link Takeover#stoppedKey}. */
     synchronized @Nullable String stoppedKey() {
         return takeover == null ? null : takeover.stoppedKey();
     }

@@ -103,6 +103,9 @@ final class Takeover {
                 : null;
     }
 
-/** Whether a key has failed too seldom to tell if it has stopped. */
-boolean isInDoubt() { return failing.values().stream().anyMatch(failures -> refusing.isEmpty() || failures.nodes.containsAll(writers)); }
+    /** Whether a key has failed too seldom to tell if it has stopped. */
+    boolean isInDoubt() {
+        return failing.values().stream()
+                .anyMatch(failures -> refusing.isEmpty() || failures.nodes.containsAll(writers));
+    }
 }

@@ -32,9 +32,10 @@ public record Hazards(Promises promises, int nodes) {
             FaultKind.ADD);
 
     /** The anomalies, and the families of {@link FailureKind}, in which something that was written is missing or old. */
-private static final Pattern OF_LOSS = Pattern.compile(".*(lost|stale|missed|order).*|resurrected-value|false-cas-mismatch|nonlinearizable|dependency-cycle|G[2-].*");
+    private static final Pattern OF_LOSS = Pattern.compile(
+            ".*(lost|stale|missed|order).*|resurrected-value|false-cas-mismatch|nonlinearizable|dependency-cycle|G[2-].*");
 
-/**
+    /**
      * What the fault risks beyond the promises.
      *
      * @param beside the faults that may be active at the same time
@@ -78,7 +79,13 @@ private static final Pattern OF_LOSS = Pattern.compile(".*(lost|stale|missed|ord
     public Predicate<Fault> within(Scenario scenario, Consumer<Hazard> beyond) {
         List<Fault> earlier = new ArrayList<>();
         return fault -> {
-            Set<Hazard> risked = of(fault, earlier); risked.forEach(beyond); if (risked.isEmpty() && scenario.schedule().isEmpty()) { earlier.add(fault); } return risked.isEmpty();};
+            Set<Hazard> risked = of(fault, earlier);
+            risked.forEach(beyond);
+            if (risked.isEmpty() && scenario.schedule().isEmpty()) {
+                earlier.add(fault);
+            }
+            return risked.isEmpty();
+        };
     }
 
     /** Whether lost writes can cause the anomaly of this name, or the failure of this key. They cannot invent or corrupt data. */

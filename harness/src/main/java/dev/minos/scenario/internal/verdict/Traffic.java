@@ -9,7 +9,6 @@ import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadKind;
 import dev.minos.system.ReadMode;
-import dev.minos.system.described.internal.redis.Conversation.Stop;
 import dev.minos.system.internal.spi.MaelstromTasks;
 import java.util.ArrayList;
 import java.util.Collections;

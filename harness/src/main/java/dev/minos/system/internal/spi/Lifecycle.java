@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Lifecycle(StatusSource source) {
     /** The role of a node that leads only some keys. */
-public static final String SHARD_LEADER = "shard leader";
+    public static final String SHARD_LEADER = "shard leader";
 
-private static final long POLL_NANOS = Duration.ofMillis(60).toNanos();
+    private static final long POLL_NANOS = Duration.ofMillis(60).toNanos();
 
     public interface StatusSource {
         NodeStatus status(String node) throws IOException;

@@ -55,8 +55,10 @@ public record Promises(boolean failsOver, int tolerates, Set<Hazard> survives) {
     public static Promises of(Set<Capability> capabilities, Set<String> demands) {
         Set<Hazard> survives = EnumSet.allOf(Hazard.class);
         survives.removeIf(hazard -> capabilities.contains(hazard.restriction()) && !demands.contains(hazard.text()));
-        if (demands.contains(Hazard.POWER_FAILURE.text())) { survives.add(Hazard.CRASH); }
-if (demands.contains(MAJORITY)) {
+        if (demands.contains(Hazard.POWER_FAILURE.text())) {
+            survives.add(Hazard.CRASH);
+        }
+        if (demands.contains(MAJORITY)) {
             return new Promises(true, A_MINORITY, survives);
         }
         boolean failsOver = !capabilities.contains(Capability.NO_FAILOVER);

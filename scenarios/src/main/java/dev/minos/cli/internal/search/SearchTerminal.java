@@ -45,7 +45,9 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
         }
         line("clients  " + String.join(", ", scope.workloads()));
         line("faults   " + (scope.faults().isEmpty() ? "none" : String.join(", ", scope.faults())));
-scope.omitted().stream().filter(omitted -> omitted.contains("--hold-to")).forEach(omitted -> line("left out " + omitted));
+        scope.omitted().stream()
+                .filter(omitted -> omitted.contains("--hold-to"))
+                .forEach(omitted -> line("left out " + omitted));
     }
 
     @Override

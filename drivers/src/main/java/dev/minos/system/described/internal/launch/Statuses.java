@@ -61,7 +61,8 @@ public final class Statuses implements AutoCloseable {
     public NodeStatus of(String node) throws IOException {
         NodeStatus status = reported(node);
         return isSharded
-                ? new NodeStatus(node, status.leads() ? Lifecycle.SHARD_LEADER : status.role(), null, 0, 0, 0, status.ready())
+                ? new NodeStatus(
+                        node, status.leads() ? Lifecycle.SHARD_LEADER : status.role(), null, 0, 0, 0, status.ready())
                 : status;
     }
 
