@@ -58,6 +58,8 @@ public record Entry(
      * @param leaderChanges how often a node was seen to become the leader; 0 in the journals of earlier releases
      * @param measuring whether its fault only served to measure the failover time
      * @param failedOver whether another node took over from a leader, and acknowledged a write
+     * @param steps the steps by which the store changes its files, as far as they were learned in this episode
+     * @param struck the faults that struck at such a step, each as {@code FAULT at STEP}
      */
     public record Episode(
             long number,
@@ -75,7 +77,48 @@ public record Entry(
             String finding,
             int leaderChanges,
             boolean measuring,
-            boolean failedOver) {}
+            boolean failedOver,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> steps,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> struck) {
+        /** An episode without crash points. */
+        public Episode(
+                long number,
+                String workload,
+                int nodes,
+                List<String> plan,
+                List<String> choices,
+                String conclusion,
+                String reason,
+                long operations,
+                long millis,
+                long failover,
+                List<String> situations,
+                List<String> events,
+                String finding,
+                int leaderChanges,
+                boolean measuring,
+                boolean failedOver) {
+            this(
+                    number,
+                    workload,
+                    nodes,
+                    plan,
+                    choices,
+                    conclusion,
+                    reason,
+                    operations,
+                    millis,
+                    failover,
+                    situations,
+                    events,
+                    finding,
+                    leaderChanges,
+                    measuring,
+                    failedOver,
+                    List.of(),
+                    List.of());
+        }
+    }
 
     /**
      * One cause of failed episodes. A later entry with its key replaces an earlier one of its journal.
