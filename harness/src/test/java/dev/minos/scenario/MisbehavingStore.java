@@ -78,6 +78,8 @@ final class MisbehavingStore extends InProcessSystem implements BoundedLag, Writ
     private int reads;
     private boolean isQuiet;
     private boolean hasMissed;
+    /** Whether the registers were wrong when the clients stopped; the final checks may overwrite them. */
+    private boolean wereRegistersWrong;
 
     MisbehavingStore(int nodes, List<ReadMode> modes) {
         super("misbehaving", nodes);
@@ -102,7 +104,10 @@ final class MisbehavingStore extends InProcessSystem implements BoundedLag, Writ
             return ok(null);
         }
         // The final checks begin with writes of these keys.
-        isQuiet |= request.key().contains("final-");
+        if (!isQuiet && request.key().contains("final-")) {
+            wereRegistersWrong = haveCopiesDiverged() || isNotLinearizable();
+            isQuiet = true;
+        }
         String mode = request.mode();
         Reply reply = mode != null ? read(new Copy(node, mode), request.key()) : write(node, request);
         if (!isQuiet && (mode == null || mode.equals(STRONGEST))) {
@@ -209,15 +214,18 @@ final class MisbehavingStore extends InProcessSystem implements BoundedLag, Writ
 
     /** Whether the responses so far, or reads of every key at every node now, prove the store wrong. */
     synchronized boolean couldBeSeen(String workload) {
-        long states = copies.keySet().stream()
-                .filter(copy -> comparedModes().contains(copy.mode))
-                .map(this::data)
-                .distinct()
-                .count();
         return misbehaviour == Misbehaviour.STOPS_SERVING
                 || hasMissed
-                || states > 1
-                || (workload.equals("registers") ? isNotLinearizable() : isMiscounted());
+                || (workload.equals("registers") ? wereRegistersWrong : haveCopiesDiverged() || isMiscounted());
+    }
+
+    private boolean haveCopiesDiverged() {
+        return copies.keySet().stream()
+                        .filter(copy -> comparedModes().contains(copy.mode))
+                        .map(this::data)
+                        .distinct()
+                        .count()
+                > 1;
     }
 
     private List<String> comparedModes() {

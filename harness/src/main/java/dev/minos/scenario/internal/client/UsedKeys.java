@@ -36,7 +36,8 @@ public final class UsedKeys {
         Map<String, Outcome> latest = new TreeMap<>();
         for (int i = 0; i < history.size(); i++) {
             String key = String.valueOf(history.keys().get(history.key(i)));
-            if (history.f(i).equals(Operation.WRITE) && !WriteOnceKeys.includes(key)) {
+            boolean isMismatch = history.refused(i) || Reply.MISMATCH.equals(history.error(i));
+            if (!history.f(i).equals(Operation.READ) && !isMismatch && !WriteOnceKeys.includes(key)) {
                 boolean isServed =
                         history.outcome(i) == Outcome.OK && history.invokedNanos(i) > context.disturbedNanos();
                 Outcome outcome = history.outcome(i);

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ final class Takeover {
     /** After so many writes without a sign of a stopped key, all keys are taken to be served. */
     private static final int STEADY_WRITES = 20;
 
+    private static final int LEAST_FAILURES = 3;
     private static final int MOST_KEYS = 10_000;
 
     private final Set<String> writers = new HashSet<>();
@@ -35,10 +37,25 @@ final class Takeover {
     private boolean isComplete;
     private long sinceNanos;
     private int signs;
+    /** Whether the signs are more than contention could explain. */
+    private boolean hasStopped;
+
     private int served;
     private int servedInARow;
 
-    private record Failures(long sinceNanos, Set<String> nodes) {}
+    /** Those of one key since it was last served. */
+    private static final class Failures {
+        final long sinceNanos;
+        final Set<String> nodes;
+        long endNanos;
+        /** How many followed each other. Writes that contend fail together. */
+        int inTurn;
+
+        Failures(long sinceNanos, Set<String> away) {
+            this.sinceNanos = sinceNanos;
+            this.nodes = new HashSet<>(away);
+        }
+    }
 
     /** From now on, exactly these nodes are away. */
     void away(Set<String> nodes, long nanos) {
@@ -51,6 +68,7 @@ final class Takeover {
             hasResumed = false;
             isComplete = false;
             signs = 0;
+            hasStopped = false;
             served = 0;
         }
     }
@@ -61,6 +79,11 @@ final class Takeover {
         if (!isDisturbed && !reply.decided()) {
             refusing.add(home);
         }
+        if (reply.outcome() == Outcome.OK && away.contains(Objects.requireNonNullElse(reply.node(), home))) {
+            // A node serves a while before its fault is logged as healed.
+            hasResumed = false;
+            stopped.remove(key);
+        }
         if (away.isEmpty() || isComplete || away.contains(home) || invokedNanos < sinceNanos) {
             return false;
         }
@@ -70,8 +93,8 @@ final class Takeover {
             served++;
             servedInARow++;
             failing.remove(key);
-            hasResumed |= stopped.remove(key) && (reply.node() == null || !away.contains(reply.node()));
-            isComplete = hasResumed && signs > 1 && servedInARow >= STEADY_WRITES;
+            hasResumed |= stopped.remove(key);
+            isComplete = hasResumed && hasStopped && servedInARow >= STEADY_WRITES;
         }
         return isComplete;
     }
@@ -80,12 +103,17 @@ final class Takeover {
         if (WriteOnceKeys.includes(key) || failing.size() >= MOST_KEYS) {
             return;
         }
-        Failures failures = failing.computeIfAbsent(key, first -> new Failures(invokedNanos, new HashSet<>(away)));
+        Failures failures = failing.computeIfAbsent(key, first -> new Failures(invokedNanos, away));
         failures.nodes.add(home);
+        if (invokedNanos >= failures.endNanos) {
+            failures.inTurn++;
+            failures.endNanos = nowNanos;
+        }
         if ((refusing.isEmpty() || failures.nodes.containsAll(writers))
                 && nowNanos - failures.sinceNanos >= LEAST_STOP_NANOS) {
             stopped.add(key);
             signs++;
+            hasStopped |= failures.inTurn >= LEAST_FAILURES || (served == 0 && signs >= LEAST_FAILURES);
             servedInARow = 0;
         }
     }
