@@ -72,7 +72,7 @@
     <uplot.version>1.6.30</uplot.version>
     <byte-buddy.version>1.18.14</byte-buddy.version>
 
-    <!-- Test JVMs of a module. Each loads and compiles the same classes, and .mvn/maven.config already runs two modules. -->
+    <!-- Test JVMs of a module. Each loads and compiles the same classes, and .mvn/maven.config already runs three modules. -->
     <test.forks>1</test.forks>
     <it.forks>1</it.forks>
     <!-- A test JVM ends before the optimizing compiler pays. .ci/nightly clears this for its long properties. -->

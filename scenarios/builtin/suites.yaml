@@ -2,10 +2,10 @@
 # nodes and node options can share a cluster, so the order decides how long a suite takes.
 suites:
   - name: quick
-    description: A first look in about a minute. Five scenarios, with three read modes checked side by side.
+    description: A first look in a minute and a half. Five scenarios, with three read modes checked side by side.
     scenarios: [healthy, paused-leader, kill-leader, halves, isolated-leader]
   - name: standard
-    description: For CI, 15 to 20 minutes. Partitions, kills, pauses, restarts, membership, snapshots, disk, link and overlapping faults, five more workloads, and transactions.
+    description: For CI, about 15 minutes. Partitions, kills, pauses, restarts, membership, snapshots, disk, link and overlapping faults, five more workloads, and transactions.
     scenarios:
       # On one cluster of three nodes.
       - healthy
