@@ -62,7 +62,7 @@ final class Elections {
     }
 
     /**
-     * Why a dense episode tested too little; null if it tested enough. Its faults are too brief for each to demand
+     * Why an episode of chains tested too little; null if it tested enough. Its faults are too brief for each to demand
      * service, but a store whose leader never changed, or that served nobody after a change, has shown nothing.
      */
     static @Nullable String gap(List<Window> windows, List<Long> changes, boolean reportsLeader) {
@@ -100,7 +100,7 @@ final class Elections {
                 .ifPresent(millis -> restart = restart == 0 ? millis : (Math.min(millis, 2 * restart) + restart) / 2);
     }
 
-    /** From a dense episode. */
+    /** From an episode of chains. */
     void learn(List<Window> windows, List<Long> changes) {
         long usual = usual(windows, changes);
         if (usual > 0) {
@@ -113,7 +113,7 @@ final class Elections {
         }
     }
 
-    /** After a dense episode. One with a {@link #gap} was too fast for the store, so the next ones leave it more time. */
+    /** After an episode of chains. One with a {@link #gap} was too fast for the store, so the next ones leave it more time. */
     void adapt(boolean hadGap) {
         slack = hadGap ? Math.min(MOST_SLACK_MILLIS, current + 2 * slack) : slack * 3 / 4;
     }

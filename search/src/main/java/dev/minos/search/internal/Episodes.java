@@ -2,7 +2,6 @@ package dev.minos.search.internal;
 
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
-import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.Futility;
@@ -10,13 +9,18 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.generate.Chains;
 import dev.minos.scenario.internal.generate.ClusterSettings;
-import dev.minos.scenario.internal.generate.FaultFamily;
+import dev.minos.scenario.internal.generate.Combinations;
+import dev.minos.scenario.internal.generate.Contention;
 import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Operations;
+import dev.minos.scenario.internal.generate.Stage;
+import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.RunEvents;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,18 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides what each job runs next, and on which cluster, from what all have run before. Safe for use by many threads. */
 final class Episodes {
-    /** The share of the time that dense episodes get. Each further workload takes some of it for the others. */
-    private static final double DENSE_SHARE = 0.92;
-
-    private static final double SHARE_OF_A_WORKLOAD = 0.05;
-    /** An episode without a verdict counts so many times its length against its kind. */
-    private static final int WASTE_PENALTY = 3;
-
     /** Of the failover time, without a reported leader. More nodes are removed only while none has mattered. */
     private static final int MEASUREMENTS = 3;
-
-    /** The tour takes several episodes, since the time is looked at only between them. */
-    private static final int FAMILIES_OF_A_LEG = 3;
 
     private static final int MAX_ATTEMPTS = 50;
     /** How many draws each repetition of a known failure counts for. */
@@ -52,22 +46,18 @@ final class Episodes {
     private final SearchedSystem system;
     private final Scope scope;
     private final Generator generator;
-    private final Operations operations;
+    private final Combinations combinations = new Combinations();
+    private final Scheduler scheduler;
     private final Pace pace;
     private final Deque<Scenario> regressions = new ArrayDeque<>();
     private final Elections elections;
     /** The workloads that have yet to get their burst of contention. */
     private final Deque<String> bursts = new ArrayDeque<>();
 
-    /** The families that a slow store has yet to see. */
-    private final Deque<FaultFamily> tour = new ArrayDeque<>(List.of(FaultFamily.values()));
-
     /** Whether writes went on while the leader, or each node, was away. A measurement must then wait for a new leader. */
     private boolean leaderLingers;
 
     private Duration startUp = Duration.ZERO;
-    private long denseMillis;
-    private long sparseMillis;
     private int probes;
 
     /** What an episode is for. */
@@ -78,16 +68,12 @@ final class Episodes {
         MEASURING,
         /** A burst that shows whether the store bears a shorter election timeout. */
         TRIAL,
-        /** One of the store's own operations, and a fault that meets it. */
-        OPERATION,
-        /** One that is not left to chance. It has no share of the time. */
-        DUE,
-        DENSE,
-        SPARSE
+        /** One of a {@link Strategy}. */
+        SCHEDULED
     }
 
     /** @param expected faults for which its cluster is to be equipped */
-    record Next(Kind kind, Generator.Episode drawn, Scenario fitted, List<Fault> expected) {
+    record Next(Kind kind, @Nullable Strategy author, Generator.Episode drawn, Scenario fitted, List<Fault> expected) {
         /** The same, of which no step lasts or waits longer than this. */
         Next within(Duration limit) {
             UnaryOperator<Duration> cut = time -> Collections.min(List.of(time, limit));
@@ -105,10 +91,8 @@ final class Episodes {
                                 : new Trigger(on.event(), on.argument(), on.delay(), cut.apply(on.limit())),
                         until == null ? null : new Plan.Until(until.writes(), cut.apply(until.within()))));
             }
-            return kind == Kind.REGRESSION
-                    ? this
-                    : new Next(
-                            kind, drawn, ScenarioBuilder.of(fitted, draft -> draft.plan = new Plan(steps)), expected);
+            Scenario shorter = ScenarioBuilder.of(fitted, draft -> draft.plan = new Plan(steps));
+            return kind == Kind.REGRESSION ? this : new Next(kind, author, drawn, shorter, expected);
         }
     }
 
@@ -116,7 +100,7 @@ final class Episodes {
         this.system = system;
         this.scope = scope;
         this.generator = new Generator(scope.repertoire(), seed);
-        this.operations = new Operations(scope.operations(), seed);
+        this.scheduler = new Scheduler(new Operations(scope.operations()), combinations);
         this.elections = new Elections(system.electionTimeout().orElse(Duration.ZERO), system.tick());
         this.pace = new Pace(earlier.failover(), longestFailover());
         earlier.choices().forEach((choice, times) -> generator.discourage(List.of(choice), times));
@@ -142,8 +126,8 @@ final class Episodes {
         Scenario old = regressions.poll();
         if (old != null) {
             Generator.Episode again =
-                    new Generator.Episode(old, old.workload().kind().word(), null, List.of());
-            return new Next(Kind.REGRESSION, again, old, List.of());
+                    new Generator.Episode(old, old.workload().kind().word(), false, List.of());
+            return new Next(Kind.REGRESSION, null, again, old, List.of());
         }
         SearchedSystem.UnfitException unfit = null;
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
@@ -169,10 +153,10 @@ final class Episodes {
         }
         Generator.Episode measuring = measuring(number, settings);
         if (measuring != null) {
-            return next(Kind.MEASURING, measuring, settings);
+            return next(Kind.MEASURING, null, measuring, settings);
         }
         if (!bursts.isEmpty()) {
-            return next(Kind.BURST, generator.burst(number, settings, bursts.remove(), speed()), settings);
+            return burst(Kind.BURST, number, settings, bursts.remove());
         }
         use.endOpening();
         return null;
@@ -184,55 +168,49 @@ final class Episodes {
                 || isOutdated(use)
                 || use.isUsedUp(startUp, system.sizes().size() > 1)) {
             long timeout = canHurry() ? elections.timeout(startUp) : 0;
-            settings = use.begin(generator.cluster(number, timeout, speed()), timeout);
+            Strategy first = scheduler.peek(one -> generator.preview(timeout, speed(), one.wish(scope.repertoire())));
+            settings = use.begin(generator.cluster(number, timeout, speed(), first.wish(scope.repertoire())), timeout);
         }
         if (use.timeout() > 0 && !elections.isProven() && settings.nodes() > 1 && !settings.isRelaxed()) {
-            return next(Kind.TRIAL, generator.burst(number, settings, generator.mainWorkload(), speed()), settings);
+            return burst(Kind.TRIAL, number, settings, generator.mainWorkload());
         }
-        tour.removeIf(family -> scope.repertoire().faults().stream().noneMatch(family.templates()::contains));
-        if (speed().isSlow() && !tour.isEmpty()) {
-            List<FaultFamily> leg = tour.stream().limit(FAMILIES_OF_A_LEG).toList();
-            tour.removeAll(leg);
-            return next(Kind.SPARSE, generator.tour(number, settings, leg, speed()), settings);
+        Stage stage = generator.stage(settings, speed());
+        Strategy author = scheduler.next(stage);
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return next(Kind.SCHEDULED, author, generator.draw(number, settings, speed(), author::draw), settings);
+            } catch (SearchedSystem.UnfitException e) {
+                // A draw beyond the store's promises costs no time, so the strategy keeps its turn.
+                if (attempt == MAX_ATTEMPTS || author.weight(stage) == 0) {
+                    scheduler.failed(author);
+                    throw e;
+                }
+            }
         }
-        Generator.Episode due = generator.due(number, settings, speed());
-        if (due != null) {
-            return next(Kind.DUE, due, settings);
-        }
-        if (operations.isDue(scope.repertoire(), settings, denseMillis + sparseMillis)) {
-            Generator.Episode plain = generator.episode(number, settings, pace.failover(), pace.margin(), 0);
-            long failover = pace.failover().toMillis();
-            return next(Kind.OPERATION, operations.in(plain, scope.repertoire(), settings, failover), settings);
-        }
-        double share = DENSE_SHARE
-                - SHARE_OF_A_WORKLOAD * (scope.repertoire().workloads().size() - 1);
-        boolean failsOver = pace.failsOver() && system.promises().failsOverSafely();
-        // Where a cut drops packets, TCP backs off for longer than the faults of a chain last.
-        boolean suitsChains = !settings.needs().contains(Need.PACKETS) || speed().isSlow();
-        Duration inChains = elections.timeInChains(pace.failover());
-        return failsOver
-                        && suitsChains
-                        && !speed().isTooSlowForChains()
-                        && generator.hasChains(settings)
-                        && denseMillis <= share * (denseMillis + sparseMillis)
-                ? next(Kind.DENSE, generator.dense(number, settings, speed(inChains)), settings)
-                : next(Kind.SPARSE, generator.episode(number, settings, pace.failover(), pace.margin(), 1), settings);
     }
 
-    private Next next(Kind kind, Generator.Episode drawn, ClusterSettings settings) {
+    private Next burst(Kind kind, long number, ClusterSettings settings, String workload) {
+        Generator.Episode burst = generator.draw(number, settings, speed(), stage -> Contention.burst(stage, workload));
+        return next(kind, null, burst, settings);
+    }
+
+    private Next next(Kind kind, @Nullable Strategy author, Generator.Episode drawn, ClusterSettings settings) {
         List<Fault> expected = scope.repertoire().faults().stream()
                 .filter(fault -> settings.supports(fault) && !fault.needs().isEmpty())
                 .map(fault -> fault.sample("n1", "n1"))
                 .toList();
-        return new Next(kind, drawn, system.fitted(withLeastTimeout(kind, drawn.scenario())), expected);
+        return new Next(kind, author, drawn, system.fitted(withLeastTimeout(kind, drawn.scenario())), expected);
     }
 
     private Generator.Speed speed() {
-        return speed(elections.time(pace.failover()));
-    }
-
-    private Generator.Speed speed(Duration election) {
-        return new Generator.Speed(pace.failover(), election, elections.restart(startUp), pace.margin());
+        Duration failover = pace.failover();
+        return new Generator.Speed(
+                failover,
+                elections.time(failover),
+                elections.timeInChains(failover),
+                elections.restart(startUp),
+                pace.margin(),
+                pace.failsOver() && system.promises().failsOverSafely());
     }
 
     /** Whether another job has found since that the store needs a longer election timeout, or bears a shorter one. */
@@ -288,7 +266,7 @@ final class Episodes {
     /** Leaves out the faults that a running cluster turns out not to support. Returns whether there were any. */
     synchronized boolean started(ClusterUse use, Cluster running, Duration took) {
         startUp = took;
-        generator.alsoAimAt(system.services().stream().filter(running::isUp).toList());
+        combinations.alsoAimAt(system.services().stream().filter(running::isUp).toList());
         ClusterSettings settings = use.settings();
         if (settings == null) {
             return false;
@@ -310,32 +288,27 @@ final class Episodes {
     }
 
     /** Returns why the episode tested too little for its kind, whatever its verdict; null if it tested enough. */
-    synchronized @Nullable String ended(ClusterUse use, Next episode, RunResult result, RunEvents events) {
+    synchronized @Nullable String ended(ClusterUse use, Next episode, RunResult result, RunEvents events)
+            throws IOException {
         List<Long> changes = Elections.changes(events);
-        String gap = episode.kind() == Kind.DENSE
+        boolean isChain = episode.author() instanceof Chains;
+        String gap = isChain
                 ? Elections.gap(result.windows(), changes, scope.repertoire().reportsLeader())
                 : null;
         boolean hasPassed = result.conclusion() == Conclusion.EXPECTED && gap == null;
-        long cost = result.took().toMillis() * (hasPassed ? 1 : WASTE_PENALTY);
-        switch (episode.kind()) {
-            case MEASURING -> elections.measured(result, changes);
-            case TRIAL -> {
-                // One election may be due to the start of the cluster, so the trial is then repeated.
-                if (!isOutdated(use) && (!hasPassed || changes.size() != 1 || !use.isFresh())) {
-                    tried(hasPassed && changes.isEmpty());
-                }
+        if (episode.kind() == Kind.MEASURING) {
+            elections.measured(result, changes);
+        } else if (episode.kind() == Kind.TRIAL) {
+            // One election may be due to the start of the cluster, so the trial is then repeated.
+            if (!isOutdated(use) && (!hasPassed || changes.size() != 1 || !use.isFresh())) {
+                tried(hasPassed && changes.isEmpty());
             }
-            case DENSE -> {
-                ClusterSettings settings = use.settings();
-                if (settings != null && !settings.isRelaxed() && !isOutdated(use)) {
-                    elections.learn(result.windows(), changes);
-                }
-                elections.adapt(gap != null && result.conclusion() != Conclusion.VIOLATED);
-                denseMillis += cost;
+        } else if (isChain) {
+            ClusterSettings settings = use.settings();
+            if (settings != null && !settings.isRelaxed() && !isOutdated(use)) {
+                elections.learn(result.windows(), changes);
             }
-            case OPERATION -> operations.took(cost);
-            case SPARSE -> sparseMillis += cost;
-            case BURST, DUE, REGRESSION -> {}
+            elections.adapt(gap != null && result.conclusion() != Conclusion.VIOLATED);
         }
         elections.learnRestart(events);
         use.add(result.took());
@@ -343,7 +316,7 @@ final class Episodes {
         boolean isMeasuring = episode.kind() == Kind.MEASURING;
         if (isMeasuring && system.promises().failsOver() && pace.raiseTimeoutIfUnserved(result)) {
             probes = 0;
-        } else if (episode.kind() != Kind.DENSE) {
+        } else if (!isChain) {
             pace.learn(result, scope.repertoire().reportsLeader() ? changes : null);
         }
         if (!pace.hasMeasured() && pace.leastTimeout().compareTo(leastTimeout) > 0) {
@@ -366,11 +339,16 @@ final class Episodes {
             measuredWithoutStall(result);
         }
         // Time is shared out, not episodes: a restart can take ten times as long as a partition.
+        Generator.Episode drawn = episode.drawn();
+        boolean sharesStart = result.conditions().earlierScenarios().isEmpty() && !drawn.needsFreshStart();
         Duration own =
-                result.took().minus(result.conditions().earlierScenarios().isEmpty() ? startUp : Duration.ZERO);
+                Collections.max(List.of(Duration.ZERO, result.took().minus(sharesStart ? startUp : Duration.ZERO)));
         long usual = own.dividedBy(pace.failover().multipliedBy(FAILOVERS_IN_USUAL_EPISODE));
-        generator.discourage(episode.drawn().faultChoices(), Math.min(MAX_COST, Math.max(0, usual - 1)));
-        generator.ended(episode.drawn(), events);
+        List<String> faults =
+                drawn.choices().stream().filter(one -> one.startsWith("fault ")).toList();
+        generator.discourage(faults, Math.min(MAX_COST, Math.max(0, usual - 1)));
+        scheduler.ended(
+                episode.author(), new Strategy.Outcome(drawn.scenario(), result.directory(), events, own, hasPassed));
         return gap;
     }
 
@@ -407,6 +385,9 @@ final class Episodes {
     /** The next cluster has the store's own settings. Returns false if this one had them already. */
     synchronized boolean couldNotRun(ClusterUse use, Next episode) {
         ClusterSettings plain = ClusterSettings.plain(scope.repertoire());
+        if (episode.author() != null) {
+            scheduler.failed(episode.author());
+        }
         boolean wasPlain = plain.equals(use.settings());
         generator.discourage(episode.drawn().choices(), 5L * REPEAT_PENALTY);
         if (use.timeout() > 0 && !isOutdated(use) && !elections.isProven()) {

@@ -12,6 +12,8 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Saturation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.generate.Chains;
+import dev.minos.scenario.internal.generate.Combinations;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RunEvents;
@@ -247,6 +249,9 @@ public final class Search {
         Trees.remove(run);
         RunResult result;
         try {
+            if (next.drawn().needsFreshStart()) {
+                job.warm.discard();
+            }
             job.warm.prepareFor(next.expected());
             result = job.warm.run(next.fitted(), run);
         } catch (IOException | CannotInjectException | RuntimeException e) {
@@ -310,7 +315,7 @@ public final class Search {
     private void adaptJobs(Episodes.Next next, RunResult result) {
         Saturation load = result.conditions().saturation();
         // The clients of a burst take all the time that they can get, so no trial should run beside the first ones.
-        if (load == null || (next.kind() != Episodes.Kind.DENSE && next.kind() != Episodes.Kind.SPARSE)) {
+        if (load == null || !(next.author() instanceof Chains || next.author() instanceof Combinations)) {
             return;
         }
         int allowed = headroom.learn(load, episodes.startUp());

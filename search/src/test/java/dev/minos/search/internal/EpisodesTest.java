@@ -12,12 +12,14 @@ import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.generate.FaultFamily;
+import dev.minos.scenario.internal.generate.SingleFaults;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.system.Capability;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -108,10 +110,20 @@ final class EpisodesTest {
 
         assertEquals(Episodes.Kind.MEASURING, episodes.next(2, use).kind());
         assertEquals(Episodes.Kind.BURST, episodes.next(3, use).kind());
-        assertEquals(List.of("partition", "kill", "pause"), families(episodes.next(4, use)));
-        assertEquals(List.of("loss", "reorder", "duplicate"), families(episodes.next(5, use)));
-        assertEquals(List.of("power", "disk", "clock"), families(episodes.next(6, use)));
-        assertEquals(List.of("raft", "membership"), families(episodes.next(7, use)));
+        List<List<String>> single = new ArrayList<>();
+        for (int number = 4; number < 24 && single.size() < 4; number++) {
+            Episodes.Next next = episodes.next(number, use);
+            if (next.author() instanceof SingleFaults) {
+                single.add(families(next));
+            }
+        }
+        assertEquals(
+                List.of(
+                        List.of("partition", "kill", "pause"),
+                        List.of("loss", "reorder", "duplicate"),
+                        List.of("power", "disk", "clock"),
+                        List.of("raft", "membership")),
+                single);
     }
 
     private static List<String> families(Episodes.Next episode) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -23,8 +24,9 @@ public final class Choices {
         names.forEach(name -> counts.merge(name, times, Long::sum));
     }
 
-    long timesMade(String name) {
-        return counts.getOrDefault(name, 0L);
+    /** The options that pass the test, or all if none does. */
+    static <T> List<T> preferring(List<T> options, Predicate<T> test) {
+        return options.stream().anyMatch(test) ? options.stream().filter(test).toList() : options;
     }
 
     void reseed(long seed) {
@@ -64,7 +66,7 @@ public final class Choices {
         return options.get(random.nextInt(options.size()));
     }
 
-    boolean chance(double probability) {
+    public boolean chance(double probability) {
         return random.nextDouble() < probability;
     }
 

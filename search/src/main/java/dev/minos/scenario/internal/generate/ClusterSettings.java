@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.generate;
 
 import dev.minos.fault.Need;
+import dev.minos.fault.internal.kind.Mechanism;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,6 +20,22 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
     private static final String DEFAULT = "default";
     static final long QUICK_ELECTION_MILLIS = 200;
 
+    /**
+     * What a strategy asks of a cluster. It gets as much of it as the store and the search allow.
+     *
+     * @param nodes 0 for any number
+     * @param needs null for any
+     */
+    public record Wish(int nodes, @Nullable Set<Need> needs, Snapshots snapshots) {
+        public static final Wish ANY = new Wish(0, null, Snapshots.ANY);
+    }
+
+    public enum Snapshots {
+        ANY,
+        FREQUENT,
+        AS_SHIPPED
+    }
+
     public ClusterSettings(int nodes, Map<String, String> options, Set<Need> needs) {
         this(nodes, options, needs, false);
     }
@@ -28,13 +45,9 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
         return new ClusterSettings(repertoire.sizes().get(0), Map.of(), Set.of());
     }
 
-    /**
-     * @param shortestTimeout the least time without a leader after which a node stands, in milliseconds; 0 for the
-     *     store's own
-     * @param wantsLarge whether an episode waits for five nodes that keep their logs
-     */
+    /** @param shortestTimeout of elections, in milliseconds; 0 for the store's own */
     static ClusterSettings draw(
-            Repertoire repertoire, Choices choices, long shortestTimeout, Generator.Speed speed, boolean wantsLarge) {
+            Repertoire repertoire, Choices choices, long shortestTimeout, Generator.Speed speed, Wish asked) {
         List<Integer> sizes = repertoire.sizes().stream()
                 .filter(size -> repertoire.faults().stream().anyMatch(fault -> fault.leastNodes() <= size))
                 .toList();
@@ -43,22 +56,13 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
                 && 2 * shortestTimeout < QUICK_ELECTION_MILLIS
                 && speed.election().toMillis() >= QUICK_ELECTION_MILLIS
                 && repertoire.removal() != null;
-        Set<Need> needs = isUntried ? Set.of() : needs(repertoire, choices, speed);
-        boolean hasDisks = needs.contains(Need.DISK);
-        String subject = hasDisks ? "nodes with disks" : "nodes";
-        // No replica makes up for what the disk of a single node has lost. But it has few situations, so once is
-        // enough.
-        boolean isSingleDue =
-                hasDisks && choices.timesMade(subject + " 1") == 0 && choices.timesMade(subject + " 3") > 0;
-        // A heavy store has too few clusters for chance to give it one of five nodes.
-        boolean isLargeDue = wantsLarge && speed.isHeavy() && needs.isEmpty() && choices.timesMade("nodes 3") > 0;
+        Wish wish = isUntried ? Wish.ANY : asked;
+        Set<Need> needs = isUntried ? Set.of() : needs(repertoire, choices, speed, wish);
         int nodes = choices.leastTried(
-                subject,
-                sizes.isEmpty() ? repertoire.sizes() : sizes,
+                needs.contains(Need.DISK) ? "nodes with disks" : "nodes",
+                Choices.preferring(sizes.isEmpty() ? repertoire.sizes() : sizes, size -> size == wish.nodes()),
                 String::valueOf,
-                size -> size == 1
-                        ? (isSingleDue ? 10 : 0.03)
-                        : size.equals(repertoire.sizes().get(0)) ? 1 : isLargeDue ? 2 : 0.12);
+                size -> size == 1 ? 0.03 : size.equals(repertoire.sizes().get(0)) ? 1 : 0.12);
         // A deposed leader believes in its lease for a part of the timeout. In a very short one, no request completes.
         boolean isRelaxed = shortestTimeout > 0
                 && speed.election().toMillis() < QUICK_ELECTION_MILLIS
@@ -72,15 +76,15 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
             options.put("election-timeout-ms", String.valueOf(electionTimeout));
             options.put("heartbeat-ms", String.valueOf(electionTimeout / 6));
         }
-        if (repertoire.options().contains("snapshot-every") && !(wantsLarge && nodes >= 5 && needs.isEmpty())) {
+        if (repertoire.options().contains("snapshot-every") && wish.snapshots() != Snapshots.AS_SHIPPED) {
             // Frequent snapshots test their transfer, but they also repair a replica that has gone wrong.
-            List<String> ofHeavy = List.of("30", DEFAULT, "10", "300");
+            boolean isLight = speed.isLight() || isUntried;
             // Minos' own nodes, which are the ones with failpoints, refuse a shorter interval than 10.
             String least = repertoire.options().contains("failpoints") ? "10" : "3";
-            String every = speed.isLight() || isUntried
-                    ? choices.leastTried("snapshot-every with " + needs, List.of("10000", least, "20", DEFAULT), 0.7)
-                    : choices.leastTried(
-                            "snapshot-every", ofHeavy, choices.timesMade("snapshot-every 30") == 0 ? 0.01 : 0.6);
+            List<String> intervals = Choices.preferring(
+                    isLight ? List.of("10000", least, "20", DEFAULT) : List.of("30", DEFAULT, "10", "300"),
+                    one -> wish.snapshots() == Snapshots.ANY || isFrequent(one));
+            String every = choices.leastTried("snapshot-every" + (isLight ? " with " + needs : ""), intervals, 0.7);
             options.put("snapshot-every", every);
             // Only whole segments of a log are dropped.
             options.put("segment-bytes", every.equals(DEFAULT) ? DEFAULT : "16384");
@@ -95,7 +99,7 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
     }
 
     /** Disks and clocks that can fail make nodes slower, so not every cluster has them. */
-    private static Set<Need> needs(Repertoire repertoire, Choices choices, Generator.Speed speed) {
+    private static Set<Need> needs(Repertoire repertoire, Choices choices, Generator.Speed speed, Wish wish) {
         if (repertoire.carriesMessages()) {
             // Losing and reordering their messages costs nothing.
             return Set.of(Need.PACKETS);
@@ -115,35 +119,27 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
                 .toList();
         // Restarts cost a light store many elections. Any other has so few clusters that disks must come early.
         double equipped = speed.isLight() ? 0.35 : 1;
-        double disks = speed.isHeavy() && choices.timesMade("means " + List.of(Need.DISK)) == 0 ? 10 : equipped;
         return possible.isEmpty()
                 ? Set.of()
                 : Set.copyOf(choices.leastTried(
                         "means",
-                        possible,
+                        Choices.preferring(possible, needs -> Set.copyOf(needs).equals(wish.needs())),
                         String::valueOf,
-                        needs -> needs.isEmpty()
-                                ? 1
-                                : needs.contains(Need.PACKETS) ? 0.15 : needs.contains(Need.DISK) ? disks : equipped));
+                        needs -> needs.isEmpty() ? 1 : needs.contains(Need.PACKETS) ? 0.15 : equipped));
     }
 
     /** Whether a node that is away for a second or two needs a snapshot. */
-    boolean snapshotsOften() {
-        return options.getOrDefault("snapshot-every", DEFAULT).matches("\\d\\d?");
+    public boolean snapshotsOften() {
+        return isFrequent(options.getOrDefault("snapshot-every", DEFAULT));
     }
 
-    /** The most usual fault of a family that such a cluster supports; null if it supports none. */
-    @Nullable
-    FaultTemplate first(Repertoire repertoire, FaultFamily family) {
-        return family.templates().stream()
-                .filter(fault -> repertoire.faults().contains(fault) && supports(fault))
-                .findFirst()
-                .orElse(null);
+    private static boolean isFrequent(String interval) {
+        return interval.length() <= 2;
     }
 
     public boolean supports(FaultTemplate fault) {
         return fault.leastNodes() <= nodes
                 && needs.containsAll(fault.needs())
-                && (FaultFamily.of(fault) != FaultFamily.FAILPOINT || options.containsKey("failpoints"));
+                && (fault.kind().mechanism() != Mechanism.FAILPOINTS || options.containsKey("failpoints"));
     }
 }

@@ -7,6 +7,9 @@ import static dev.minos.scenario.internal.generate.FaultTemplate.Effect.INSTANT;
 import static dev.minos.scenario.internal.generate.FaultTemplate.Effect.REMOVES;
 import static dev.minos.scenario.internal.generate.FaultTemplate.Effect.REMOVES_QUORUM;
 
+import dev.minos.fault.Fault;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.internal.generate.FaultTemplate.Shape;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -18,71 +21,82 @@ import java.util.Locale;
 public enum FaultFamily {
     PARTITION(
             5,
-            REMOVES.of(4, 2, "isolate {node}"),
-            REMOVES.of(1.5, 2, "cut {node}>all"),
-            REMOVES.of(1.5, 2, "cut all>{node}"),
-            REMOVES.of(1, 3, "cut {node}<>{other}"),
-            REMOVES.of(1, 3, "cut {node}>{other}"),
-            REMOVES.of(2, 5, "partition {node},{other}"),
-            REMOVES.of(0.5, 4, "partition bridge"),
-            REMOVES.of(0.5, 5, "partition ring"),
-            REMOVES_QUORUM.of(0.5, 2, "cut all>all")),
+            REMOVES.of(4, 2, FaultKind.ISOLATE, Shape.NODE),
+            REMOVES.of(1.5, 2, FaultKind.CUT, Shape.FROM_NODE),
+            REMOVES.of(1.5, 2, FaultKind.CUT, Shape.TO_NODE),
+            REMOVES.of(1, 3, FaultKind.CUT, Shape.BOTH_WAYS),
+            REMOVES.of(1, 3, FaultKind.CUT, Shape.LINK),
+            REMOVES.of(2, 5, FaultKind.PARTITION, Shape.PAIR),
+            REMOVES.of(0.5, 4, FaultKind.PARTITION, Shape.OTHER, "bridge"),
+            REMOVES.of(0.5, 5, FaultKind.PARTITION, Shape.OTHER, "ring"),
+            REMOVES_QUORUM.of(0.5, 2, FaultKind.CUT, Shape.ALL_LINKS)),
     KILL(
             3,
-            CRASHES.of(4, 1, "kill {node}"),
-            CRASHES.of(1.5, 5, "kill {node},{other}"),
-            CRASHES_QUORUM.of(2, 2, "kill all"),
-            CRASHES_QUORUM.of(1, 3, "kill majority"),
-            CRASHES.of(0.5, 1, "stop {node}")),
+            CRASHES.of(4, 1, FaultKind.KILL, Shape.NODE),
+            CRASHES.of(1.5, 5, FaultKind.KILL, Shape.PAIR),
+            CRASHES_QUORUM.of(2, 2, FaultKind.KILL, Shape.OTHER, "all"),
+            CRASHES_QUORUM.of(1, 3, FaultKind.KILL, Shape.OTHER, "majority"),
+            CRASHES.of(0.5, 1, FaultKind.STOP, Shape.NODE)),
     PAUSE(
             2,
-            REMOVES.of(4, 1, "pause {node}"),
-            REMOVES_QUORUM.of(1, 3, "pause majority"),
-            DEGRADES.of(1, 1, "strobe {node} {tick} {tick}")),
+            REMOVES.of(4, 1, FaultKind.PAUSE, Shape.NODE),
+            REMOVES_QUORUM.of(1, 3, FaultKind.PAUSE, Shape.OTHER, "majority"),
+            DEGRADES.of(1, 1, FaultKind.STROBE, Shape.NODE, "{tick} {tick}")),
     DELAY(
             2,
-            DEGRADES.of(2, 2, "slow all>all {delay} jitter {jitter}"),
-            DEGRADES.of(2, 2, "slow all>{node} {delay}"),
-            DEGRADES.of(2, 2, "slow {node}>all {delay}"),
-            DEGRADES.of(1, 3, "slow {node}>{other} {delay}"),
-            REMOVES.of(1, 2, "ramp all>{node} {long} over {long}"),
-            DEGRADES.of(1, 2, "flaky {node} {delay} {delay}")),
-    LOSS(0.5, DEGRADES.of(1, 2, "lose all>all {share}"), DEGRADES.of(1, 2, "reset {node}")),
-    REORDER(0.5, DEGRADES.of(1, 2, "reorder all>all {share}")),
-    DUPLICATE(0.25, DEGRADES.of(1, 2, "duplicate all>all {share}")),
-    POWER(2, CRASHES_QUORUM.of(3, 2, "unsync-drop all"), CRASHES.of(1.5, 1, "unsync-drop {node}")),
+            DEGRADES.of(2, 2, FaultKind.SLOW, Shape.ALL_LINKS, "{delay} jitter {jitter}"),
+            DEGRADES.of(2, 2, FaultKind.SLOW, Shape.TO_NODE, "{delay}"),
+            DEGRADES.of(2, 2, FaultKind.SLOW, Shape.FROM_NODE, "{delay}"),
+            DEGRADES.of(1, 3, FaultKind.SLOW, Shape.LINK, "{delay}"),
+            REMOVES.of(1, 2, FaultKind.RAMP, Shape.TO_NODE, "{long} over {long}"),
+            DEGRADES.of(1, 2, FaultKind.FLAKY, Shape.NODE, "{delay} {delay}")),
+    LOSS(
+            0.5,
+            DEGRADES.of(1, 2, FaultKind.LOSE, Shape.ALL_LINKS, "{share}"),
+            DEGRADES.of(1, 2, FaultKind.RESET, Shape.NODE)),
+    REORDER(0.5, DEGRADES.of(1, 2, FaultKind.REORDER, Shape.ALL_LINKS, "{share}")),
+    DUPLICATE(0.25, DEGRADES.of(1, 2, FaultKind.DUPLICATE, Shape.ALL_LINKS, "{share}")),
+    POWER(
+            2,
+            CRASHES_QUORUM.of(3, 2, FaultKind.UNSYNC_DROP, Shape.OTHER, "all"),
+            CRASHES.of(1.5, 1, FaultKind.UNSYNC_DROP, Shape.NODE),
+            CRASHES.of(1, 1, FaultKind.TORN_WRITE, Shape.NODE)),
     DISK(
             0.75,
-            DEGRADES.of(2, 1, "slow-fsync all {tick}"),
-            DEGRADES.of(2, 1, "slow-fsync {node} {delay}"),
-            REMOVES.of(1, 3, "disk-full {node}"),
-            REMOVES.of(0.5, 3, "disk-error {node} write {share}"),
-            REMOVES.of(0.5, 3, "disk-error {node} fsync {share}")),
+            DEGRADES.of(2, 1, FaultKind.SLOW_FSYNC, Shape.OTHER, "all {tick}"),
+            DEGRADES.of(2, 1, FaultKind.SLOW_FSYNC, Shape.NODE, "{delay}"),
+            REMOVES.of(1, 3, FaultKind.DISK_FULL, Shape.NODE),
+            REMOVES.of(0.5, 3, FaultKind.DISK_ERROR, Shape.NODE, "write {share}"),
+            REMOVES.of(0.5, 3, FaultKind.DISK_ERROR, Shape.NODE, "fsync {share}")),
     CLOCK(
             0.5,
-            DEGRADES.of(2, 1, "clock {node} {offset}"),
-            DEGRADES.of(1, 1, "clock {node} strobe {long} {tick}"),
-            DEGRADES.of(1, 1, "clock {node} drift {sign}30%")),
-    RAFT(1, INSTANT.of(3, 2, "transfer follower"), INSTANT.of(1, 1, "snapshot all"), INSTANT.of(1, 1, "purge {node}")),
+            DEGRADES.of(2, 1, FaultKind.CLOCK, Shape.NODE, "{offset}"),
+            DEGRADES.of(1, 1, FaultKind.CLOCK, Shape.NODE, "strobe {long} {tick}"),
+            DEGRADES.of(1, 1, FaultKind.CLOCK, Shape.NODE, "drift {sign}30%")),
+    RAFT(
+            1,
+            INSTANT.of(3, 2, FaultKind.TRANSFER, Shape.OTHER, "follower"),
+            INSTANT.of(1, 1, FaultKind.SNAPSHOT, Shape.OTHER, "all"),
+            INSTANT.of(1, 1, FaultKind.PURGE, Shape.NODE)),
     MEMBERSHIP(
             0.4,
-            REMOVES.of(1, 3, "remove {node}"),
-            INSTANT.of(1, 3, "replace {node}"),
-            INSTANT.of(1, 3, "wipe {node}")),
+            REMOVES.of(1, 3, FaultKind.REMOVE, Shape.NODE),
+            INSTANT.of(1, 3, FaultKind.REPLACE, Shape.NODE),
+            INSTANT.of(1, 3, FaultKind.WIPE, Shape.NODE)),
     FAILPOINT(
             0.5,
-            REMOVES.of(1, 3, "block appends follower"),
-            DEGRADES.of(1, 2, "delay appends followers {delay}"),
-            DEGRADES.of(1, 1, "delay log-sync {node} {tick}")),
+            REMOVES.of(1, 3, FaultKind.BLOCK, Shape.OTHER, "appends follower"),
+            DEGRADES.of(1, 2, FaultKind.DELAY, Shape.OTHER, "appends followers {delay}"),
+            DEGRADES.of(1, 1, FaultKind.DELAY, Shape.OTHER, "log-sync {node} {tick}")),
     /** The store's own, which {@link Operations} draws. */
     ADMIN(0),
     /** Only on request, since few stores promise to survive it, and only at one node of a cluster. */
     DAMAGE(
             2,
-            CRASHES.of(1, 3, "flip-bit {node}"),
-            CRASHES.of(1, 3, "truncate {node}"),
-            CRASHES.of(1, 3, "tear {node}"),
-            CRASHES.of(0.5, 3, "lose-file {node}"));
+            CRASHES.of(1, 3, FaultKind.FLIP_BIT, Shape.NODE),
+            CRASHES.of(1, 3, FaultKind.TRUNCATE, Shape.NODE),
+            CRASHES.of(1, 3, FaultKind.TEAR, Shape.NODE),
+            CRASHES.of(0.5, 3, FaultKind.LOSE_FILE, Shape.NODE));
 
     private final double weight;
 
@@ -112,12 +126,14 @@ public enum FaultFamily {
                 .toList();
     }
 
+    boolean has(Fault fault) {
+        return templates.stream().anyMatch(template -> template.kind() == FaultKind.of(fault));
+    }
+
     public static FaultFamily of(FaultTemplate template) {
-        for (FaultFamily family : values()) {
-            if (family.templates.contains(template)) {
-                return family;
-            }
-        }
-        throw new IllegalArgumentException("no family has " + template);
+        return Arrays.stream(values())
+                .filter(family -> family.templates.contains(template))
+                .findFirst()
+                .orElseThrow();
     }
 }

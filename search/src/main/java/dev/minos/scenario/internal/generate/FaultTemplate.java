@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.generate;
 
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
+import dev.minos.fault.internal.kind.FaultKind;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -13,9 +14,27 @@ import java.util.regex.Pattern;
  * @param weight its share within its family
  * @param leastNodes the smallest cluster in which it is drawn
  */
-public record FaultTemplate(String text, Effect effect, double weight, int leastNodes) {
+public record FaultTemplate(FaultKind kind, Shape shape, String text, Effect effect, double weight, int leastNodes) {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
     private static final long LONGEST_RAMP_MILLIS = 30_000;
+
+    /** Which nodes or links a fault hits. */
+    public enum Shape {
+        NODE(" {node}"),
+        PAIR(" {node},{other}"),
+        FROM_NODE(" {node}>all"),
+        TO_NODE(" all>{node}"),
+        LINK(" {node}>{other}"),
+        BOTH_WAYS(" {node}<>{other}"),
+        ALL_LINKS(" all>all"),
+        OTHER("");
+
+        private final String text;
+
+        Shape(String text) {
+            this.text = text;
+        }
+    }
 
     /** What a fault does to the cluster, which decides how long it lasts and which events can follow. */
     public enum Effect {
@@ -30,8 +49,9 @@ public record FaultTemplate(String text, Effect effect, double weight, int least
         /** Done once it is injected. */
         INSTANT;
 
-        FaultTemplate of(double weight, int leastNodes, String text) {
-            return new FaultTemplate(text, this, weight, leastNodes);
+        FaultTemplate of(double weight, int leastNodes, FaultKind kind, Shape shape, String... arguments) {
+            String text = kind.verb() + shape.text + " " + String.join(" ", arguments);
+            return new FaultTemplate(kind, shape, text.strip(), this, weight, leastNodes);
         }
 
         boolean leavesQuorum() {
@@ -45,24 +65,35 @@ public record FaultTemplate(String text, Effect effect, double weight, int least
 
     /** One instance, to ask whether a system or a machine supports the fault. */
     public Fault sample(String node, String other) {
-        return Fault.parse(line(node, other, 1000, new Choices()));
+        return at(node, other, 1000, new Choices());
     }
 
     public Set<Need> needs() {
-        return sample("n1", "n2").needs();
+        return kind.mechanism().needs();
     }
 
-    /** The first word of the fault, such as {@code isolate}. */
     public String verb() {
-        return text.substring(0, text.indexOf(' '));
+        return kind.verb();
+    }
+
+    boolean losesData() {
+        return kind == FaultKind.WIPE || FaultFamily.of(this) == FaultFamily.DAMAGE;
+    }
+
+    boolean takesAMember() {
+        return losesData() || FaultFamily.of(this) == FaultFamily.MEMBERSHIP;
+    }
+
+    boolean namesTwo() {
+        return shape == Shape.PAIR || shape == Shape.LINK || shape == Shape.BOTH_WAYS;
     }
 
     boolean removesOne() {
-        return text.matches("(isolate|kill|pause) \\{node}");
+        return shape == Shape.NODE && (kind == FaultKind.ISOLATE || kind == FaultKind.KILL || kind == FaultKind.PAUSE);
     }
 
     /** @param failover in milliseconds; delays are fractions of it */
-    String line(String node, String other, long failover, Choices choices) {
+    Fault at(String node, String other, long failover, Choices choices) {
         long delay = choices.between(20, Math.max(100, Math.min(failover, Generator.LONGEST_SCALE_MILLIS) * 0.4));
         UnaryOperator<String> value = name -> switch (name) {
             case "node" -> node;
@@ -76,6 +107,6 @@ public record FaultTemplate(String text, Effect effect, double weight, int least
             case "offset" -> choices.any(List.of("+", "-")) + choices.between(1, 7200) + "s";
             default -> throw new IllegalArgumentException("unknown placeholder in " + text);
         };
-        return PLACEHOLDER.matcher(text).replaceAll(match -> value.apply(match.group(1)));
+        return Fault.parse(PLACEHOLDER.matcher(text).replaceAll(match -> value.apply(match.group(1))));
     }
 }

@@ -74,6 +74,10 @@ public record Repertoire(
         return new Repertoire(workloads, others, events, sizes, options, reportsLeader, carriesMessages);
     }
 
+    public String mainWorkload() {
+        return workloads.keySet().iterator().next();
+    }
+
     /** The fault that takes one node away to cause a failover; null if there is none. */
     public @Nullable FaultTemplate removal() {
         return faults.stream().filter(FaultTemplate::removesOne).findFirst().orElse(null);

@@ -22,6 +22,7 @@ import java.util.TreeMap;
 public final class Workloads {
     public static final String DESCRIPTION = "Random faults, clients and settings.";
 
+    private static final int MANY_KEYS = 200;
     private static final OperationKind READ = OperationKind.of("read");
 
     private Workloads() {}
@@ -86,16 +87,77 @@ public final class Workloads {
 
     public static Scenario withTimeout(Scenario scenario, Duration timeout) {
         Workload old = scenario.workload();
-        return ScenarioBuilder.of(
-                scenario,
-                draft -> draft.workload = new Workload(
-                        old.kind(),
-                        old.keys(),
-                        timeout,
-                        old.groups(),
-                        old.levels(),
-                        old.systemModes(),
-                        old.maxStaleness()));
+        return with(scenario, old.keys(), timeout, old.groups());
+    }
+
+    /** After a violation, such a scenario does not wait for its replicas to converge. */
+    public static Scenario stopping(Scenario scenario) {
+        return scenario.workload().kind().isOfRegisters() ? scenario.withStopAtViolation() : scenario;
+    }
+
+    /**
+     * Many slow clients, so that some still have a request to send while the others wait for a node that is away. A
+     * deposed leader thus collects a long tail, and a new one has work at once.
+     *
+     * @param isRelaxed whether a deposed leader lingers, so that more reads should reach it
+     */
+    static Scenario spread(Scenario clients, boolean isRelaxed, Choices choices) {
+        if (!areOurRegisters(clients)) {
+            return clients;
+        }
+        Workload old = clients.workload();
+        int nodes = clients.nodes();
+        int writers = nodes * choices.leastTried("writers", nodes > 3 ? List.of(1, 2) : List.of(2, 4), 0.6);
+        Map<OperationKind, Integer> reads = Map.of(READ.inMode("consistent"), 1);
+        Map<OperationKind, Integer> mixed = old.groups().get(0).mix();
+        // The clients of a group send at the same moments, so the rates have no common divisor.
+        List<ClientGroup> groups = List.of(
+                new ClientGroup(writers, 13, mixed),
+                new ClientGroup(writers, 7, mixed),
+                new ClientGroup(writers, 5, Map.of(OperationKind.of("write"), 1)),
+                new ClientGroup(writers, 3, Map.of(OperationKind.of("write"), 1)),
+                new ClientGroup(nodes, isRelaxed ? 61 : 23, reads),
+                new ClientGroup(2 * nodes, 11, reads),
+                old.groups().get(old.groups().size() - 1));
+        // With few keys, the tail of a log overwrites what was lost. With many, no read meets the few newer writes.
+        int keys = choices.leastTried("keys of chains", List.of(24, 60, 6, 2), 0.7);
+        return with(clients, keys, old.timeout(), groups);
+    }
+
+    /** More writers, on so many keys that later writes do not repair what a node has lost. */
+    public static Scenario filling(Scenario clients) {
+        if (!areOurRegisters(clients)) {
+            return clients;
+        }
+        Workload old = clients.workload();
+        Map<OperationKind, Integer> mix = Map.of(OperationKind.of("write"), 3, OperationKind.of("delete"), 1);
+        List<ClientGroup> groups = new ArrayList<>(old.groups());
+        groups.add(new ClientGroup(3 * Math.max(3, clients.nodes()), 37, mix));
+        return with(clients, MANY_KEYS, old.timeout(), groups);
+    }
+
+    /** So few requests that a node which was away for long still gets them from a log, and none repairs another. */
+    static Scenario trickling(Scenario clients) {
+        if (!areOurRegisters(clients)) {
+            return clients;
+        }
+        List<ClientGroup> groups = List.of(
+                new ClientGroup(clients.nodes(), 3, Map.of(OperationKind.of("write"), 1)),
+                new ClientGroup(clients.nodes(), 2, Map.of(READ.inMode("consistent"), 1)),
+                new ClientGroup(clients.nodes(), 10, Map.of(READ.inMode("default"), 1, READ.inMode("stale"), 1)));
+        return with(clients, MANY_KEYS, clients.workload().timeout(), groups);
+    }
+
+    private static boolean areOurRegisters(Scenario clients) {
+        return clients.description().equals(DESCRIPTION)
+                && clients.workload().kind().isOfRegisters();
+    }
+
+    static Scenario with(Scenario clients, int keys, Duration timeout, List<ClientGroup> groups) {
+        Workload old = clients.workload();
+        Workload workload =
+                new Workload(old.kind(), keys, timeout, groups, old.levels(), old.systemModes(), old.maxStaleness());
+        return ScenarioBuilder.of(clients, draft -> draft.workload = workload);
     }
 
     private static Scenario of(int nodes, Workload workload, Map<String, Expectation> expectations) {

@@ -1,7 +1,6 @@
 package dev.minos.scenario.internal.generate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.AdminFault;
@@ -12,28 +11,32 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class OperationsTest {
-    private static final Repertoire ALL = Repertoire.complete(name -> Optional.empty());
+    private static final Repertoire ALL = new Repertoire(
+            Map.of(WorkloadSource.REGISTERS, Workloads::registers),
+            FaultFamily.allTemplates(),
+            Set.of(),
+            Repertoire.SIZES,
+            Set.of(),
+            true,
+            false);
     private static final ClusterSettings THREE = new ClusterSettings(3, Map.of(), Set.of());
     private static final Duration SECOND = Duration.ofSeconds(1);
 
-    private final Operations operations = new Operations(
-            List.of(
-                    new AdminFault("compact", Role.ONE),
-                    new AdminFault("step-down", Role.LEADER),
-                    new AdminFault("promote", Role.FOLLOWER)),
-            1);
+    private final Operations operations = new Operations(List.of(
+            new AdminFault("compact", Role.ONE),
+            new AdminFault("step-down", Role.LEADER),
+            new AdminFault("promote", Role.FOLLOWER)));
 
     private List<Plan> plans(Repertoire repertoire, ClusterSettings cluster) {
-        Generator.Episode plain = new Generator(repertoire, 1).episode(1, cluster, SECOND, SECOND, 0);
+        Generator generator = new Generator(repertoire, 1);
         return IntStream.range(0, 200)
-                .mapToObj(i -> operations
-                        .in(plain, repertoire, cluster, 1000)
+                .mapToObj(i -> generator
+                        .draw(i, cluster, Generator.Speed.assumed(SECOND, SECOND), operations::draw)
                         .scenario()
                         .plan())
                 .toList();
@@ -77,14 +80,8 @@ final class OperationsTest {
     }
 
     @Test
-    void operationsGetAQuarterOfTheTimeOrAllOfItWithoutOtherFaults() {
-        assertFalse(new Operations(List.of(), 1).isDue(ALL, THREE, 1000));
-        operations.took(1000);
-        assertFalse(operations.isDue(ALL, THREE, 2900));
-        assertTrue(operations.isDue(ALL, THREE, 3100));
-
+    void operationsAlsoRunWithoutOtherFaults() {
         Repertoire none = ALL.withFaults(List.of());
-        assertTrue(operations.isDue(none, THREE, 0));
         assertTrue(plans(none, THREE).stream().allMatch(plan -> plan.steps().size() == 1));
     }
 }

@@ -1,0 +1,138 @@
+package dev.minos.scenario.internal.generate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.fault.Fault;
+import dev.minos.fault.Need;
+import dev.minos.fault.Plan;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioFile;
+import dev.minos.scenario.ScenarioYaml;
+import dev.minos.scenario.internal.result.RunEvents;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class StrategiesTest {
+    private static final Repertoire ALL = Repertoire.complete(name -> Optional.empty());
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Generator.Speed LIGHT = Generator.Speed.assumed(Duration.ofMillis(400), SECOND);
+    private static final Generator.Speed HEAVY = Generator.Speed.assumed(SECOND, SECOND);
+    private static final ClusterSettings DISKS =
+            new ClusterSettings(3, Map.of("snapshot-every", "20"), Set.of(Need.DISK));
+    private static final RunEvents.Event TAKEN = new RunEvents.Event("snapshot", "n2", "taking a snapshot", 0, 1);
+
+    private final Generator generator = new Generator(ALL, 1);
+
+    private static RunEvents.Event receipt(String node) {
+        return new RunEvents.Event("snapshot", node, "received: installing a snapshot", 0, 1);
+    }
+
+    private static Strategy.Outcome outcome(Scenario scenario, RunEvents.Event... events) {
+        List<RunEvents.Strike> strikes = List.of(new RunEvents.Strike(1, "isolate n2", Set.of()));
+        return new Strategy.Outcome(
+                scenario, Path.of(""), new RunEvents(List.of(events), strikes, Set.of()), SECOND, true);
+    }
+
+    /** Runs what is untried, as if n2 were isolated and these events occurred each time. */
+    private List<Scenario> untried(
+            Strategy strategy, ClusterSettings cluster, Generator.Speed speed, RunEvents.Event... events) {
+        Stage stage = generator.stage(cluster, speed);
+        List<Scenario> all = new ArrayList<>();
+        while (all.size() < 100 && strategy.weight(stage) > 0 && strategy.hasUntried(stage)) {
+            Scenario scenario =
+                    generator.draw(all.size(), cluster, speed, strategy::draw).scenario();
+            assertEquals(scenario, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(scenario)));
+            assertNull(scenario.misfit());
+            all.add(scenario);
+            strategy.ended(outcome(scenario, events));
+        }
+        return all;
+    }
+
+    private static List<Integer> lags(List<Scenario> all) {
+        return all.stream()
+                .map(one -> Objects.requireNonNull(one.plan().steps().get(0).until())
+                        .writes())
+                .toList();
+    }
+
+    private static List<String> faults(Scenario scenario) {
+        return scenario.plan().steps().stream().map(step -> step.fault().line()).toList();
+    }
+
+    @Test
+    void theLagGrowsToALimitWhileSnapshotsAreLoggedAndTheFollowerReceivesNone() {
+        assertEquals(List.of(300, 1500, 7500), lags(untried(new Lag(), DISKS, LIGHT, TAKEN)));
+        assertEquals(List.of(1200, 6000), lags(untried(new Lag(), DISKS, HEAVY, receipt("n3"))));
+        assertEquals(List.of(300), lags(untried(new Lag(), DISKS, LIGHT)));
+    }
+
+    @Test
+    void afterAReceiptEvenInAParallelEpisodeTheReceiverCrashesThreeTimes() {
+        Lag lag = new Lag();
+        Scenario slower = generator.draw(1, DISKS, LIGHT, lag::draw).scenario();
+        assertEquals(List.of(300), lags(untried(lag, DISKS, LIGHT)));
+        assertTrue(lag.ended(outcome(slower, receipt("n2"))));
+
+        List<Scenario> later = untried(lag, DISKS, LIGHT);
+
+        assertEquals(List.of(300, 300, 300), lags(later));
+        assertEquals(List.of("isolate follower-1", "slow-fsync follower-1 100ms", "kill it"), faults(later.get(0)));
+        assertEquals("received", later.get(0).triggers().get(0).argument());
+    }
+
+    @Test
+    void aBystanderOutlastsThreeLeadersOfFiveNodesThatKeepTheirLogs() {
+        Bystander bystander = new Bystander();
+        assertEquals(List.of(), untried(bystander, ClusterSettings.plain(ALL), HEAVY));
+        assertEquals(List.of(), untried(bystander, new ClusterSettings(5, Map.of(), Set.of(Need.PACKETS)), HEAVY));
+
+        List<Scenario> all = untried(bystander, generator.cluster(1, 0, HEAVY, bystander.wish(ALL)), HEAVY);
+
+        assertEquals(1, all.size());
+        assertFalse(all.get(0).nodeOptions().containsKey("snapshot-every"));
+        assertEquals(List.of("isolate follower-1", "isolate it", "isolate it", "isolate it"), faults(all.get(0)));
+        List<Plan.Step> steps = all.get(0).plan().steps();
+        assertTrue(steps.get(0).hold().compareTo(steps.get(1).hold().multipliedBy(4)) > 0);
+    }
+
+    @Test
+    void aClusterLosesPowerAfterSlowFsyncsAndThenASingleNodeDoesThreeTimes() {
+        Outages outages = new Outages();
+        ClusterSettings first = generator.cluster(1, 0, HEAVY, outages.wish(ALL));
+        assertTrue(first.snapshotsOften());
+        List<String> ofAll = faults(untried(outages, first, HEAVY).get(0));
+        assertTrue(ofAll.get(0).startsWith("slow-fsync all"));
+        assertEquals("unsync-drop all", ofAll.get(1));
+
+        Scenario single = untried(outages, generator.cluster(2, 0, HEAVY, outages.wish(ALL)), HEAVY)
+                .get(0);
+
+        assertEquals(3, Collections.frequency(faults(single), "unsync-drop n1"));
+        assertEquals(200, single.workload().keys());
+    }
+
+    @Test
+    void aFaultThatNeverTakesEffectIsTriedAtTheLeaderAndThenAloneAtAFollower() {
+        List<List<String>> tearing = untried(new SingleFaults(), DISKS, LIGHT).stream()
+                .map(StrategiesTest::faults)
+                .filter(faults -> faults.toString().contains("torn-write"))
+                .toList();
+
+        assertEquals(2, tearing.size());
+        assertTrue(
+                tearing.get(0).contains(Fault.parse("torn-write first-leader").line()));
+        assertEquals(List.of(Fault.parse("torn-write follower-1").line()), tearing.get(1));
+    }
+}
