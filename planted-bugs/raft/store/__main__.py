@@ -6,19 +6,10 @@ import time
 
 import mistakes
 import web
-from network import Address, Network
+from network import Network, address, members
 from replica import Replica, Settings, log
 from service import Service
 from storage import Storage
-
-
-def address(text: str) -> Address:
-    host, _, port = text.rpartition(":")
-    return host, int(port)
-
-
-def members(text: str) -> dict[str, Address]:
-    return {name: address(place) for name, place in (member.split("=") for member in text.split(","))}
 
 
 def timeouts(text: str) -> tuple[float, float]:
@@ -58,7 +49,7 @@ def main() -> None:
         log(f"recovered term {storage.term}, a snapshot at index {storage.base} and a log to index {storage.last}")
         service = Service(Replica(settings, storage, network, mistake), boot)
         network.listen_to_peers(given.raft, service.receive)
-        network.listen(given.http, lambda connection: web.serve(service, connection))
+        network.listen(given.http, lambda connection: web.serve(network, connection, service.route))
         while True:
             service.turn()
     except OSError as error:

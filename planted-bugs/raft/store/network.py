@@ -13,6 +13,15 @@ MAX_UNSENT_BYTES = 4 << 20
 RECONNECT_SECONDS = 0.02
 
 
+def address(text: str) -> Address:
+    host, _, port = text.rpartition(":")
+    return host, int(port)
+
+
+def members(text: str) -> dict[str, Address]:
+    return {name: address(place) for name, place in (member.split("=") for member in text.split(","))}
+
+
 class Connection:
     def __init__(self, sock: socket.socket, reader: Reader) -> None:
         sock.setblocking(False)

@@ -35,6 +35,16 @@ class Service:
         return {"id": self.replica.settings.name, "role": self.consensus.role, "term": self.storage.term,
                 "leader": self.consensus.leader, "commit": self.replica.commit, "applied": self.replica.applied}
 
+    def route(self, path: bytes, command: Message, reply: Reply) -> None:
+        if path == b"/status":
+            reply(self.status())
+        elif "key" in command and path == b"/stale-read":
+            reply(self.replica.read(command["key"]))
+        elif "key" in command and path == (b"/write" if "value" in command else b"/read"):
+            self.submit(command, reply)
+        else:
+            reply({"outcome": "invalid"})
+
     def submit(self, command: Command, reply: Reply) -> None:
         leader = self.consensus.leader
         if self.consensus.leading or not leader:

@@ -1,18 +1,19 @@
-"""The HTTP API: `GET /status`, and `POST /read`, `/stale-read` or `/write` with a command as JSON."""
+"""HTTP with JSON bodies. A body that is no object with a `key` counts as an empty command."""
 import json
+from typing import Callable
 
-from network import Connection
-from replica import Result
-from service import Service
+from network import Connection, Message, Network
+
+Reply = Callable[[Message], None]
 
 STATUS = {"absent": 404, "mismatch": 409, "invalid": 400, "refused": 503, "unknown": 504}
 
 
-def serve(service: Service, connection: Connection) -> None:
+def serve(network: Network, connection: Connection, route: Callable[[bytes, Message, Reply], None]) -> None:
     """Clients send one request at a time on a connection."""
-    def reply(result: Result) -> None:
+    def reply(result: Message) -> None:
         text = json.dumps(result).encode()
-        service.network.write(connection, b"HTTP/1.1 %d \r\nContent-Length: %d\r\n\r\n%s" % (
+        network.write(connection, b"HTTP/1.1 %d \r\nContent-Length: %d\r\n\r\n%s" % (
             STATUS.get(result.get("outcome", ""), 200), len(text), text))
 
     head, separator, body = connection.received.partition(b"\r\n\r\n")
@@ -27,11 +28,4 @@ def serve(service: Service, connection: Connection) -> None:
         path, command = bytearray(), None
     connection.received.clear()
     has_key = isinstance(command, dict) and isinstance(command.get("key"), str)
-    if path == b"/status":
-        reply(service.status())
-    elif has_key and path == b"/stale-read":
-        reply(service.replica.read(command["key"]))
-    elif has_key and path == (b"/write" if "value" in command else b"/read"):
-        service.submit(command, reply)
-    else:
-        reply({"outcome": "invalid"})
+    route(bytes(path), command if has_key else {}, reply)

@@ -38,7 +38,7 @@ public final class EvidenceCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "SYSTEM",
             description =
-                    "Only these, such as StaleRead, etcd, a mistake of the Raft store, or none for that store without one. Default: all.")
+                    "Only these, such as StaleRead, etcd, a mistake of a benchmark, or none and paxos-none for the correct stores. Default: all.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -106,7 +106,7 @@ public final class EvidenceCommand implements Callable<Integer> {
         return made.stream().anyMatch(Trial::fails) || missed * 10 > planted.size() ? 1 : 0;
     }
 
-    /** Of our planted bugs, every fourth in the alphabet; of the Raft store's mistakes, every third. */
+    /** Of our planted bugs, every fourth in the alphabet; of each benchmark's mistakes, every third. */
     private static Set<String> setAside() throws IOException {
         Set<String> all = new HashSet<>(List.of(
                 "AcknowledgedBeforeCommit",
@@ -115,7 +115,9 @@ public final class EvidenceCommand implements Callable<Integer> {
                 "ResurrectedDelete",
                 "TxnAbortedWrites",
                 "UnknownCalledFailed"));
-        Subject.Raft.mistakes().stream().filter(Subject.Raft::isSetAside).forEach(raft -> all.add(raft.name()));
+        Subject.Benchmark.mistakes().stream()
+                .filter(Subject.Benchmark::isSetAside)
+                .forEach(mistake -> all.add(mistake.name()));
         return all;
     }
 
@@ -123,14 +125,14 @@ public final class EvidenceCommand implements Callable<Integer> {
     private List<Trial> run(Trials trials) throws IOException, InterruptedException {
         List<Trial> made = new ArrayList<>();
         Set<Subject> controls = new HashSet<>();
-        for (Subject.Raft raft : Subject.Raft.mistakes()) {
-            if (isChosen(raft)) {
-                made.addAll(run(trials, raft, Trial.Part.BENCHMARK, Trial.Part.SCENARIOS));
-                if (raft.isSetAside()) {
-                    made.addAll(run(trials, raft, Trial.Part.NEMESIS, Trial.Part.SHRUNK));
+        for (Subject.Benchmark mistake : Subject.Benchmark.mistakes()) {
+            if (isChosen(mistake)) {
+                made.addAll(run(trials, mistake, Trial.Part.BENCHMARK, Trial.Part.SCENARIOS));
+                if (mistake.isSetAside()) {
+                    made.addAll(run(trials, mistake, Trial.Part.NEMESIS, Trial.Part.SHRUNK));
                 }
-                if (controls.add(raft.control())) {
-                    made.addAll(run(trials, raft.control(), Trial.Part.CONTROLS));
+                if (controls.add(mistake.control())) {
+                    made.addAll(run(trials, mistake.control(), Trial.Part.CONTROLS));
                 }
             }
         }
@@ -149,8 +151,9 @@ public final class EvidenceCommand implements Callable<Integer> {
             made.addAll(run(trials, old, Trial.Part.REAL));
         }
         for (Subject sound : List.of(
-                Subject.Raft.CORRECT,
-                Subject.Raft.CORRECT_WITH_LEASE,
+                Subject.Benchmark.RAFT,
+                Subject.Benchmark.RAFT_WITH_LEASE,
+                Subject.Benchmark.PAXOS,
                 new Subject.Store("minos", "minos", null),
                 new Subject.Store("etcd", "etcd", null))) {
             if (isChosen(sound)) {

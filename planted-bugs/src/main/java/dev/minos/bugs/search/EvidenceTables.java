@@ -41,14 +41,14 @@ final class EvidenceTables {
 
     String markdown() {
         List<Trial> correct = of(Part.ALARMS).stream()
-                .filter(trial -> trial.subject().equals(Subject.Raft.CORRECT.name()))
+                .filter(trial -> trial.subject().equals(Subject.Benchmark.RAFT.name()))
                 .toList();
         List<Trial> searches = Stream.of(Part.BENCHMARK, Part.PLANTED, Part.REAL, Part.ALARMS)
                 .flatMap(part -> of(part).stream())
                 .toList();
         return "| | result |\n|---|---|\n"
-                + summary("mistakes of the Raft store that are set aside", aside(Part.BENCHMARK), EvidenceTables::found)
-                + summary("all its mistakes", beyondAside(Part.BENCHMARK), EvidenceTables::found)
+                + summary("mistakes of the benchmarks that are set aside", aside(Part.BENCHMARK), EvidenceTables::found)
+                + summary("all their mistakes", beyondAside(Part.BENCHMARK), EvidenceTables::found)
                 + summary(
                         "mean time to detect a set-aside mistake, against Jepsen's nemesis",
                         of(Part.NEMESIS),
@@ -218,6 +218,7 @@ final class EvidenceTables {
     private static String title(Trial trial) {
         return trial.subject()
                 .replaceFirst("^none$", "Raft store")
+                .replaceFirst("^paxos-none$", "Paxos store")
                 .replaceFirst("^lease-none$", "Raft store with leases");
     }
 

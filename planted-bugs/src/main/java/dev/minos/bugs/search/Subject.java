@@ -45,39 +45,42 @@ sealed interface Subject {
         }
     }
 
-    /** The store in {@code planted-bugs/raft}, with the mistake of this name. {@code scenario} shows it. */
-    record Raft(String name, String scenario, boolean isSetAside) implements Subject {
-        static final Raft CORRECT = new Raft("none", "", false);
-        static final Raft CORRECT_WITH_LEASE = new Raft("lease-none", "", false);
+    /** The store in {@code planted-bugs/STORE}, with the mistake of this name. {@code scenario} shows it. */
+    record Benchmark(String store, String name, String scenario, boolean isSetAside) implements Subject {
+        static final Benchmark RAFT = new Benchmark("raft", "none", "", false);
+        static final Benchmark RAFT_WITH_LEASE = new Benchmark("raft", "lease-none", "", false);
+        static final Benchmark PAXOS = new Benchmark("paxos", "paxos-none", "", false);
 
-        private static final Path DIRECTORY = Path.of(System.getProperty("minos.raft", "planted-bugs/raft"));
+        private static final Path DIRECTORY = Path.of(System.getProperty("minos.benchmarks", "planted-bugs"));
         private static final String DECISIONS = "decisions.txt";
 
-        static List<Raft> mistakes() throws IOException {
-            List<Raft> all = new ArrayList<>();
-            for (String line : Files.readAllLines(DIRECTORY.resolve("mistakes.tsv"))) {
-                if (!line.startsWith("#")) {
-                    String[] cells = line.split("\t", -1);
-                    all.add(new Raft(cells[0], cells[1], all.size() % 3 == 2));
+        static List<Benchmark> mistakes() throws IOException {
+            List<Benchmark> all = new ArrayList<>();
+            for (String store : List.of(RAFT.store, PAXOS.store)) {
+                List<String> lines = Files.readAllLines(DIRECTORY.resolve(store + "/mistakes.tsv"));
+                for (int row = 1; row < lines.size(); row++) {
+                    String[] cells = lines.get(row).split("\t", -1);
+                    all.add(new Benchmark(store, cells[0], cells[1], row % 3 == 0));
                 }
             }
             return all;
         }
 
         /** The same store without the mistake. */
-        Raft control() {
-            return new Raft((name.startsWith("lease-") ? CORRECT_WITH_LEASE : CORRECT).name, scenario, false);
+        Benchmark control() {
+            Benchmark correct = store.equals(PAXOS.store) ? PAXOS : name.startsWith("lease-") ? RAFT_WITH_LEASE : RAFT;
+            return new Benchmark(store, correct.name, scenario, false);
         }
 
         Path scenarioFile() {
-            return DIRECTORY.resolve("scenarios").resolve(scenario + ".yaml");
+            return DIRECTORY.resolve(store + "/scenarios/" + scenario + ".yaml");
         }
 
         @Override
         public String system(Path home) throws IOException {
-            String text = Files.readString(DIRECTORY.resolve("system.yaml"))
-                    .replace("{here}/planted-bugs/raft", quoted(DIRECTORY.toAbsolutePath()))
-                    .replace("--mistake=none", "--mistake=" + name)
+            String text = Files.readString(DIRECTORY.resolve(store + "/system.yaml"))
+                    .replace("{here}/planted-bugs", quoted(DIRECTORY.toAbsolutePath()))
+                    .replace("--mistake=none", "--mistake=" + (name.equals(PAXOS.name) ? "none" : name))
                     .replace("--decisions=/dev/null", "'--decisions=" + quoted(home.resolve(DECISIONS)) + "'");
             return Files.writeString(home.resolve("system.yaml"), text).toString();
         }

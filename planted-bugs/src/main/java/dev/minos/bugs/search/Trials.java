@@ -52,7 +52,7 @@ record Trials(Path directory) {
 
     Trial run(Trial.Part part, Subject subject, long seed, long limit) throws IOException, InterruptedException {
         String name = part == Trial.Part.CONTROLS
-                ? subject.name() + " in " + ((Subject.Raft) subject).scenario()
+                ? subject.name() + " in " + ((Subject.Benchmark) subject).scenario()
                 : subject.name();
         Path home = directory.resolve(
                 part.name().toLowerCase(Locale.ROOT) + "-" + name.replaceAll("\\W+", "-") + "-" + seed);
@@ -71,7 +71,7 @@ record Trials(Path directory) {
                 attempt.seconds(),
                 attempt.found,
                 attempt.unrelated,
-                attempt.episodes.plus(new Trial.Episodes(0, 0, 0, 0, Subject.Raft.leaderChanges(home))),
+                attempt.episodes.plus(new Trial.Episodes(0, 0, 0, 0, Subject.Benchmark.leaderChanges(home))),
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
         Files.writeString(
                 directory.resolve(RESULTS),
@@ -181,7 +181,9 @@ record Trials(Path directory) {
             while (goesOn()
                     && episodes.all() < SCENARIO_RUNS
                     && (part == Trial.Part.SCENARIOS || episodes.passed() == 0)) {
-                run(((Subject.Raft) subject).scenarioFile(), List.of("--seed=" + (seed + SEED_STEP * episodes.all())));
+                run(
+                        ((Subject.Benchmark) subject).scenarioFile(),
+                        List.of("--seed=" + (seed + SEED_STEP * episodes.all())));
             }
         }
 

@@ -17,7 +17,7 @@ class EvidenceTest {
 
     @Test
     void aFindingCountsOnlyIfItsOwnClusterMadeTheMistake(@TempDir Path home) throws IOException {
-        Subject.Raft mistake = new Subject.Raft("snapshot-merged", "laggard", false);
+        Subject.Benchmark mistake = new Subject.Benchmark("raft", "snapshot-merged", "laggard", false);
         Path run = home.resolve("episode-3");
         Path node = Files.createDirectories(run.resolve("nodes/n1"));
         Files.writeString(node.resolve("cluster.log"), "INFO starting n1, boot 123\n");
@@ -51,13 +51,17 @@ class EvidenceTest {
 
     @Test
     void everyMistakeIsInTheStoreHasAScenarioAndIsOnThePage() throws IOException {
-        Path raft = Path.of("raft");
+        assertDescribed(Path.of("raft"), "consensus", "follower", "leader", "replica", "service", "storage");
+        assertDescribed(Path.of("paxos"), "node", "proposal", "storage");
+    }
+
+    private static void assertDescribed(Path benchmark, String... modules) throws IOException {
         StringBuilder store = new StringBuilder();
-        for (String name : List.of("consensus", "follower", "leader", "replica", "service", "storage")) {
-            store.append(Files.readString(raft.resolve("store/" + name + ".py")));
+        for (String name : modules) {
+            store.append(Files.readString(benchmark.resolve("store/" + name + ".py")));
         }
-        String page = Files.readString(Path.of("../docs/evidence/raft-benchmark.md"));
-        List<String> rows = Files.readAllLines(raft.resolve("mistakes.tsv")).stream()
+        String page = Files.readString(Path.of("../docs/evidence/" + benchmark + "-benchmark.md"));
+        List<String> rows = Files.readAllLines(benchmark.resolve("mistakes.tsv")).stream()
                 .skip(1)
                 .toList();
 
@@ -65,7 +69,7 @@ class EvidenceTest {
         for (int i = 0; i < rows.size(); i++) {
             String[] cells = rows.get(i).split("\t", -1);
             assertTrue(store.indexOf('"' + cells[0] + '"') >= 0, cells[0]);
-            assertTrue(Files.exists(raft.resolve("scenarios/" + cells[1] + ".yaml")), cells[1]);
+            assertTrue(Files.exists(benchmark.resolve("scenarios/" + cells[1] + ".yaml")), cells[1]);
             String row = "`" + cells[0] + "`" + (i % 3 == 2 ? " (set aside)" : "") + " | " + cells[2];
             assertTrue(page.contains(row) && page.contains(cells[3]), row);
         }

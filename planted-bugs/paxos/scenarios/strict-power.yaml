@@ -1,0 +1,14 @@
+name: strict-power
+description: A single node loses power, on a disk that keeps only synced directories.
+nodes: 1
+workload:
+  keys: 50
+  timeout: 1s
+  clients:
+    - {count: 3, rate: 15, mix: {write: 1}}
+    - {count: 3, rate: 10, mix: {consistent-read: 1}}
+warm-up: 1s
+plan:
+  - 0s +100ms unsync-drop n1
+quiet: 1s
+expect: {consistent: linearizable}

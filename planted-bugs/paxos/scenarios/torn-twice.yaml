@@ -1,0 +1,15 @@
+name: torn-twice
+description: A single node loses power in the middle of a write, goes on writing, and is killed.
+nodes: 1
+workload:
+  keys: 50
+  timeout: 1s
+  clients:
+    - {count: 3, rate: 15, mix: {write: 1}}
+    - {count: 3, rate: 10, mix: {consistent-read: 1}}
+warm-up: 1s
+plan:
+  - 0s +100ms torn-write n1
+  - then 1s +100ms kill n1
+quiet: 1s
+expect: {consistent: linearizable}
