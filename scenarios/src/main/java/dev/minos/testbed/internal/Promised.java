@@ -85,7 +85,7 @@ final class Promised {
                     told.accept("added: " + name + ", whose faults are within the store's promises");
                 }
             } catch (Fitting.UnfitException alsoLeftOut) {
-                // Nobody has asked for it.
+                // It is optional, so its absence is not reported.
             }
         }
         return fitted;

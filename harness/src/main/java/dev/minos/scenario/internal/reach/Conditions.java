@@ -132,18 +132,19 @@ public final class Conditions {
                 // Nothing says that the shards of a store have replicas if its file does not even say that it has
                 // shards.
                 boolean isDue = isMissed && isOwed && (situations.isSilent() || has(Capability.SHARDED));
-                Duration wait = isDue
-                        ? scenario.reachWithin()
-                        : mayLinger || ((isMissed || situations.isInDoubt()) && !isRandom) ? shortWait : step.hold();
-                if (Duration.ofNanos(System.nanoTime() - start).compareTo(wait) > 0) {
+                boolean mayCome = isMissed ? !isOwed : situations.isInDoubt();
+                Duration wait =
+                        isDue ? scenario.reachWithin() : mayLinger || (mayCome && !isRandom) ? shortWait : step.hold();
+                Duration waited = Duration.ofNanos(System.nanoTime() - start);
+                if (waited.compareTo(wait) > 0) {
                     String outage = (key == null ? "no other node took over" : key + " took no write") + " while "
                             + String.join(", ", away) + (away.size() == 1 ? " was" : " were") + " away for "
-                            + wait.toMillis() / 1e3 + " s";
+                            + waited.toSeconds() + " s";
                     if (isDue) {
                         missed.add("the scenario did not reach 'failover': " + outage + " (raise --reach-within, or "
                                 + DECLARE + ")");
                     } else if (isMissed) {
-                        noFailover = outage;
+                        noFailover = outage + (isOwed ? "; 'sharded: true' in the system file requires one" : "");
                     } else {
                         dispensable.addAll(away);
                     }
