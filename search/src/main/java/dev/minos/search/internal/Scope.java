@@ -78,6 +78,9 @@ public final class Scope {
                         ? "needs more nodes"
                         : obstacle(sample(template, largest), clients);
             }
+            if (obstacle == null && template.kind() == FaultKind.TORN_WRITE) {
+                obstacle = system.obstacle(Trigger.parse("file fsync"));
+            }
             if (obstacle == null) {
                 faults.add(template);
             } else {

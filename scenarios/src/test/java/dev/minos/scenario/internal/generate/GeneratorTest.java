@@ -213,6 +213,7 @@ final class GeneratorTest {
 
         assertEquals(
                 generator.repertoire().faults().stream()
+                        .filter(fault -> fault.kind() != FaultKind.TORN_WRITE)
                         .map(FaultTemplate::verb)
                         .collect(Collectors.toSet()),
                 verbs);

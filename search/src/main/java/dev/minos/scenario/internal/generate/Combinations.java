@@ -5,7 +5,6 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger.Event;
-import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.FaultTemplate.Effect;
 import dev.minos.scenario.internal.generate.FaultTemplate.Shape;
@@ -64,7 +63,7 @@ public final class Combinations implements Strategy {
     @Override
     public double weight(Stage stage) {
         int workloads = stage.repertoire().workloads().size();
-        return stage.faults().isEmpty() ? 0.01 : Chains.suit(stage) ? workloads : 10;
+        return stage.anytimeFaults().isEmpty() ? 0.01 : Chains.suit(stage) ? workloads : 10;
     }
 
     @Override
@@ -79,7 +78,7 @@ public final class Combinations implements Strategy {
         boolean isMain = workload.equals(stage.repertoire().mainWorkload());
         List<Integer> counts = isMain ? List.of(2, 1, 3) : List.of(1, 2);
         List<Plan.Step> steps = new ArrayList<>();
-        for (int round = 0; round < rounds && !stage.faults().isEmpty(); round++) {
+        for (int round = 0; round < rounds && !stage.anytimeFaults().isEmpty(); round++) {
             When start = When.then(round == 0 ? 0 : stage.speed().margin().toMillis());
             int count = stage.choices().leastTried("steps " + isMain, counts, isMain ? 0.75 : 0.4);
             steps.addAll(new Round(stage, clients).steps(start, count));
@@ -161,7 +160,7 @@ public final class Combinations implements Strategy {
         }
 
         private @Nullable FaultTemplate background() {
-            List<FaultTemplate> degrading = stage.faults().stream()
+            List<FaultTemplate> degrading = stage.anytimeFaults().stream()
                     .filter(fault -> fault.effect() == Effect.DEGRADES)
                     .toList();
             return degrading.isEmpty() ? null : leastTried("background", degrading);
@@ -177,13 +176,11 @@ public final class Combinations implements Strategy {
 
         /** A node that loses data while another one has lost data or is removed can destroy the quorum for good. */
         private List<FaultTemplate> survivable() {
-            return stage.faults().stream()
+            return stage.anytimeFaults().stream()
                     .filter(fault -> drawn.stream()
                             .noneMatch(other -> fault.takesAMember()
                                     && other.takesAMember()
                                     && (fault.losesData() || other.losesData())))
-                    // It waits for an fsync, which another fault may prevent.
-                    .filter(fault -> drawn.isEmpty() || fault.kind() != FaultKind.TORN_WRITE)
                     .toList();
         }
 

@@ -67,7 +67,7 @@ public final class Operations implements Strategy {
             return stage.draft(stage.clients(), steps(stage, first.operation(), stage.faults(first.crash())));
         }
         AdminFault next = stage.choices().leastTried("operation", possible(stage), AdminFault::operation, any -> 1);
-        List<FaultTemplate> strikes = stage.faults().stream()
+        List<FaultTemplate> strikes = stage.anytimeFaults().stream()
                 .filter(fault -> STRIKES.containsKey(FaultFamily.of(fault)))
                 .toList();
         String workload = stage.anyWorkload();

@@ -1,7 +1,9 @@
 package dev.minos.scenario.internal.generate;
 
+import dev.minos.fault.Alias;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
+import dev.minos.fault.Trigger.Event;
 import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
 import dev.minos.scenario.internal.generate.ClusterSettings.Wish;
 import dev.minos.scenario.internal.generate.FaultTemplate.Effect;
@@ -70,7 +72,12 @@ public final class SingleFaults implements Strategy {
             String node = stage.nodes().get(attempts(fault) % stage.cluster().nodes());
             long unit = fault.effect() == Effect.DEGRADES ? stage.scale() : stage.failover();
             long hold = fault.effect() == Effect.INSTANT ? 300 : stage.choices().between(unit * 1.2, unit * 2.0);
-            steps.add(When.then(steps.isEmpty() ? 0 : stage.scale()).inject(stage.aim(fault, node), hold));
+            When when = When.then(steps.isEmpty() ? 0 : stage.scale());
+            if (!stage.anytimeFaults().contains(fault)) {
+                when = when.on(Event.FILE, "fsync", 0, 3 * stage.failover());
+                node = Alias.IT;
+            }
+            steps.add(when.inject(stage.aim(fault, node), hold));
             drawn.add(fault);
             // A second attempt is alone, since another fault may have spoiled the first.
             isLast = steps.size() == FAULTS_OF_AN_EPISODE

@@ -30,6 +30,13 @@ public record Stage(Repertoire repertoire, ClusterSettings cluster, Generator.Sp
         return repertoire.faults().stream().filter(cluster::supports).toList();
     }
 
+    /** Those that may strike at any time. Only at a held file operation does a torn write leave sectors atomic. */
+    List<FaultTemplate> anytimeFaults() {
+        return faults().stream()
+                .filter(fault -> fault.kind() != FaultKind.TORN_WRITE)
+                .toList();
+    }
+
     public List<FaultTemplate> faults(FaultKind kind) {
         return faults().stream().filter(fault -> fault.kind() == kind).toList();
     }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
+import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 final class StrategiesTest {
@@ -124,15 +126,26 @@ final class StrategiesTest {
     }
 
     @Test
+    void aWriteIsTornOnlyWhileItIsHeld() {
+        Set<String> triggers = untried(new SingleFaults(), DISKS, LIGHT).stream()
+                .flatMap(scenario -> scenario.plan().steps().stream())
+                .filter(step -> FaultKind.of(step.fault()) == FaultKind.TORN_WRITE)
+                .map(step -> Objects.requireNonNull(step.trigger()).text())
+                .collect(Collectors.toSet());
+
+        assertEquals(Set.of("file fsync within 1200ms"), triggers);
+    }
+
+    @Test
     void aFaultThatNeverTakesEffectIsTriedAtTheLeaderAndThenAloneAtAFollower() {
-        List<List<String>> tearing = untried(new SingleFaults(), DISKS, LIGHT).stream()
+        List<List<String>> attempts = untried(new SingleFaults(), DISKS, LIGHT).stream()
                 .map(StrategiesTest::faults)
-                .filter(faults -> faults.toString().contains("torn-write"))
+                .filter(faults -> faults.toString().contains("disk-full"))
                 .toList();
 
-        assertEquals(2, tearing.size());
+        assertEquals(2, attempts.size());
         assertTrue(
-                tearing.get(0).contains(Fault.parse("torn-write first-leader").line()));
-        assertEquals(List.of(Fault.parse("torn-write follower-1").line()), tearing.get(1));
+                attempts.get(0).contains(Fault.parse("disk-full first-leader").line()));
+        assertEquals(List.of(Fault.parse("disk-full follower-1").line()), attempts.get(1));
     }
 }
