@@ -45,6 +45,39 @@ class SuitePageTest {
         assertTrue(page.contains("Warning: no rule matches &lt;b&gt;"));
     }
 
+    @Test
+    void theComparisonLeavesOutOtherWorkloadsBesideRegisters() throws IOException {
+        for (String workload : List.of("registers", "set")) {
+            RunFixture fixture = new RunFixture(directory.resolve(workload), workload).verdict("expected", "");
+            fixture.run.put("workload", workload);
+            fixture.mode("of-" + workload, "linearizable", "linearizable", true);
+            fixture.write();
+        }
+        String table = part(page(directory), "<section id=\"read_modes\"", "</table>");
+        assertTrue(table.contains("across 1 scenario of registers"), table);
+        assertEquals(List.of("of-registers"), all("<code>(.*?)</code>", table));
+    }
+
+    @Test
+    void onlyAForbiddenViolationIsAFailedCheck() throws IOException {
+        RunFixture fixture = new RunFixture(directory, "both").verdict("violated", "");
+        fixture.mode("consistent", "violated", "linearizable", false);
+        fixture.mode("stale", "violated", "any", true);
+        String checks = text(part(page(fixture.write()), "<section class=\"checks\"", "</section>"));
+        assertTrue(checks.contains("(consistent) failed") && checks.contains("(stale) ◇ violated"), checks);
+    }
+
+    @Test
+    void theDetailsHaveTheLoadAndTheOperationsOfTheClients() throws IOException {
+        RunFixture fixture =
+                new RunFixture(directory, "calm").verdict("expected", "").traffic(30, 3, S, List.of());
+        fixture.run.put("loadPercent", 40);
+        fixture.verdict.put("operations", 24);
+        String details = text(part(page(fixture.write()), "Run details", "</section>"));
+        assertTrue(details.contains("mean load 40 %"), details);
+        assertTrue(details.contains("operations 24 operations with the final checks 30"), details);
+    }
+
     /** Runs of very different sizes and speeds, so that an average of their quantiles would be far off. */
     @Test
     void theComparisonAgreesWithCountingAllReadsOfAllScenarios() throws IOException {
@@ -195,7 +228,10 @@ class SuitePageTest {
     @Test
     void theComparisonNamesTheScenariosOfASaturatedMachine() throws IOException {
         Fixtures.ok(directory.resolve("healthy"));
-        Fixtures.bank(directory.resolve("bank"));
+        Path info = Fixtures.bank(directory.resolve("bank")).resolve("run.json");
+        assertFalse(part(page(directory), "<section id=\"read_modes\"", "</section>")
+                .contains("saturated"));
+        Files.writeString(info, Files.readString(info).replaceFirst("(\"workload\"\\W+)bank", "$1registers"));
 
         String comparison = part(page(directory), "<section id=\"read_modes\"", "</section>");
 

@@ -66,17 +66,22 @@ public final class Summary {
                 new WriteModeComparison(runs).markup());
     }
 
+    /** As in the terminal, registers are not mixed with workloads whose modes also name scans and transactions. */
     private Markup comparison() {
-        boolean areLevels = runs.stream()
+        List<RunOverview> registers =
+                runs.stream().filter(run -> run.info().isOfRegisters()).toList();
+        List<RunOverview> compared = registers.isEmpty() ? runs : registers;
+        boolean areLevels = compared.stream()
                 .flatMap(run -> run.judgement().modes().stream())
                 .allMatch(mode -> mode.subject().level() != null);
         return Markup.when(
-                !RunOverview.modes(runs).isEmpty(),
+                !RunOverview.modes(compared).isEmpty(),
                 Markup.of(
-                        "<section id=\"read_modes\"><h2>{} compared{}</h2>{}</section>",
+                        "<section id=\"read_modes\"><h2>{} compared{}{}</h2>{}</section>",
                         areLevels ? "Isolation levels" : "Read modes",
-                        runs.size() == 1 ? "" : " across " + runs.size() + " scenarios",
-                        new ModeComparison(runs).markup()));
+                        runs.size() == 1 ? "" : " across " + Formats.count(compared.size(), "scenario"),
+                        compared.size() < runs.size() ? " of registers" : "",
+                        new ModeComparison(compared).markup()));
     }
 
     private List<RunOverview> losses() {

@@ -113,7 +113,7 @@ public final class RunSection {
         parts.put(
                 "Faults",
                 new FaultsSection(run.faults(), run.judgement().recorded().windows()).markup());
-        parts.put("Checks", new ChecksSection(run.judgement().checks()).markup());
+        parts.put("Checks", new ChecksSection(run.judgement()).markup());
         parts.put("Details", facts());
         parts.values().removeIf(part -> part.html().isEmpty());
         List<Markup> links = new ArrayList<>();
@@ -170,8 +170,15 @@ public final class RunSection {
                 "earlier scenarios on this cluster",
                 String.join(", ", run.judgement().recorded().conditions().earlierScenarios()));
         facts.put("clients", info.clients() == 0 ? "" : Formats.count(info.clients()));
+        int load = info.json().path("loadPercent").asInt();
+        facts.put("mean load", load == 0 ? "" : load + " % of the scenario's rates");
         facts.put("network", info.network());
-        facts.put("operations", Formats.count(run.history().size()));
+        // Older releases did not record how many operations the clients began.
+        facts.put(
+                "operations",
+                load == 0 ? "" : Formats.count(run.judgement().recorded().operations()));
+        facts.put(
+                "operations with the final checks", Formats.count(run.history().size()));
         facts.put("Minos", info.version());
         facts.put("Java", info.java());
         facts.put("command", info.command());
