@@ -1,9 +1,11 @@
 package dev.minos.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.minos.report.internal.anomaly.WhySection;
 import dev.minos.report.internal.data.OperationGroups;
 import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.data.RunDirectories;
+import dev.minos.report.internal.data.Violation;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
@@ -67,6 +69,16 @@ public final class ReportPage {
     /** Like {@link #write}, but checks each history again as {@code minos check} does. It changes no {@code verdict.json}. */
     public static Path recheckAndWrite(Path runOrSuiteDirectory) throws IOException {
         return write(runOrSuiteDirectory, Run.Source.RECHECK);
+    }
+
+    /** The simplest anomaly of each mode that made this run fail, for the page of a search. Not API. */
+    public static List<Markup> counterexamples(Path runDirectory) throws IOException {
+        Run run = Run.read(runDirectory.toRealPath(), Run.Source.STORED);
+        return run.verdicts().stream()
+                .filter(mode -> !Violation.of(mode).isEmpty())
+                .filter(mode -> !WhySection.status(run, mode).isTolerated())
+                .map(new WhySection(run)::simplest)
+                .toList();
     }
 
     private static Path write(Path runOrSuiteDirectory, Run.Source source) throws IOException {

@@ -1,5 +1,6 @@
 package dev.minos.search.internal;
 
+import dev.minos.report.ReportPage;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
@@ -41,8 +42,8 @@ public record SearchPage(SearchRecord search, Path home) {
                 <main><section id="verdict" class="verdict verdict-{}" aria-labelledby="verdict-heading">
                 <p class="badge"><span aria-hidden="true">{}</span> {}</p>
                 <h1 id="verdict-heading">{}</h1>{}{}</section>
-                {}{}{}{}</main>
-                <footer><p>This page is computed from the files in <code>journals/</code>. Run the same command again to
+                {}{}{}{}{}</main>
+                <footer><p>This page is computed from <code>journals/</code> and the kept episodes. Run the same command again to
                 continue the search, and <code>minos report</code> with several directories to merge them.</p></footer>
                 """,
                 systems,
@@ -51,7 +52,7 @@ public record SearchPage(SearchRecord search, Path home) {
                 Formats.outcome(outcome),
                 Formats.visible(search.sentence(), 400),
                 search.remarks().stream()
-                        .map(line -> Markup.of("<p>{}</p>", Formats.visible(line, 600)))
+                        .map(line -> Markup.of("<p>{}</p>", Formats.visible(line, 2000)))
                         .toList(),
                 Markup.when(
                         outcome == Conclusion.EXPECTED,
@@ -59,6 +60,7 @@ public record SearchPage(SearchRecord search, Path home) {
                 findings,
                 facts(),
                 situations(),
+                steps(),
                 gaps());
         return Page.still("Search: " + systems + " – Minos", main);
     }
@@ -70,7 +72,7 @@ public record SearchPage(SearchRecord search, Path home) {
                 """
                 <section class="run" id="finding-{}"><h2>{} {}: {}</h2>
                 <p>{}</p>{}
-                <p>Seen in {}, first after {}. <a href="{}">The report of that episode</a> has its charts and logs.</p>
+                <p>Seen in {}, first after {}.</p>
                 <h3>Scenario: {}</h3>
                 <p>The faults of <a href="{}">the scenario</a>, and the command that runs it:</p>{}{}{}</section>
                 """,
@@ -79,15 +81,30 @@ public record SearchPage(SearchRecord search, Path home) {
                 number,
                 Formats.visible(finding.description(), 200),
                 Formats.visible(finding.sentence(), 2000),
-                block(finding.counterexample()),
+                evidence(located),
                 Formats.count(Math.max(1, search.occurrences(finding)), "episode"),
                 Formats.duration(finding.afterMillis() * 1_000_000),
-                link(located.directory(), finding.run() + "/report.html"),
                 reproduction.text(),
                 link(located.directory(), reproduction.scenario()),
                 Markup.when(!reproduction.remark().isEmpty(), Markup.of("<p>Faults: {}.</p>", reproduction.remark())),
                 block(reproduction.shown()),
                 block(List.of(reproduction.command())));
+    }
+
+    /** The episode's own drawing, or the journal's text if there is none. */
+    private Markup evidence(SearchRecord.Located located) {
+        Entry.Finding finding = located.finding();
+        Markup text = block(finding.counterexample());
+        try {
+            List<Markup> figures =
+                    ReportPage.counterexamples(located.directory().resolve(finding.run()));
+            return Markup.of(
+                    "{}<p><a href=\"{}\">The episode's report</a> has its charts and logs.</p>",
+                    figures.isEmpty() ? List.of(text) : figures,
+                    link(located.directory(), finding.run() + "/report.html"));
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+            return Markup.of("{}<p class=\"hint\">The episode's files are gone or cannot be read.</p>", text);
+        }
     }
 
     private static Markup block(List<String> lines) {
@@ -147,11 +164,39 @@ public record SearchPage(SearchRecord search, Path home) {
                 <tbody>{}</tbody>
                 <tfoot><tr><th scope="row">episodes with the event</th><td></td>{}</tr></tfoot></table></div></section>
                 """,
-                events.stream()
-                        .map(event -> Markup.of("<th scope=\"col\" class=\"n\">{}</th>", Formats.visible(event, 40)))
-                        .toList(),
+                headings(events),
                 rows,
                 events.stream().map(event -> cell(search.events().get(event))).toList());
+    }
+
+    private Markup steps() {
+        List<String> faults = search.steps().values().stream()
+                .flatMap(struck -> struck.keySet().stream())
+                .distinct()
+                .sorted()
+                .toList();
+        List<Markup> rows = new ArrayList<>();
+        search.steps()
+                .forEach((step, struck) -> rows.add(Markup.of(
+                        "<tr><th scope=\"row\">{}</th>{}</tr>",
+                        Formats.visible(step, 300),
+                        faults.stream().map(struck::get).map(SearchPage::cell).toList())));
+        long tried = search.steps().values().stream()
+                .filter(struck -> !struck.isEmpty())
+                .count();
+        return Markup.when(
+                !rows.isEmpty(), Markup.of("""
+                <section id="steps"><h3 id="steps-heading">Crash points: {} of {} struck</h3>
+                <p class="hint">The steps by which the store changes its files, and the number of episodes with a verdict in which a fault struck there.</p>
+                <div class="scroll" tabindex="0" role="group" aria-labelledby="steps-heading"><table>
+                <thead><tr><th scope="col">step</th>{}</tr></thead><tbody>{}</tbody></table></div></section>
+                """, tried, Formats.count(rows.size(), "step"), headings(faults), rows));
+    }
+
+    private static List<Markup> headings(List<String> names) {
+        return names.stream()
+                .map(name -> Markup.of("<th scope=\"col\" class=\"n\">{}</th>", Formats.visible(name, 40)))
+                .toList();
     }
 
     private static Markup cell(@Nullable Long episodes) {

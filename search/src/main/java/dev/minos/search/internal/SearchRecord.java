@@ -15,11 +15,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What entries of journals add up to. Its size depends on the kinds of faults, events and findings and on the shards,
- * and not on the number of episodes. Belongs to one thread.
+ * What entries of journals add up to. Its size depends on the kinds of faults, events, steps and findings and on the
+ * shards, and not on the number of episodes. Belongs to one thread.
  */
 public final class SearchRecord {
     /** Fewer passed episodes show too little, and so do fewer than a third of all. */
@@ -42,6 +43,8 @@ public final class SearchRecord {
     private final Map<String, Long> choices = new HashMap<>();
     private final Map<String, Long> reasons = new HashMap<>();
     private final Map<String, String> examples = new HashMap<>();
+    private final Map<String, Map<String, Long>> steps = new TreeMap<>();
+    private final Set<String> listedFaults = new LinkedHashSet<>();
 
     private Shards shards = new Shards(List.of());
     private Entry.@Nullable End end;
@@ -87,6 +90,7 @@ public final class SearchRecord {
                 scopes.remove(scopes.size() - 1);
             }
             scopes.add(entry.scope());
+            listedFaults.addAll(entry.scope().faults());
             hasScope = true;
         }
         if (entry.episode() != null) {
@@ -123,6 +127,7 @@ public final class SearchRecord {
             passedWithFaults += episode.conclusion().equals(Conclusion.EXPECTED.text()) ? 1 : 0;
         }
         episode.choices().forEach(choice -> choices.merge(choice, 1L, Long::sum));
+        episode.steps().forEach(this::strikesAt);
         if (!episode.finding().isEmpty()) {
             occurrences.merge(episode.finding(), 1L, Long::sum);
         } else if (!episode.conclusion().equals(Conclusion.EXPECTED.text())) {
@@ -135,6 +140,15 @@ public final class SearchRecord {
         workloads.merge(episode.workload(), 1L, Long::sum);
         episode.situations().forEach(situation -> situations.merge(situation, 1L, Long::sum));
         episode.events().forEach(event -> events.merge(event, 1L, Long::sum));
+        episode.struck().stream()
+                .distinct()
+                .map(strike -> strike.split(" at ", 2))
+                .filter(parts -> parts.length == 2)
+                .forEach(parts -> strikesAt(parts[1]).merge(parts[0], 1L, Long::sum));
+    }
+
+    private Map<String, Long> strikesAt(String step) {
+        return steps.computeIfAbsent(step, unused -> new HashMap<>());
     }
 
     /** Reasons are of one kind if their first clauses differ only in numbers. */
@@ -195,7 +209,22 @@ public final class SearchRecord {
                 .filter(this::isOutdated)
                 .forEach(old -> lines.add("Found earlier, and not seen again by the latest search: "
                         + old.finding().description() + "."));
+        lines.addAll(neverRan());
         return lines;
+    }
+
+    /** A line with the faults that were ever listed and are still untested; none if there is no such fault. */
+    public List<String> neverRan() {
+        String names = listedFaults.stream()
+                .filter(fault -> situations.keySet().stream().noneMatch(one -> (one + " ").startsWith(fault + " ")))
+                .map(FaultText::name)
+                .collect(Collectors.joining(", "));
+        return names.isEmpty() ? List.of() : List.of("These faults never ran to a verdict: " + names + ".");
+    }
+
+    /** Episodes with a verdict, by each learned step and then by the fault that struck there. */
+    Map<String, Map<String, Long>> steps() {
+        return steps;
     }
 
     Shards shards() {

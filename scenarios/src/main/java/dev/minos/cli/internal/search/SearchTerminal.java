@@ -104,6 +104,7 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
         own.reasons().stream()
                 .limit(MAX_REASONS)
                 .forEach(reason -> line("  " + reason.getValue() + " without a verdict: " + reason.getKey()));
+        own.neverRan().forEach(faults -> line("  " + faults));
         suspects.forEach(this::line);
         earlier.findings().stream()
                 .filter(old -> own.occurrences(old.finding()) == 0)
