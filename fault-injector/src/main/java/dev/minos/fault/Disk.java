@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.support.DiskSteps;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,6 +47,11 @@ public interface Disk extends AutoCloseable {
     /** Replaces the observer; null removes it. False if this disk cannot report operations. */
     default boolean observe(@Nullable Observer observer) {
         return false;
+    }
+
+    /** Not API. Null if this disk cannot report steps. */
+    default @Nullable DiskSteps steps() {
+        return null;
     }
 
     /** The directory as the node sees it. */

@@ -107,6 +107,19 @@ public sealed interface DiskTrouble {
         }
     }
 
+    /** The one operation that a {@code file} trigger holds fails with EIO: {@code disk-error it once}. */
+    record Once() implements DiskTrouble {
+        @Override
+        public String verb() {
+            return "disk-error";
+        }
+
+        @Override
+        public String parameters() {
+            return "once";
+        }
+    }
+
     /** The disk is full: every request that needs space fails with ENOSPC. */
     record Full() implements DiskTrouble {
         @Override
@@ -151,7 +164,7 @@ public sealed interface DiskTrouble {
     /** Reads what follows the verb and the nodes. */
     static DiskTrouble parse(String verb, List<String> words) {
         if (verb.equals("disk-error")) {
-            return Faulty.parse(words);
+            return words.equals(List.of("once")) ? new Once() : Faulty.parse(words);
         }
         if (verb.equals("disk-full") && words.isEmpty()) {
             return new Full();

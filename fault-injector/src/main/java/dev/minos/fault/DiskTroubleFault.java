@@ -1,6 +1,7 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.effect.DiskTroubleEffect;
+import dev.minos.fault.internal.effect.StepErrorEffect;
 import java.util.List;
 
 /** Degraded disks: {@code disk-error n1 write 20%}, {@code disk-full n2}, {@code slow-fsync n3 200ms}. */
@@ -24,6 +25,9 @@ public record DiskTroubleFault(Target target, DiskTrouble trouble) implements Fa
 
     @Override
     public Effect on(Cluster cluster) throws CannotInjectException {
-        return new DiskTroubleEffect(cluster, trouble, target.resolve(Scope.of(cluster)));
+        List<String> nodes = target.resolve(Scope.of(cluster));
+        return trouble instanceof DiskTrouble.Once
+                ? new StepErrorEffect(cluster, nodes)
+                : new DiskTroubleEffect(cluster, trouble, nodes);
     }
 }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * unsync-drop n2               all of it is lost
+ * unsync-drop n2 strict        and each change of a directory since that directory's own fsync
  * torn-write n3 raft/**        the power fails during an fsync of a file that matches: part of it is on the disk
  * torn-write n3 ** seed 17     the same part again, if the node writes the same
  * </pre>
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param seed null until the fault is resolved, and always for a verb that makes no random choice
  */
 public record PowerFault(
-        Verb verb, Target target, String glob, @Nullable Long seed) implements Fault {
+        Verb verb, Target target, String glob, @Nullable Long seed, boolean strict) implements Fault {
 
     /** How the power fails. */
     public enum Verb {
@@ -31,7 +32,15 @@ public record PowerFault(
         }
     }
 
+    /** On a disk that keeps names as ext4 does. */
+    public PowerFault(Verb verb, Target target, String glob, @Nullable Long seed) {
+        this(verb, target, glob, seed, false);
+    }
+
     public PowerFault {
+        if (strict && verb != Verb.UNSYNC_DROP) {
+            throw new IllegalArgumentException("only unsync-drop can be strict");
+        }
         if (verb == Verb.UNSYNC_DROP && (seed != null || !glob.equals(DiskFault.ANY_FILE))) {
             throw new IllegalArgumentException("unsync-drop applies to all files and takes no glob");
         }
@@ -47,7 +56,7 @@ public record PowerFault(
     @Override
     public String line() {
         return verb.text() + " " + target.text() + (glob.equals(DiskFault.ANY_FILE) ? "" : " " + glob)
-                + (seed == null ? "" : " seed " + seed);
+                + (seed == null ? "" : " seed " + seed) + (strict ? " strict" : "");
     }
 
     @Override
@@ -55,7 +64,7 @@ public record PowerFault(
         Target named = Target.of(target.resolve(scope).toArray(String[]::new));
         boolean draws = verb == Verb.TORN_WRITE && seed == null;
         return new PowerFault(
-                verb, named, glob, draws ? Long.valueOf(scope.random().nextInt(1_000_000)) : seed);
+                verb, named, glob, draws ? Long.valueOf(scope.random().nextInt(1_000_000)) : seed, strict);
     }
 
     @Override

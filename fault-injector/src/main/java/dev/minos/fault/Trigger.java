@@ -1,6 +1,7 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.kind.SnapshotReceipts;
+import dev.minos.fault.internal.support.FileStep;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The event for which a fault waits, written as {@code EVENT [after DELAY] [within LIMIT]}.
  *
- * @param argument the regular expression of {@code log}, the operation and the glob of {@code file}, or {@code received}
+ * @param argument the regular expression of {@code log}, the operation, glob and context of {@code file}, or {@code received}
  *     for a {@code snapshot} that the node gets from another; otherwise empty
  * @param delay from the event to the fault
  * @param limit how long the event is awaited; null for as long as the fault phase lasts
@@ -28,7 +29,6 @@ public record Trigger(
         String argument,
         Duration delay,
         @Nullable Duration limit) {
-    private static final List<String> FILE_OPERATIONS = List.of("create", "rename", "delete", "fsync");
     private static final Pattern TEXT =
             Pattern.compile("(\\S*)(.*?)(?:\\s+after\\s+(\\d\\S*))?(?:\\s+within\\s+(\\d\\S*))?", Pattern.DOTALL);
 
@@ -125,9 +125,30 @@ public record Trigger(
 
     private static Predicate<String> fileMatcher(String argument) {
         List<String> words = LinkPattern.words(argument);
-        if (words.isEmpty() || words.size() > 2 || !FILE_OPERATIONS.contains(words.get(0))) {
-            throw new IllegalArgumentException("expected 'file " + String.join("|", FILE_OPERATIONS) + " [GLOB]', not '"
-                    + ("file " + argument).strip() + "'");
+        int split = words.size() > 2 && words.get(2).equals(FileStep.FOLLOWING) ? 2 : words.indexOf(FileStep.FOLLOWING);
+        if (split < 0 && !argument.startsWith("write") && !argument.startsWith("truncate")) {
+            return operationMatcher(words, argument);
+        }
+        List<String> masked = words.stream().map(FileStep::withoutNumbers).toList();
+        List<String> context = masked.subList(split + 1, masked.size());
+        Predicate<String> own = operationMatcher(split < 0 ? masked : masked.subList(0, split), argument);
+        Predicate<String> previous = split < 0
+                ? any -> true
+                : context.equals(List.of(FileStep.START))
+                        ? FileStep.START::equals
+                        : operationMatcher(context, argument);
+        return detail -> {
+            FileStep step = detail.startsWith(FileStep.BEFORE)
+                    ? FileStep.parse(detail.substring(FileStep.BEFORE.length()))
+                    : null;
+            return step != null && own.test(step.operation() + " " + step.path()) && previous.test(step.previous());
+        };
+    }
+
+    private static Predicate<String> operationMatcher(List<String> words, String argument) {
+        if (words.isEmpty() || words.size() > 2 || !FileStep.OPERATIONS.contains(words.get(0))) {
+            throw new IllegalArgumentException("expected 'file " + String.join("|", FileStep.OPERATIONS)
+                    + " [GLOB] [following start|OPERATION [GLOB]]', not '" + ("file " + argument).strip() + "'");
         }
         String prefix = words.get(0) + " ";
         PathMatcher glob = FileSystems.getDefault().getPathMatcher("glob:" + (words.size() == 2 ? words.get(1) : "**"));

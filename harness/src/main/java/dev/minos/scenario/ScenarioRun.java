@@ -21,6 +21,7 @@ import dev.minos.scenario.internal.run.LiveRun;
 import dev.minos.scenario.internal.run.RunDisplays;
 import dev.minos.scenario.internal.run.RunDisplays.ProgressSources;
 import dev.minos.scenario.internal.run.RunExecution;
+import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.shrink.Hazards;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.Liveness;
@@ -230,7 +231,7 @@ public final class ScenarioRun {
         }
     }
 
-    private RunResult conclude(Observed observed) {
+    private RunResult conclude(Observed observed) throws IOException {
         RunningTally tally = observed.tally();
         RunVerdict verdict = tally == null ? ofHistory(observed) : ofTally(observed, tally);
         RunRecord recorded = verdict.recorded();
@@ -251,7 +252,7 @@ public final class ScenarioRun {
                 recorded.observations());
     }
 
-    private RunVerdict ofHistory(Observed observed) {
+    private RunVerdict ofHistory(Observed observed) throws IOException {
         Workload workload = facts.scenario().workload();
         List<ModeResult> modes = Judge.all(observed.history(), facts.scenario());
         Traffic traffic = TrafficCount.of(
@@ -266,9 +267,14 @@ public final class ScenarioRun {
                 .and(stalls(observed))
                 .and(new Observations(List.of(), List.of(), untested, state.interrupted(), remark))
                 .and(Observations.of(List.of(), detour));
-        return Verdicts.of(
-                modes,
-                recorded(observed, traffic, seen.and(limits(modes, seen)).and(beyondPromises(observed, modes, seen))));
+        RunRecord recorded =
+                recorded(observed, traffic, seen.and(limits(modes, seen)).and(beyondPromises(observed, modes, seen)));
+        RunVerdict verdict = Verdicts.of(modes, recorded);
+        if (verdict.conclusion() != Conclusion.VIOLATED || verdict.cause() == Cause.VIOLATION_NOT_SHOWN) {
+            return verdict;
+        }
+        String crashes = CrashRecord.read(facts.directory().path()).sentences();
+        return Verdicts.of(modes, recorded.with(new Observations(List.of(), List.of(), List.of(), false, crashes)));
     }
 
     /** Says if a failure is one that the store does not promise to avoid. It is a failure all the same. */

@@ -7,8 +7,10 @@ import dev.minos.fault.disk.internal.DiskObserver;
 import dev.minos.fault.disk.internal.Inode;
 import dev.minos.fault.disk.internal.Operations;
 import dev.minos.fault.disk.internal.Session;
+import dev.minos.fault.disk.internal.Steps;
 import dev.minos.fault.disk.internal.Tree;
 import dev.minos.fault.disk.internal.Troubles;
+import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.linux.FuseMount;
 import dev.minos.fault.namespace.NamespaceTestbed;
 import java.io.IOException;
@@ -46,6 +48,7 @@ public final class VolatileDisk implements Disk {
     private final Tree tree;
     private final Troubles troubles;
     private final Operations operations;
+    private final Steps steps;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Inode probe;
@@ -68,7 +71,8 @@ public final class VolatileDisk implements Disk {
         this.troubles = new Troubles(seed);
         this.probeBytes = new Content(store.resolve("probe"));
         this.probe = new Inode(Operations.PROBE, Inode.FILE | 0666, probeBytes, null);
-        this.operations = new Operations(tree, troubles, probe);
+        this.steps = new Steps(tree, lock);
+        this.operations = new Operations(tree, troubles, probe, steps);
         this.session = mount();
     }
 
@@ -136,6 +140,11 @@ public final class VolatileDisk implements Disk {
     }
 
     @Override
+    public DiskSteps steps() {
+        return steps;
+    }
+
+    @Override
     public Path directory() {
         return directory;
     }
@@ -195,6 +204,9 @@ public final class VolatileDisk implements Disk {
     }
 
     private Loss tear(Random random) throws IOException {
+        Inode ofStep = steps.takeTorn();
+        victim = ofStep == null ? victim : ofStep;
+        Content.Strike strike = ofStep == null ? Content.Strike.ONE_PAGE : Content.Strike.SECTORS_OR_APPEND;
         String torn = null;
         int files = 0;
         int pages = 0;
@@ -207,10 +219,10 @@ public final class VolatileDisk implements Disk {
                 boolean struck = inode.equals(victim);
                 files++;
                 pages += content.volatilePages();
-                Content.Torn half = content.tear(random, struck ? Content.Strike.ONE_PAGE : Content.Strike.NONE);
+                Content.Torn half = content.tear(random, struck ? strike : Content.Strike.NONE);
                 if (half != null) {
                     torn = tree.path(inode) + ", write of bytes " + half.from() + " to " + half.to() + " torn at byte "
-                            + half.at();
+                            + half.at() + (half.isInsideSector() ? DiskSteps.INSIDE_SECTOR : "");
                 }
             }
         }
@@ -280,6 +292,7 @@ public final class VolatileDisk implements Disk {
                 }
             }
             tree.commit();
+            tree.settle();
         } finally {
             lock.unlock();
         }

@@ -216,7 +216,11 @@ public final class Content implements AutoCloseable {
     }
 
     /** Where a page was torn: bytes before {@code at} are new, those from it on up to {@code to} are old. */
-    public record Torn(long from, long at, long to) {}
+    public record Torn(long from, long at, long to) {
+        public boolean isInsideSector() {
+            return at % SECTOR_BYTES != 0;
+        }
+    }
 
     /**
      * The power has failed while the disk was writing: some of the volatile pages are on it, by lot, and with {@code
@@ -226,7 +230,11 @@ public final class Content implements AutoCloseable {
     public @Nullable Torn tear(Random random, Strike strike) throws IOException {
         List<Long> candidates = new ArrayList<>();
         for (Map.Entry<Long, byte[]> page : pages.entrySet()) {
-            if (strike == Strike.ONE_PAGE && change(page.getKey(), page.getValue()) != null) {
+            int[] change = strike == Strike.NONE ? null : change(page.getKey(), page.getValue());
+            if (change != null
+                    && (strike == Strike.ONE_PAGE
+                            || change[0] / SECTOR_BYTES < change[1] / SECTOR_BYTES
+                            || page.getKey() * PAGE_BYTES + change[0] >= Math.min(durableSize, cut))) {
                 candidates.add(page.getKey());
             }
         }
@@ -236,7 +244,7 @@ public final class Content implements AutoCloseable {
         for (Map.Entry<Long, byte[]> page : pages.entrySet()) {
             if (page.getKey() == victim) {
                 torn = half(victim, page.getValue(), random, kept);
-                if (torn.at() % SECTOR_BYTES != 0) {
+                if (torn.isInsideSector()) {
                     break;
                 }
             } else if (random.nextBoolean()) {
@@ -244,6 +252,10 @@ public final class Content implements AutoCloseable {
             }
         }
         applyCut();
+        if (strike == Strike.SECTORS_OR_APPEND && torn != null && torn.at() > durableSize && random.nextBoolean()) {
+            size = torn.at();
+            kept.keySet().removeIf(page -> page > victim);
+        }
         for (Map.Entry<Long, byte[]> page : kept.entrySet()) {
             long offset = page.getKey() * PAGE_BYTES;
             int length = (int) Math.min(PAGE_BYTES, size - offset);
@@ -256,7 +268,9 @@ public final class Content implements AutoCloseable {
     /** Whether one page of the file is to be written half. */
     public enum Strike {
         NONE,
-        ONE_PAGE
+        ONE_PAGE,
+        /** A sector is overwritten atomically, as many stores assume. An append stops anywhere, and the file may end there. */
+        SECTORS_OR_APPEND
     }
 
     private Torn half(long page, byte[] after, Random random, Map<Long, byte[]> kept) throws IOException {

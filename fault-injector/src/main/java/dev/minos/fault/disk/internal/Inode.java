@@ -1,5 +1,6 @@
 package dev.minos.fault.disk.internal;
 
+import dev.minos.fault.internal.support.FileStep;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,12 @@ public final class Inode {
     final SortedMap<String, Long> entries = new TreeMap<>();
     /** The names as a power failure would leave them. */
     final SortedMap<String, Long> durableEntries = new TreeMap<>();
+
+    /** The names as a power failure of a strict disk would leave them: as of this directory's own fsync. */
+    final SortedMap<String, Long> syncedEntries = new TreeMap<>();
+
+    /** The context of its next step. */
+    volatile String lastStep = FileStep.START;
 
     int mode;
     public int user;

@@ -2,6 +2,8 @@ package dev.minos.fault.disk.internal;
 
 import dev.minos.fault.Disk;
 import dev.minos.fault.DiskTrouble;
+import dev.minos.fault.internal.support.DiskSteps;
+import dev.minos.fault.internal.support.FileStep;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -40,13 +42,15 @@ public final class Operations {
     private final Tree tree;
     private final Troubles troubles;
     private final Inode probe;
+    private final Steps steps;
     private final Map<Long, List<Map.Entry<String, Long>>> listings = new HashMap<>();
     private long handles;
     private long probeArrivedNanos;
     private volatile @Nullable Duration probeTook;
     private volatile Disk.@Nullable Observer observer;
 
-    public Operations(Tree tree, Troubles troubles, Inode probe) {
+    public Operations(Tree tree, Troubles troubles, Inode probe, Steps steps) {
+        this.steps = steps;
         this.tree = tree;
         this.troubles = troubles;
         this.probe = probe;
@@ -56,26 +60,68 @@ public final class Operations {
         observer = other;
     }
 
-    /** Reports a request that changed a name, or an fsync, to the observer. Null if there is nothing to report. */
-    @Nullable
-    BooleanSupplier report(Request q) throws Refusal {
-        Disk.Observer current = observer;
-        if (current == null || q.node() == PROBE) {
-            return null;
-        }
-        return switch (q.opcode()) {
-            case 8, 35 -> current.sees("create", path(q.node(), q.name(16)));
-            case 9 -> current.sees("create", path(q.node(), q.name(8)));
-            case 10, 11 -> current.sees("delete", path(q.node(), q.name(0)));
-            case 12 -> current.sees("rename", path(q.longNumber(0), q.nameAfter(8)));
-            case 45 -> current.sees("rename", path(q.longNumber(0), q.nameAfter(16)));
-            case 20, 30 -> current.sees("fsync", tree.path(inode(q.node())));
+    /** @param inode the file, or the directory whose names change */
+    private record Change(String operation, Inode inode, String path) {}
+
+    /** Null if the request is no step. The kernel writes mapped pages back on its own behalf. */
+    private @Nullable Change change(Request q) throws Refusal {
+        return switch (q.node() == PROBE ? 0 : q.opcode()) {
+            case 4 -> (q.number(0) & 1 << 3) == 0 ? null : ofFile("truncate", q);
+            case 8, 35 -> ofName("create", q.node(), q.name(16));
+            case 9 -> ofName("create", q.node(), q.name(8));
+            case 10, 11 -> ofName("delete", q.node(), q.name(0));
+            case 12 -> ofName("rename", q.longNumber(0), q.nameAfter(8));
+            case 45 -> ofName("rename", q.longNumber(0), q.nameAfter(16));
+            case 16 -> (q.number(20) & WRITE_FROM_CACHE) != 0 ? null : ofFile("write", q);
+            case 20, 30 -> ofFile("fsync", q);
             default -> null;
         };
     }
 
-    private String path(long directory, String name) throws Refusal {
-        return directory == Tree.ROOT ? name : tree.path(tree.get(directory)) + "/" + name;
+    private Change ofFile(String operation, Request q) throws Refusal {
+        return new Change(operation, inode(q.node()), tree.path(inode(q.node())));
+    }
+
+    private Change ofName(String operation, long directory, String name) throws Refusal {
+        return new Change(operation, inode(directory), tree.path(inode(directory), name));
+    }
+
+    /** Announces a step and waits while it is held. Refuses it if a fault has struck there. */
+    void before(Request q, BooleanSupplier isKilled) throws Refusal, IOException {
+        Change change = change(q);
+        if (change == null) {
+            return;
+        }
+        FileStep step = steps.begin(change.operation(), change.path(), change.inode());
+        boolean isFsync = change.operation().equals("fsync");
+        if (isFsync) {
+            report(change, step);
+        }
+        DiskSteps.Fate fate = steps.await(isKilled);
+        if (fate == DiskSteps.Fate.TEAR && change.operation().equals("write")) {
+            change.inode().bytes().write(q.longNumber(8), q.data(40, q.number(16)));
+        } else if (fate == DiskSteps.Fate.ERROR && isFsync && !change.inode().isDirectory()) {
+            change.inode().bytes().forsake();
+        }
+        if (fate != null) {
+            throw new Refusal(Refusal.EIO);
+        }
+    }
+
+    /** Reports a change of a name to the observer, and waits while that holds it. */
+    void after(Request q, BooleanSupplier isKilled) throws Refusal {
+        Change change = change(q);
+        if (change != null && change.inode().isDirectory()) {
+            report(change, new FileStep(change.operation(), FileStep.masked(change.path()), ""));
+            steps.await(isKilled);
+        }
+    }
+
+    private void report(Change change, FileStep step) {
+        Disk.Observer current = observer;
+        if (current != null) {
+            steps.hold(step, change.inode(), current.sees(change.operation(), change.path()));
+        }
     }
 
     /** Puts the answer into the reply, which is begun. */
@@ -295,7 +341,7 @@ public final class Operations {
             inode.content.sync();
         }
         if (inode != probe) {
-            tree.commit();
+            tree.commit(inode);
         }
     }
 

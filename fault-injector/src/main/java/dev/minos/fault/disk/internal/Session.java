@@ -15,7 +15,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +27,6 @@ public final class Session {
     private static final Duration IDLE = Duration.ofMillis(500);
     private static final Duration GLANCE = Duration.ofMillis(20);
     private static final Duration CLOSING = Duration.ofSeconds(10);
-    /** Some faults cannot complete before the operation does: a thread that waits for the disk cannot be paused. */
-    private static final Duration LONGEST_HOLD = Duration.ofMillis(500);
-
     private static final long SIGKILL = 1 << 8;
     private static final int FSYNC = 20;
     private static final int FSYNC_DIRECTORY = 30;
@@ -117,47 +113,18 @@ public final class Session {
     }
 
     private void handle(Request request, Reply reply) throws IOException {
-        boolean isFsync = request.opcode() == FSYNC || request.opcode() == FSYNC_DIRECTORY;
-        if (isFsync) {
-            report(request);
-        }
         boolean answered;
-        boolean isDone = !isFsync;
         lock.lock();
         try {
             answered = answers(request, reply);
         } catch (Refusal e) {
             reply.refused(request.unique(), e.errno());
             answered = true;
-            isDone = false;
         } finally {
             lock.unlock();
-        }
-        if (isDone) {
-            report(request);
         }
         if (answered) {
             send(reply);
-        }
-    }
-
-    /** The whole disk stands still while the observer holds the operation, unless its caller is killed. */
-    private void report(Request request) {
-        BooleanSupplier isHeld;
-        lock.lock();
-        try {
-            isHeld = operations.report(request);
-        } catch (Refusal gone) {
-            return;
-        } finally {
-            lock.unlock();
-        }
-        long deadline = System.nanoTime() + LONGEST_HOLD.toNanos();
-        while (isHeld != null
-                && isHeld.getAsBoolean()
-                && !isKilled(request.thread())
-                && System.nanoTime() - deadline < 0) {
-            LockSupport.parkNanos(GLANCE.toNanos() / 10);
         }
     }
 
@@ -165,11 +132,14 @@ public final class Session {
         if (request.opcode() == INTERRUPT || operations.forgets(request)) {
             return false;
         }
+        BooleanSupplier isKilled = () -> isKilled(request.thread());
+        operations.before(request, isKilled);
         reply.to(request.unique());
         if (request.opcode() == FSYNC || request.opcode() == FSYNC_DIRECTORY) {
             return answersFsync(operations.fsync(request), request);
         }
         operations.answer(request, reply);
+        operations.after(request, isKilled);
         return true;
     }
 

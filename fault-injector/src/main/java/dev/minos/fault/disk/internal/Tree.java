@@ -11,9 +11,12 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * <p>As in ext4, XFS and Btrfs, changes of names (create, rename, link, remove) go into one journal, in order; an fsync of
  * any file or directory commits all of them up to now, and a power failure undoes those after the last commit. Names that
  * are committed say nothing of bytes: a new file that was never fsynced itself comes back empty.
+ *
+ * <p>POSIX promises less: a change is durable only after an fsync of its own directory. The tree keeps that state too, so
+ * that each power failure can choose. A rename is atomic in both.
  */
 public final class Tree {
     public static final long ROOT = 1;
@@ -29,6 +35,12 @@ public final class Tree {
     private final Path store;
     private final Map<Long, Inode> inodes = new HashMap<>();
     private final Set<Inode> uncommitted = new LinkedHashSet<>();
+
+    /** The directories that have changed since their own fsync. */
+    private final Set<Inode> unsynced = new HashSet<>();
+
+    /** Those of them between which something was renamed. An fsync of one counts for all. */
+    private final Set<Inode> tied = new HashSet<>();
     /** Numbers below are the root's and those of files that are not in the tree. */
     private long next = 16;
 
@@ -101,13 +113,16 @@ public final class Tree {
         child.links++;
         child.parent = directory.number;
         child.name = name;
+        child.lastStep = directory.lastStep;
         uncommitted.add(directory);
+        unsynced.add(directory);
     }
 
     private void leave(Inode directory, String name, Inode child) {
         directory.entries.remove(name);
         child.links--;
         uncommitted.add(directory);
+        unsynced.add(directory);
     }
 
     void removeFile(long directory, String name) throws Refusal, IOException {
@@ -146,6 +161,9 @@ public final class Tree {
         }
         leave(directory(directory), name, child);
         enter(to, toName, child);
+        if (directory != toDirectory) {
+            tied.addAll(List.of(directory(directory), to));
+        }
     }
 
     void looked(Inode inode) {
@@ -162,7 +180,10 @@ public final class Tree {
 
     /** The bytes of a file that nobody can reach any more go, unless a power failure could bring its name back. */
     private void forgetIfUnused(Inode inode) throws IOException {
-        if (inode.links <= 0 && inode.lookups <= 0 && uncommitted.isEmpty()) {
+        if (inode.links <= 0
+                && inode.lookups <= 0
+                && uncommitted.isEmpty()
+                && unsynced.stream().noneMatch(directory -> directory.syncedEntries.containsValue(inode.number))) {
             remove(inode);
         }
     }
@@ -170,6 +191,8 @@ public final class Tree {
     private void remove(Inode inode) throws IOException {
         inodes.remove(inode.number);
         uncommitted.remove(inode);
+        unsynced.remove(inode);
+        tied.remove(inode);
         if (inode.content != null) {
             inode.content.delete();
         }
@@ -195,10 +218,7 @@ public final class Tree {
         if (uncommitted.isEmpty()) {
             return;
         }
-        for (Inode directory : uncommitted) {
-            directory.durableEntries.clear();
-            directory.durableEntries.putAll(directory.entries);
-        }
+        uncommitted.forEach(directory -> replace(directory.durableEntries, directory.entries));
         uncommitted.clear();
         for (Inode inode : all()) {
             if (inode.links <= 0) {
@@ -207,14 +227,67 @@ public final class Tree {
         }
     }
 
+    /** An fsync of this file or directory. */
+    void commit(Inode synced) throws IOException {
+        for (Inode directory : tied.contains(synced) ? List.copyOf(tied) : List.of(synced)) {
+            tied.remove(directory);
+            if (unsynced.remove(directory)) {
+                replace(directory.syncedEntries, directory.entries);
+                uncommitted.add(directory);
+            }
+        }
+        commit();
+    }
+
+    /** What is committed is durable on a strict disk too. */
+    public void settle() {
+        unsynced.forEach(directory -> replace(directory.syncedEntries, directory.durableEntries));
+        unsynced.retainAll(uncommitted);
+        tied.retainAll(uncommitted);
+    }
+
+    /** Takes back what only the journal has made durable, and returns those paths. */
+    Set<String> uncommit() {
+        Set<String> paths = new TreeSet<>();
+        for (Inode directory : unsynced) {
+            paths.addAll(notDurable(directory, directory.syncedEntries));
+            replace(directory.durableEntries, directory.syncedEntries);
+        }
+        uncommitted.addAll(unsynced);
+        return paths;
+    }
+
+    /** The paths whose bytes or names are not durable. */
+    Set<String> volatilePaths() {
+        SortedMap<String, Inode> files = files();
+        files.values().removeIf(file -> file.content == null || !file.content.isVolatile());
+        Set<String> paths = new TreeSet<>(files.keySet());
+        uncommitted.forEach(directory -> paths.addAll(notDurable(directory, directory.entries)));
+        return paths;
+    }
+
+    private List<String> notDurable(Inode directory, Map<String, Long> entries) {
+        return Stream.concat(entries.keySet().stream(), directory.durableEntries.keySet().stream())
+                .filter(name -> !Objects.equals(entries.get(name), directory.durableEntries.get(name)))
+                .map(name -> path(directory, name))
+                .toList();
+    }
+
+    private static void replace(Map<String, Long> entries, Map<String, Long> others) {
+        entries.clear();
+        entries.putAll(others);
+    }
+
+    String path(Inode directory, String name) {
+        return directory.number == ROOT ? name : path(directory) + "/" + name;
+    }
+
     /** The power has failed: names are as they were committed. Returns how many directories had changed since. */
     public int drop() throws IOException {
         int changed = uncommitted.size();
-        for (Inode directory : uncommitted) {
-            directory.entries.clear();
-            directory.entries.putAll(directory.durableEntries);
-        }
+        uncommitted.forEach(directory -> replace(directory.entries, directory.durableEntries));
         uncommitted.clear();
+        settle();
         inodes.values().forEach(inode -> {
             inode.links = inode.isDirectory() ? 1 : 0;
             inode.lookups = 0;

@@ -4,6 +4,7 @@ import dev.minos.fault.Cluster;
 import dev.minos.fault.Evidence;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.internal.support.ForEach;
 import dev.minos.fault.internal.support.InParallel;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -71,6 +73,7 @@ final class KilledNodes {
         NodeProcess process = cluster.process(node);
         synchronized (process) {
             if (!process.isAlive()) {
+                Optional.ofNullable(NodeEffect.stepsOf(cluster, node)).ifPresent(DiskSteps::restarted);
                 process.start();
                 Overlaps.started(cluster, node);
             }

@@ -4,14 +4,22 @@ import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Disk;
 import dev.minos.fault.Effect;
+import dev.minos.fault.Evidence;
+import dev.minos.fault.NodeProcess;
+import dev.minos.fault.internal.support.DiskSteps;
+import dev.minos.fault.internal.support.FileStep;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** An effect on some nodes of a cluster. */
 abstract class NodeEffect implements Effect {
     final Cluster cluster;
     final List<String> aimedAt;
+    private @Nullable FileStep struck;
 
     NodeEffect(Cluster cluster, List<String> nodes) {
         this.cluster = cluster;
@@ -28,6 +36,31 @@ abstract class NodeEffect implements Effect {
         return new CannotInjectException(notes.entrySet().stream()
                 .map(note -> note.getKey() + ": " + note.getValue())
                 .collect(Collectors.joining("; ")));
+    }
+
+    /** Whether a trigger holds a step of the node, which then has this fate. The node's exit is foreseen. */
+    final boolean strikeStep(String node, DiskSteps.Fate fate) {
+        DiskSteps steps = stepsOf(cluster, node);
+        NodeProcess process = cluster.process(node);
+        // The process's lock always comes before the disk's.
+        synchronized (process) {
+            FileStep step = steps == null ? null : steps.strike(fate, process::foreseeEnd);
+            struck = step == null ? struck : step;
+            return step != null;
+        }
+    }
+
+    final Evidence withStep(Evidence evidence) {
+        SortedMap<String, String> facts = new TreeMap<>(evidence.facts());
+        if (struck != null) {
+            facts.put(FileStep.EVIDENCE, struck.text());
+        }
+        return new Evidence(evidence.proven(), facts);
+    }
+
+    static @Nullable DiskSteps stepsOf(Cluster cluster, String node) {
+        Disk disk = cluster.nodes().contains(node) ? cluster.disk(node) : null;
+        return disk == null ? null : disk.steps();
     }
 
     final Disk diskOf(String node) throws CannotInjectException {

@@ -5,6 +5,7 @@ import dev.minos.fault.Cluster;
 import dev.minos.fault.Disk;
 import dev.minos.fault.Evidence;
 import dev.minos.fault.PowerFault;
+import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.internal.support.ForEach;
 import dev.minos.fault.internal.support.InParallel;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 
 /**
  * Power failures, proven by reading the files again through the kernel: nothing is seen but what was durable. A power
@@ -31,10 +33,18 @@ public final class PowerEffect extends NodeEffect {
     /** And for so long after the first fsync. Whatever a store acknowledges meanwhile is not durable. */
     private static final Duration WITHOUT_FSYNCS = Duration.ofMillis(150);
 
+    private static final int MOST_PATHS = 4;
+
     private final PowerFault fault;
     private final KilledNodes killed;
     private final SortedMap<String, Disk.Loss> losses = new TreeMap<>();
     private final Set<String> verified = new TreeSet<>();
+    private final SortedMap<String, Set<String>> unsynced = new TreeMap<>();
+
+    /** The paths whose changes only a strict disk loses. */
+    private final Set<String> forgotten = new TreeSet<>();
+
+    private boolean isAtStep;
 
     public PowerEffect(Cluster cluster, PowerFault fault, List<String> nodes) {
         super(cluster, nodes);
@@ -63,7 +73,16 @@ public final class PowerEffect extends NodeEffect {
     }
 
     private void failPower() throws IOException, CannotInjectException {
-        holdFsyncs(fault.verb() == PowerFault.Verb.TORN_WRITE);
+        boolean tears = fault.verb() == PowerFault.Verb.TORN_WRITE;
+        // A glob asks for the fsync of a particular file.
+        for (String node : fault.glob().equals("**") ? aimedAt : List.<String>of()) {
+            isAtStep |= strikeStep(node, tears ? DiskSteps.Fate.TEAR : DiskSteps.Fate.CRASH);
+        }
+        if (isAtStep) {
+            LockSupport.parkNanos(WITHOUT_FSYNCS.toNanos() / 3);
+        } else {
+            holdFsyncs(tears);
+        }
         killed.killAtOnce(aimedAt);
         for (String node : aimedAt) {
             Disk disk = diskOf(node);
@@ -71,7 +90,15 @@ public final class PowerEffect extends NodeEffect {
             // Healing another fault may start the node at any time, and no process may see its disk go back.
             synchronized (cluster.process(node)) {
                 killed.kill(node);
-                boolean tears = fault.verb() == PowerFault.Verb.TORN_WRITE;
+                if (cluster.process(node).wasEnded() && !cluster.process(node).isDamaged()) {
+                    // A node that an error has ended comes back with the power.
+                    killed.adoptIfEnded(node);
+                }
+                DiskSteps steps = disk.steps();
+                if (steps != null) {
+                    forgotten.addAll(fault.strict() ? steps.forgetUnsyncedNames() : Set.of());
+                    unsynced.put(node, steps.unsynced());
+                }
                 losses.put(node, tears ? disk.tornPowerFailure(seed) : disk.powerFailure());
                 if (disk.showsOnlyWhatIsDurable()) {
                     verified.add(node);
@@ -82,6 +109,9 @@ public final class PowerEffect extends NodeEffect {
 
     private void requireDisksInUse() throws IOException, CannotInjectException {
         for (String node : aimedAt) {
+            if (fault.strict() && diskOf(node).steps() == null) {
+                throw new CannotInjectException("only the FUSE disks of this machine can be strict");
+            }
             if (!diskOf(node).isUsed()) {
                 throw new CannotInjectException(
                         "the FUSE disk of " + node + " is empty: the node keeps its data elsewhere");
@@ -120,14 +150,29 @@ public final class PowerEffect extends NodeEffect {
             boolean seen = verified.contains(entry.getKey());
             boolean torn = fault.verb() != PowerFault.Verb.TORN_WRITE
                     || entry.getValue().torn() != null;
-            proven &= seen && torn;
+            proven &= seen && (torn || isAtStep);
+            Set<String> paths = unsynced.getOrDefault(entry.getKey(), Set.of());
+            if (String.valueOf(entry.getValue().torn()).endsWith(DiskSteps.INSIDE_SECTOR)) {
+                facts.put(DiskSteps.HARSHNESS, "a disk that tears a write" + DiskSteps.INSIDE_SECTOR);
+            }
             facts.put(
                     entry.getKey(),
                     entry.getValue()
+                            + (paths.isEmpty() ? "" : ", in " + some(paths))
                             + (seen ? "" : "; but files still contain unsynced data")
                             + (torn ? "" : "; but no write was torn"));
         }
-        return new Evidence(proven, facts);
+        if (!forgotten.isEmpty()) {
+            facts.put(
+                    DiskSteps.HARSHNESS,
+                    "a strict disk: ext4 would have kept the directory's change of " + some(forgotten));
+        }
+        return withStep(new Evidence(proven, facts));
+    }
+
+    private static String some(Set<String> paths) {
+        return paths.stream().limit(MOST_PATHS).collect(Collectors.joining("', '", "'", "'"))
+                + (paths.size() > MOST_PATHS ? " and others" : "");
     }
 
     private void releaseFsync(String node) throws IOException {

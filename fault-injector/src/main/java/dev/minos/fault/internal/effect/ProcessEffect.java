@@ -12,6 +12,7 @@ import dev.minos.fault.Renewal;
 import dev.minos.fault.Trouble;
 import dev.minos.fault.Waiting;
 import dev.minos.fault.internal.support.Directories;
+import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.internal.support.ForEach;
 import java.io.IOException;
 import java.time.Duration;
@@ -97,7 +98,10 @@ public final class ProcessEffect extends NodeEffect {
 
     private void hit(NodeProcess process, String node) throws IOException {
         switch (verb) {
-            case KILL -> process.kill();
+            case KILL -> {
+                strikeStep(node, DiskSteps.Fate.CRASH);
+                process.kill();
+            }
             case PAUSE -> pause(process, node);
             case STOP -> notes.put(node, "exited with exit code " + process.stop(GRACE));
             case WIPE -> wipe(cluster, node);
@@ -140,7 +144,7 @@ public final class ProcessEffect extends NodeEffect {
 
     @Override
     public Evidence installed() throws IOException {
-        return look(node -> {
+        return withStep(look(node -> {
             NodeProcess process = cluster.process(node);
             return switch (verb) {
                 case KILL, STOP -> !process.isAlive() || isNew(process, node);
@@ -148,7 +152,7 @@ public final class ProcessEffect extends NodeEffect {
                 case WIPE -> !process.isAlive() && Directories.isEmpty(cluster.directory(node));
                 case RESTART, ROLL -> isOvertaken(process, node) && cameUp.contains(node);
             };
-        });
+        }));
     }
 
     @Override

@@ -136,7 +136,13 @@ public final class FaultParser {
 
     static Fault power(FaultKind kind, List<String> words) {
         Words read = Words.of(words);
-        return new PowerFault(PowerFault.Verb.valueOf(kind.name()), read.target(), read.glob(), read.seed());
+        boolean isStrict = read.glob().equals("strict");
+        return new PowerFault(
+                PowerFault.Verb.valueOf(kind.name()),
+                read.target(),
+                isStrict ? "**" : read.glob(),
+                read.seed(),
+                isStrict);
     }
 
     static Fault clock(FaultKind kind, List<String> words) {

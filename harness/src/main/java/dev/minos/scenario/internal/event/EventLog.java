@@ -6,6 +6,7 @@ import dev.minos.fault.Events;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.Trigger.Event;
 import dev.minos.fault.internal.kind.SnapshotReceipts;
+import dev.minos.fault.internal.support.FileStep;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -65,14 +66,15 @@ final class EventLog {
     }
 
     /**
-     * An event without a known end. Log lines and fsyncs are recorded only if they fire a trigger.
+     * An event without a known end. Log lines, steps and fsyncs are recorded only if they fire a trigger.
      *
      * @return whether a fault that it triggered without a delay has yet to strike
      */
     BooleanSupplier happened(Event event, String node, String detail) {
         long nanos = nanos();
         List<Watch> fired = fire(event, node, detail);
-        boolean isRoutine = event == Event.LOG || (event == Event.FILE && detail.startsWith("fsync "));
+        boolean isRoutine = event == Event.LOG
+                || (event == Event.FILE && (detail.startsWith("fsync ") || detail.startsWith(FileStep.BEFORE)));
         if (!fired.isEmpty() || event == Event.NEW_LEADER || (!isRoutine && isDue(event, node, detail, nanos))) {
             out.accept(line(event, node, detail).put("time", nanos));
         }

@@ -11,6 +11,8 @@ import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.Trigger.Event;
 import dev.minos.fault.internal.kind.SnapshotReceipts;
+import dev.minos.fault.internal.support.DiskSteps;
+import dev.minos.fault.internal.support.FileStep;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.internal.file.SampleFile;
 import dev.minos.scenario.internal.output.RunFacts;
@@ -33,6 +35,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -68,6 +72,10 @@ public final class EventMonitor implements Events, AutoCloseable {
     private final Map<String, String> fixed = new ConcurrentHashMap<>();
     private final List<Thread> followers = new ArrayList<>();
     private final List<Disk> disks = new ArrayList<>();
+
+    /** By the text of each step, its count and its first time. Guarded by itself. */
+    private final ObjectNode steps = JsonNodeFactory.instance.objectNode();
+
     private final AtomicInteger turns = new AtomicInteger();
     private volatile boolean isClosed;
 
@@ -132,12 +140,35 @@ public final class EventMonitor implements Events, AutoCloseable {
         Disk disk = system.cluster().disk(node);
         if (disk != null && disk.observe((operation, path) -> log.happened(Event.FILE, node, operation + " " + path))) {
             disks.add(disk);
+            listen(disk, step -> {
+                count(step, 1);
+                return log.happened(Event.FILE, node, FileStep.BEFORE + step.text());
+            });
         }
         LogTail tail = new LogTail(process.log());
         long pid = pid(process);
         Thread thread = Threads.daemon("events-" + node, () -> follow(node, process, pid, tail));
         followers.add(thread);
         thread.start();
+    }
+
+    private void listen(Disk disk, @Nullable Function<FileStep, BooleanSupplier> listener) {
+        DiskSteps source = disk.steps();
+        if (source != null) {
+            source.listen(listener).forEach(earlier -> count(earlier, 0));
+        }
+    }
+
+    private void count(FileStep step, int times) {
+        synchronized (steps) {
+            if (steps.size() < DiskSteps.MOST_STEPS || steps.has(step.text())) {
+                ObjectNode facts = steps.withObjectProperty(step.text());
+                facts.put("count", facts.path("count").asLong() + times);
+                if (times > 0 && !facts.has("first")) {
+                    facts.put("first", clock.getAsLong());
+                }
+            }
+        }
     }
 
     private void follow(String node, NodeProcess process, long firstPid, LogTail tail) {
@@ -270,17 +301,21 @@ public final class EventMonitor implements Events, AutoCloseable {
         return writes.get();
     }
 
-    /** Reads the last log lines and writes the rare templates. */
+    /** Reads the last log lines and writes the steps and the rare templates. */
     @Override
     public void close() throws IOException, InterruptedException {
         isClosed = true;
         disks.forEach(disk -> disk.observe(null));
+        disks.forEach(disk -> listen(disk, null));
         followers.forEach(LockSupport::unpark);
         try (file;
                 logTimes) {
             for (Thread follower : followers) {
                 follower.join(1_000);
             }
+        }
+        if (!disks.isEmpty()) {
+            Files.writeString(directory.resolve(RunEvents.STEPS), steps.toPrettyString() + "\n");
         }
         ObjectNode rare = JsonNodeFactory.instance.objectNode();
         templates.rare().forEach(rare::put);

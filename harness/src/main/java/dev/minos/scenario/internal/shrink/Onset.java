@@ -126,6 +126,6 @@ record Onset(long nanos, long writeNanos, List<FaultWindow> faults) {
     }
 
     private static String text(FaultWindow fault) {
-        return String.format(Locale.ROOT, "at %.1f s: %s", fault.fromNanos() / 1e9, fault.fault());
+        return String.format(Locale.ROOT, "at %.1f s: %s", fault.fromNanos() / 1e9, CrashRecord.text(fault));
     }
 }

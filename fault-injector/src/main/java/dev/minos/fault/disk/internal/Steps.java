@@ -1,0 +1,156 @@
+package dev.minos.fault.disk.internal;
+
+import dev.minos.fault.internal.support.DiskSteps;
+import dev.minos.fault.internal.support.FileStep;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Names the steps of one disk, and holds one for a fault. The disk's lock guards it.
+ *
+ * <p>The context of a step is the step before it in the same file or, for a change of names, in the same directory. The
+ * step before it on the whole disk would depend on how the store's threads interleave, and would rarely come again.
+ */
+public final class Steps implements DiskSteps {
+    /** Some faults cannot complete before the operation does: a thread that waits for the disk cannot be paused. */
+    private static final long HOLD_NANOS = Duration.ofMillis(500).toNanos();
+
+    /** The next fsync would cover up a failed one, so it is held this long for a power failure that may follow. */
+    private static final long AFTER_ERROR_NANOS = Duration.ofMillis(150).toNanos();
+
+    private static final long KILL_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final long GLANCE_NANOS = Duration.ofMillis(2).toNanos();
+
+    private final Tree tree;
+    private final Lock lock;
+    private Set<FileStep> unheard = new LinkedHashSet<>();
+    private @Nullable Function<FileStep, BooleanSupplier> listener;
+    private @Nullable Hold hold;
+    private @Nullable Fate fate;
+    private @Nullable Inode torn;
+    private long errorNanos = System.nanoTime() - AFTER_ERROR_NANOS;
+
+    private record Hold(FileStep step, Inode inode, BooleanSupplier lasts, long sinceNanos) {}
+
+    public Steps(Tree tree, Lock lock) {
+        this.tree = tree;
+        this.lock = lock;
+    }
+
+    /** Announces a step in a file or directory. */
+    FileStep begin(String operation, String path, Inode inode) {
+        FileStep step = new FileStep(operation, FileStep.masked(path), inode.lastStep);
+        inode.lastStep = operation + " " + step.path();
+        hold(step, inode, () -> operation.equals("fsync") && System.nanoTime() - errorNanos < AFTER_ERROR_NANOS);
+        if (listener != null) {
+            hold(step, inode, listener.apply(step));
+        } else if (unheard.size() < MOST_STEPS) {
+            unheard.add(step);
+        }
+        return step;
+    }
+
+    void hold(FileStep step, Inode inode, BooleanSupplier lasts) {
+        if (lasts.getAsBoolean()) {
+            hold = new Hold(step, inode, lasts, System.nanoTime());
+        }
+    }
+
+    /**
+     * Waits while a step is held, and gives up the lock meanwhile. The whole disk stands still.
+     *
+     * @return null if the step is to happen as usual
+     */
+    @Nullable
+    Fate await(BooleanSupplier isKilled) {
+        try {
+            while (hold != null) {
+                if (fate == Fate.ERROR || isKilled.getAsBoolean()) {
+                    return fate;
+                }
+                long nanos = System.nanoTime() - hold.sinceNanos();
+                if (fate == null ? nanos > HOLD_NANOS || !hold.lasts().getAsBoolean() : nanos > KILL_NANOS) {
+                    break;
+                }
+                lock.unlock();
+                try {
+                    LockSupport.parkNanos(GLANCE_NANOS);
+                } finally {
+                    lock.lock();
+                }
+            }
+            return null;
+        } finally {
+            hold = null;
+            fate = null;
+        }
+    }
+
+    /** The file or directory of the step at which a write is to be torn, once. */
+    public @Nullable Inode takeTorn() {
+        Inode inode = torn;
+        torn = null;
+        return inode;
+    }
+
+    @Override
+    public @Nullable FileStep strike(Fate chosen, Runnable first) {
+        lock.lock();
+        try {
+            if (hold == null
+                    || fate != null
+                    || (chosen == Fate.ERROR && hold.step().previous().isEmpty())) {
+                return null;
+            }
+            first.run();
+            fate = chosen;
+            errorNanos = chosen == Fate.ERROR ? System.nanoTime() : errorNanos;
+            torn = chosen == Fate.TEAR ? hold.inode() : null;
+            return hold.step();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public Set<FileStep> listen(@Nullable Function<FileStep, BooleanSupplier> other) {
+        return locked(() -> {
+            Set<FileStep> earlier = unheard;
+            unheard = new LinkedHashSet<>();
+            listener = other;
+            tree.settle();
+            return earlier;
+        });
+    }
+
+    @Override
+    public void restarted() {
+        locked(tree::all).forEach(inode -> inode.lastStep = FileStep.START);
+    }
+
+    @Override
+    public Set<String> unsynced() {
+        return locked(tree::volatilePaths);
+    }
+
+    @Override
+    public Set<String> forgetUnsyncedNames() {
+        return locked(tree::uncommit);
+    }
+
+    private <T> T locked(Supplier<T> access) {
+        lock.lock();
+        try {
+            return access.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

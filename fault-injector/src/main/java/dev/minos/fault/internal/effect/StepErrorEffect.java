@@ -1,0 +1,49 @@
+package dev.minos.fault.internal.effect;
+
+import dev.minos.fault.CannotInjectException;
+import dev.minos.fault.Cluster;
+import dev.minos.fault.Evidence;
+import dev.minos.fault.internal.support.DiskSteps;
+import java.io.IOException;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** One EIO, for the step that a trigger holds. The node may exit because of it, and healing then starts it again. */
+public final class StepErrorEffect extends NodeEffect {
+    private final KilledNodes ended;
+    private final SortedMap<String, String> facts = new TreeMap<>();
+
+    public StepErrorEffect(Cluster cluster, List<String> nodes) {
+        super(cluster, nodes);
+        this.ended = new KilledNodes(cluster);
+    }
+
+    @Override
+    public void install() throws CannotInjectException {
+        for (String node : aimedAt) {
+            if (strikeStep(node, DiskSteps.Fate.ERROR)) {
+                facts.put(node, "the operation failed with EIO");
+            }
+        }
+        if (facts.isEmpty()) {
+            throw new CannotInjectException("no 'file' trigger holds an operation that has yet to take effect");
+        }
+    }
+
+    @Override
+    public Evidence installed() {
+        return withStep(new Evidence(true, facts));
+    }
+
+    @Override
+    public void undo() throws IOException {
+        facts.keySet().forEach(ended::adoptIfEnded);
+        ended.startAgain();
+    }
+
+    @Override
+    public Evidence undone() {
+        return ended.told();
+    }
+}

@@ -1,0 +1,61 @@
+package dev.minos.scenario.internal.shrink;
+
+import dev.minos.fault.internal.support.DiskSteps;
+import dev.minos.fault.internal.support.FileStep;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.result.FaultWindow;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * What the faults of a run did at its crash points.
+ *
+ * @param faults those that took effect
+ */
+public record CrashRecord(List<FaultWindow> faults) {
+    private static final int MOST_TOLD = 10;
+
+    /** Absent files read as empty. */
+    public static CrashRecord read(Path run) throws IOException {
+        List<FaultWindow> faults = FaultWindow.steps(new RunDirectory(run).faults()).stream()
+                .filter(fault -> fault.phase().equals("installed"))
+                .sorted(Comparator.comparingLong(FaultWindow::fromNanos))
+                .toList();
+        return new CrashRecord(faults);
+    }
+
+    /** For the verdict of a failed run: the last crash points, what was lost there, and which disk behaves so. */
+    public String sentences() {
+        List<String> points = faults.stream()
+                .filter(fault -> fault.evidence().containsKey(FileStep.EVIDENCE))
+                .map(fault -> "Crash point: " + text(fault) + ". ")
+                .toList();
+        String harshness = faults.stream()
+                .map(fault -> fault.evidence().getOrDefault(DiskSteps.HARSHNESS, ""))
+                .filter(text -> !text.isEmpty())
+                .distinct()
+                .collect(Collectors.joining(", or "));
+        return String.join("", points.subList(Math.max(0, points.size() - MOST_TOLD), points.size()))
+                + (!harshness.isEmpty()
+                        ? "The failure may need " + harshness + "."
+                        : points.isEmpty() ? "" : "No crash point needed a stricter disk than ext4.");
+    }
+
+    /** The line of a fault and, if it struck at a step, the moment and what the disks did. */
+    static String text(FaultWindow fault) {
+        String step = fault.evidence().get(FileStep.EVIDENCE);
+        if (step == null) {
+            return fault.fault();
+        }
+        String damage = fault.nodes().stream()
+                .filter(fault.evidence()::containsKey)
+                .map(node ->
+                        node + ": " + fault.evidence().getOrDefault(node, "").split("; then ", 2)[0])
+                .collect(Collectors.joining("; ", " (", ")"));
+        return fault.fault() + " " + FileStep.parse(step).moment()
+                + (fault.fault().startsWith("kill ") ? "" : damage);
+    }
+}
