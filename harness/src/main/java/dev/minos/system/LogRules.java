@@ -61,7 +61,12 @@ public record LogRules(List<Pattern> crashes, List<Allowed> allowed, List<Patter
 
     /** The rules for an unknown program. */
     public static LogRules general() {
-        return new LogRules(GENERAL.stream().map(Pattern::compile).toList(), List.of());
+        Allowed givesUp = new Allowed(
+                Pattern.compile("(?i)input/output error|no space left on device|^panic: failed to "),
+                Set.of("disk-error", "disk-full"),
+                true,
+                "a store does well to stop when its disk fails");
+        return new LogRules(GENERAL.stream().map(Pattern::compile).toList(), List.of(givesUp));
     }
 
     /** The same with further rules. */

@@ -20,6 +20,7 @@ import dev.minos.scenario.internal.generate.Stage;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.search.internal.crash.CrashPoints;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -100,7 +101,10 @@ final class Episodes {
         this.system = system;
         this.scope = scope;
         this.generator = new Generator(scope.repertoire(), seed);
-        this.scheduler = new Scheduler(new Operations(scope.operations()), combinations);
+        this.scheduler = new Scheduler(
+                new Operations(scope.operations()),
+                combinations,
+                new CrashPoints(system.promises(), scope.operations()));
         this.elections = new Elections(system.electionTimeout().orElse(Duration.ZERO), system.tick());
         this.pace = new Pace(earlier.failover(), longestFailover());
         earlier.choices().forEach((choice, times) -> generator.discourage(List.of(choice), times));

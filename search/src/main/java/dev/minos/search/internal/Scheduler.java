@@ -10,6 +10,7 @@ import dev.minos.scenario.internal.generate.Outages;
 import dev.minos.scenario.internal.generate.SingleFaults;
 import dev.minos.scenario.internal.generate.Stage;
 import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.search.internal.crash.CrashPoints;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.Comparator;
@@ -49,10 +50,11 @@ final class Scheduler {
         int misses;
     }
 
-    Scheduler(Operations operations, Combinations combinations) {
+    Scheduler(Operations operations, Combinations combinations, CrashPoints crashPoints) {
         strategies = List.of(
                 new Outages(),
                 new SingleFaults(),
+                crashPoints,
                 operations,
                 new Lag(),
                 new Bystander(),

@@ -19,6 +19,7 @@ import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.reuse.ForwardingSystems;
 import dev.minos.scenario.internal.reuse.WarmCluster;
+import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.shrink.FailureKind;
 import dev.minos.scenario.internal.shrink.Hazards;
 import dev.minos.system.SystemUnderTest;
@@ -271,6 +272,7 @@ public final class Search {
         }
         Path run = result.directory();
         RunEvents events = RunEvents.read(run);
+        CrashRecord crashes = CrashRecord.read(run);
         String gap = episodes.ended(job.use, next, result, events);
         warn(number, result);
         adaptJobs(next, result);
@@ -291,7 +293,7 @@ public final class Search {
                     ? Conclusion.UNKNOWN
                     : result.conclusion();
             String reason = hasPassed ? Objects.requireNonNullElse(gap, "") : result.sentence();
-            record(number, next, conclusion, reason, result, events, "");
+            record(number, next, conclusion, reason, result, events, crashes, "");
             suspects.consider(result.observations().untestedReasons(), run, directory.kept(number));
             return;
         }
@@ -300,7 +302,7 @@ public final class Search {
                 ? null
                 : findings.keep(result, number, kind, symptoms, elapsed());
         String key = kind == null ? findings.keyOf(symptoms) : kind.key();
-        record(number, next, Conclusion.VIOLATED, "", result, events, key);
+        record(number, next, Conclusion.VIOLATED, "", result, events, crashes, key);
         episodes.failed(job.use, next, finding == null);
         if (kind != null && finding != null) {
             listener.found(finding, directory.own().findings().size());
@@ -361,7 +363,15 @@ public final class Search {
         boolean isHopeless = cause instanceof SystemFileException
                 || (jobs.stream().noneMatch(any -> any.hasStarted) && !hasOtherSettings);
         RunEvents none = new RunEvents(List.of(), List.of(), Set.of());
-        record(number, next, Conclusion.FAILED, Reason.of(cause), null, none, "");
+        record(
+                number,
+                next,
+                Conclusion.FAILED,
+                Reason.of(cause),
+                null,
+                none,
+                new CrashRecord(List.of(), List.of()),
+                "");
         if (isHopeless || ++job.failuresInARow >= SearchRecord.MAX_FAILURES_IN_A_ROW) {
             if (Files.exists(run)) {
                 listener.line("logs     " + Files.move(run, directory.kept(number)));
@@ -386,6 +396,7 @@ public final class Search {
             String reason,
             @Nullable RunResult result,
             RunEvents events,
+            CrashRecord crashes,
             String finding)
             throws IOException {
         List<String> situations = events.strikes().stream()
@@ -410,7 +421,9 @@ public final class Search {
                 finding,
                 Elections.changes(events).size(),
                 next.kind() == Episodes.Kind.MEASURING,
-                result != null && Elections.hasFailedOver(result))));
+                result != null && Elections.hasFailedOver(result),
+                crashes.steps(),
+                crashes.struck())));
     }
 
     /** The first few warnings that differ in more than their numbers. */

@@ -1,22 +1,33 @@
 package dev.minos.scenario.internal.shrink;
 
+import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.result.RunFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What the faults of a run did at its crash points.
+ * The steps by which the nodes of a run changed their files, and what its faults did there.
  *
  * @param faults those that took effect
  */
-public record CrashRecord(List<FaultWindow> faults) {
+public record CrashRecord(List<Seen> seen, List<FaultWindow> faults) {
     private static final int MOST_TOLD = 10;
+
+    /**
+     * @param count zero if it came only before the run
+     * @param cause the last fault that began before the step first came
+     */
+    public record Seen(FileStep step, long count, @Nullable FaultWindow cause) {}
 
     /** Absent files read as empty. */
     public static CrashRecord read(Path run) throws IOException {
@@ -24,7 +35,28 @@ public record CrashRecord(List<FaultWindow> faults) {
                 .filter(fault -> fault.phase().equals("installed"))
                 .sorted(Comparator.comparingLong(FaultWindow::fromNanos))
                 .toList();
-        return new CrashRecord(faults);
+        List<Seen> seen = new ArrayList<>();
+        RunFiles.object(run.resolve(RunEvents.STEPS)).forEachEntry((step, facts) -> {
+            FaultWindow cause = faults.stream()
+                    .filter(fault -> fault.fromNanos() < facts.path("first").asLong())
+                    .reduce((earlier, later) -> later)
+                    .orElse(null);
+            seen.add(new Seen(FileStep.parse(step), facts.path("count").asLong(), cause));
+        });
+        return new CrashRecord(seen, faults);
+    }
+
+    public List<String> steps() {
+        return seen.stream().map(one -> one.step().text()).toList();
+    }
+
+    /** Each as {@code FAULT at STEP}, without the fault's target. */
+    public List<String> struck() {
+        return faults.stream()
+                .filter(fault -> steps().contains(fault.evidence().getOrDefault(FileStep.EVIDENCE, "")))
+                .map(fault -> FaultKind.verbOf(fault.fault()) + (fault.fault().endsWith(" strict") ? " strict" : "")
+                        + " at " + fault.evidence().get(FileStep.EVIDENCE))
+                .toList();
     }
 
     /** For the verdict of a failed run: the last crash points, what was lost there, and which disk behaves so. */

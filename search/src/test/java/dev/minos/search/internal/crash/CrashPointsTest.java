@@ -1,0 +1,104 @@
+package dev.minos.search.internal.crash;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.fault.Need;
+import dev.minos.fault.Trigger;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioFile;
+import dev.minos.scenario.ScenarioYaml;
+import dev.minos.scenario.internal.generate.ClusterSettings;
+import dev.minos.scenario.internal.generate.Generator;
+import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.shrink.CrashRecord;
+import dev.minos.scenario.internal.shrink.Hazards;
+import dev.minos.system.internal.spi.Promises;
+import dev.minos.system.internal.spi.Promises.Hazard;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class CrashPointsTest {
+    private static final Duration QUICK = Duration.ofMillis(300);
+    private static final Generator.Speed SPEED = new Generator.Speed(QUICK, QUICK, QUICK, QUICK, QUICK, true);
+    private static final ClusterSettings DISKS = new ClusterSettings(3, Map.of(), Set.of(Need.DISK));
+    private static final String APPEND = "write log following fsync log";
+    private static final String RENAME = "rename a following create b";
+    private static final String REPAIR = "truncate log following start";
+
+    private final Generator generator = new Generator(Repertoire.complete(name -> Optional.empty()), 1);
+
+    @TempDir
+    Path run;
+
+    @BeforeEach
+    void recordARun() throws IOException {
+        Files.writeString(run.resolve(RunEvents.STEPS), """
+                {"create log following start": {"count": 0}, "%s": {"count": 900, "first": 1},
+                 "%s": {"count": 1, "first": 11}, "%s": {"count": 2, "first": 21}}""".formatted(APPEND, RENAME, REPAIR));
+        Files.writeString(run.resolve("faults.jsonl"), """
+                {"time": 10, "id": 1, "phase": "installed", "fault": "admin compact n1", "intent": "admin compact one"}
+                {"time": 20, "id": 2, "phase": "installed", "fault": "torn-write n1", "intent": "torn-write all", \
+                "nodes": ["n1"], "evidence": {"n1": "torn: log", "step": "%s", "disk": "a harsh disk"}}
+                """.formatted(APPEND));
+    }
+
+    private List<Scenario> untried(Promises promises) throws IOException {
+        CrashPoints points = new CrashPoints(promises, List.of());
+        Scenario survey = generator.draw(0, DISKS, SPEED, points::draw).scenario();
+        points.learn(new Strategy.Outcome(survey, run, RunEvents.read(run), QUICK, true));
+        List<Scenario> all = new ArrayList<>();
+        while (all.size() < 20 && points.hasUntried(generator.stage(DISKS, SPEED))) {
+            Scenario scenario =
+                    generator.draw(all.size(), DISKS, SPEED, points::draw).scenario();
+            assertEquals(scenario, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(scenario)));
+            assertNull(scenario.misfit());
+            assertEquals(Set.of(), new Hazards(promises, 3).of(scenario));
+            all.add(scenario);
+        }
+        return all;
+    }
+
+    @Test
+    void rareStepsComeFirstEachAfterWhatBroughtItAbout() throws IOException {
+        List<Scenario> all = untried(Promises.DEFAULT);
+
+        assertEquals(4, all.size(), "13 visits");
+        assertEquals(
+                "admin compact one", all.get(0).plan().steps().get(0).fault().line());
+        assertEquals(
+                List.of(RENAME, APPEND, APPEND, REPAIR, RENAME),
+                all.get(0).triggers().stream().map(Trigger::argument).toList());
+    }
+
+    @Test
+    void thePromisesLimitTheTargets() throws IOException {
+        assertTrue(untried(new Promises(true, 1, Set.of(Hazard.CRASH, Hazard.POWER_FAILURE)))
+                        .size()
+                > 1);
+        assertEquals(
+                0, new CrashPoints(new Promises(true, 1, Set.of()), List.of()).weight(generator.stage(DISKS, SPEED)));
+    }
+
+    @Test
+    void aFailureIsToldWithItsStepItsLossAndItsDisk() throws IOException {
+        assertEquals(List.of("torn-write at " + APPEND), CrashRecord.read(run).struck());
+        assertEquals(
+                "Crash point: torn-write n1 after the fsync of 'log', before a write to 'log' (n1: torn: log)."
+                        + " The failure may need a harsh disk.",
+                CrashRecord.read(run).sentences());
+    }
+}
