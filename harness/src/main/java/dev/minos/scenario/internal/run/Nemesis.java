@@ -146,10 +146,15 @@ public final class Nemesis {
                 newestFirst.push(injector.inject(Fault.parse(line)));
             }
             long start = System.nanoTime();
+            writes.reset();
             boolean hasFailedOver = reach.hold();
             Duration rest = step.hold().minusNanos(System.nanoTime() - start);
-            boolean needsTraffic = hasFailedOver && step.until() == null && rest.compareTo(AFTER_FAILOVER) < 0;
-            pass(needsTraffic ? AFTER_FAILOVER : rest, step.until());
+            boolean needsTraffic = step.until() == null && rest.compareTo(AFTER_FAILOVER) < 0;
+            if (hasFailedOver) {
+                pass(needsTraffic ? AFTER_FAILOVER : rest, step.until());
+            } else {
+                passFrom(start, step.hold(), step.until());
+            }
         } finally {
             newestFirst.forEach(Injection::close);
             last = List.copyOf(newestFirst);
@@ -164,8 +169,11 @@ public final class Nemesis {
 
     /** Waits for the time, and then for the condition, up to its limit. */
     private void pass(Duration time, Step.@Nullable Until until) {
-        long start = System.nanoTime();
         writes.reset();
+        passFrom(System.nanoTime(), time, until);
+    }
+
+    private void passFrom(long start, Duration time, Step.@Nullable Until until) {
         sleepUntil(start + time.toNanos());
         while (until != null
                 && writes.count() < until.writes()
