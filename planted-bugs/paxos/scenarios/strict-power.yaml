@@ -9,6 +9,6 @@ workload:
     - {count: 3, rate: 10, mix: {consistent-read: 1}}
 warm-up: 1s
 plan:
-  - 0s +100ms unsync-drop n1
+  - 0s +100ms unsync-drop n1 strict
 quiet: 1s
 expect: {consistent: linearizable}

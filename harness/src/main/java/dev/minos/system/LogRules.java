@@ -62,7 +62,8 @@ public record LogRules(List<Pattern> crashes, List<Allowed> allowed, List<Patter
     /** The rules for an unknown program. */
     public static LogRules general() {
         Allowed givesUp = new Allowed(
-                Pattern.compile("(?i)input/output error|no space left on device|^panic: failed to "),
+                Pattern.compile("(?i)input/output error|no space left on device|sync failed"
+                        + "|^panic: failed to (write|f?sync|save|commit)"),
                 Set.of("disk-error", "disk-full"),
                 true,
                 "a store does well to stop when its disk fails");

@@ -104,7 +104,7 @@ final class Episodes {
         this.scheduler = new Scheduler(
                 new Operations(scope.operations()),
                 combinations,
-                new CrashPoints(system.promises(), scope.operations()));
+                scope.hasCrashPoints() ? List.of(new CrashPoints(system.promises(), scope.operations())) : List.of());
         this.elections = new Elections(system.electionTimeout().orElse(Duration.ZERO), system.tick());
         this.pace = new Pace(earlier.failover(), longestFailover());
         earlier.choices().forEach((choice, times) -> generator.discourage(List.of(choice), times));

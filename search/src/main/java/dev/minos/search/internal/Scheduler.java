@@ -10,8 +10,8 @@ import dev.minos.scenario.internal.generate.Outages;
 import dev.minos.scenario.internal.generate.SingleFaults;
 import dev.minos.scenario.internal.generate.Stage;
 import dev.minos.scenario.internal.generate.Strategy;
-import dev.minos.search.internal.crash.CrashPoints;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -42,6 +42,8 @@ final class Scheduler {
     /** How much more time the chains have had than all others. */
     private long lead;
 
+    private final boolean favoursChains;
+
     private static final class Account {
         double clock;
         /** Not yet on the clock, so that a change of the weight takes effect at once. */
@@ -50,22 +52,27 @@ final class Scheduler {
         int misses;
     }
 
-    Scheduler(Operations operations, Combinations combinations, CrashPoints crashPoints) {
-        strategies = List.of(
+    /** @param requested by the user; the chains then have no share for certain */
+    Scheduler(Operations operations, Combinations combinations, List<Strategy> requested) {
+        strategies = new ArrayList<>(requested);
+        strategies.addAll(List.of(
                 new Outages(),
                 new SingleFaults(),
-                crashPoints,
                 operations,
                 new Lag(),
                 new Bystander(),
                 chains,
                 combinations,
-                new Contention());
+                new Contention()));
+        favoursChains = requested.isEmpty();
     }
 
     /** Whose turn it is, if each would get the given stage. Of equals, the first in the list goes first. */
     Strategy peek(Function<Strategy, Stage> stages) {
-        return lead < 0 && account(chains).misses < MOST_MISSES && chains.weight(stages.apply(chains)) > 0
+        return favoursChains
+                        && lead < 0
+                        && account(chains).misses < MOST_MISSES
+                        && chains.weight(stages.apply(chains)) > 0
                 ? chains
                 : Collections.min(strategies, Comparator.comparingDouble(one -> clock(one, stages.apply(one))));
     }

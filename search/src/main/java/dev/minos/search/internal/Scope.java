@@ -41,6 +41,7 @@ public final class Scope {
 
     private final List<AdminFault> operations = new ArrayList<>();
 
+    private final boolean hasCrashPoints;
     private volatile Repertoire repertoire;
 
     /**
@@ -53,6 +54,7 @@ public final class Scope {
     /** @throws SearchedSystem.UnfitException if the system supports none of the workloads */
     public Scope(SearchedSystem system, Wish wish) {
         this.system = system;
+        this.hasCrashPoints = !wish.excluded().containsKey(FaultFamily.CRASH_POINTS);
         List<Integer> sizes = system.sizes();
         int largest = Collections.max(sizes);
         Map<String, WorkloadSource> workloads = new LinkedHashMap<>();
@@ -218,6 +220,10 @@ public final class Scope {
         return system.promises().failsOver()
                 && !system.promises().failsOverSafely()
                 && Elections.hasFailedOver(episode);
+    }
+
+    boolean hasCrashPoints() {
+        return hasCrashPoints;
     }
 
     public Repertoire repertoire() {

@@ -252,7 +252,7 @@ public final class Content implements AutoCloseable {
             }
         }
         applyCut();
-        if (strike == Strike.SECTORS_OR_APPEND && torn != null && torn.at() > durableSize && random.nextBoolean()) {
+        if (strike == Strike.SECTORS_OR_APPEND && torn != null && torn.at() > durableSize) {
             size = torn.at();
             kept.keySet().removeIf(page -> page > victim);
         }
@@ -269,7 +269,7 @@ public final class Content implements AutoCloseable {
     public enum Strike {
         NONE,
         ONE_PAGE,
-        /** A sector is overwritten atomically, as many stores assume. An append stops anywhere, and the file may end there. */
+        /** A sector is overwritten atomically, as many stores assume. An append stops anywhere, and the file ends there. */
         SECTORS_OR_APPEND
     }
 

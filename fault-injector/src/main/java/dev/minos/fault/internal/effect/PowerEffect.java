@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
  * Power failures, proven by reading the files again through the kernel: nothing is seen but what was durable. A power
  * failure of all is one of all at once: first no fsync ends any more, on no disk, then all nodes are killed, then the disks
  * forget. What a node has acknowledged since the disks stand still without waiting for them is lost for certain.
+ * At a crash point only that node waits, and the others fail wherever they are.
  */
 public final class PowerEffect extends NodeEffect {
     private static final Duration FSYNC_PATIENCE = Duration.ofSeconds(15);

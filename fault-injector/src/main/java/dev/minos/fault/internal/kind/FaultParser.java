@@ -136,7 +136,7 @@ public final class FaultParser {
 
     static Fault power(FaultKind kind, List<String> words) {
         Words read = Words.of(words);
-        boolean isStrict = read.glob().equals("strict");
+        boolean isStrict = kind == FaultKind.UNSYNC_DROP && read.glob().equals("strict");
         return new PowerFault(
                 PowerFault.Verb.valueOf(kind.name()),
                 read.target(),

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.minos.fault.Fault;
+import dev.minos.fault.PowerFault;
 import dev.minos.fault.Trigger;
 import java.util.List;
 import java.util.stream.Stream;
@@ -48,7 +49,7 @@ class FileStepTest {
         for (String line : List.of("unsync-drop it strict", "disk-error it once")) {
             assertEquals(line, Fault.parse(line).line());
         }
-        assertThrows(IllegalArgumentException.class, () -> Fault.parse("torn-write n1 strict"));
+        assertEquals("strict", ((PowerFault) Fault.parse("torn-write n1 strict")).glob());
         for (String text : List.of("write log following", "following start", "fsync following chmod", "write a b")) {
             assertThrows(IllegalArgumentException.class, () -> Trigger.parse("file " + text), text);
         }

@@ -71,9 +71,7 @@ public record CrashRecord(List<Seen> seen, List<FaultWindow> faults) {
                 .distinct()
                 .collect(Collectors.joining(", or "));
         return String.join("", points.subList(Math.max(0, points.size() - MOST_TOLD), points.size()))
-                + (!harshness.isEmpty()
-                        ? "The failure may need " + harshness + "."
-                        : points.isEmpty() ? "" : "No crash point needed a stricter disk than ext4.");
+                + (!harshness.isEmpty() ? "The failure may need " + harshness + "." : "");
     }
 
     /** The line of a fault and, if it struck at a step, the moment and what the disks did. */

@@ -124,7 +124,8 @@ public final class SearchCommand implements Callable<Integer> {
             split = ",",
             description =
                     "Inject only these: partition, kill, pause, delay, loss, reorder, duplicate, power, disk, clock,"
-                            + " raft, membership, failpoint, admin, damage. Default: all but damage, as far as the system and the machine"
+                            + " raft, membership, failpoint, admin, crash-points, damage. Default: all but the last two,"
+                            + " as far as the system and the machine"
                             + " support them.")
     private List<String> faults = new ArrayList<>();
 
@@ -374,6 +375,7 @@ public final class SearchCommand implements Callable<Integer> {
             faults.forEach(name -> excluded.remove(family(name)));
         } else {
             excluded.put(FaultFamily.DAMAGE, "few stores promise to survive it; name it with --with");
+            excluded.put(FaultFamily.CRASH_POINTS, "name it with --with");
             excluded.putAll(place.carriesMessages() ? MaelstromSearch.BEYOND_THE_CONTRACT : Map.of());
         }
         with.forEach(name -> excluded.remove(family(name)));

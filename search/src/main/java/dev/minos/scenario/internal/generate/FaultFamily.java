@@ -90,6 +90,8 @@ public enum FaultFamily {
             DEGRADES.of(1, 1, FaultKind.DELAY, Shape.OTHER, "log-sync {node} {tick}")),
     /** The store's own, which {@link Operations} draws. */
     ADMIN(0),
+    /** The other families at each step by which files change. Only on request, since its disks are stricter than ext4. */
+    CRASH_POINTS(0),
     /** Only on request, since few stores promise to survive it, and only at one node of a cluster. */
     DAMAGE(
             2,
@@ -109,7 +111,7 @@ public enum FaultFamily {
     }
 
     public String text() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     double weight() {

@@ -46,9 +46,9 @@ public final class CrashPoints implements Strategy {
     private int episodes;
 
     /** What decides which steps a cluster takes. */
-    private record Setup(boolean isSingle, boolean snapshotsOften) {
+    private record Setup(int nodes, boolean snapshotsOften) {
         Setup(ClusterSettings cluster) {
-            this(cluster.nodes() == 1, cluster.snapshotsOften());
+            this(cluster.nodes(), cluster.snapshotsOften());
         }
     }
 
