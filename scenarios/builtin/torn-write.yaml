@@ -19,11 +19,11 @@ load: 10%..100%
 warm-up: 2s
 time: 8s
 schedule:
-  - fault: torn-write leader
+  - fault: torn-write leader raft/**
     for: 2s
     reach: [failover, restart]
   - wait: 2s
-    fault: torn-write one
+    fault: torn-write one raft/**
     for: 2s
     reach: [failover, restart]
   - wait: 2s

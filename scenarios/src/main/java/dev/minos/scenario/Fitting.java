@@ -253,10 +253,12 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
             throw new UnfitException("no fault of " + written.name() + " applies to a system of "
                     + (nodes == 1 ? "one node" : nodes + " nodes"));
         }
-        if (builtIn != null
-                && builtIn.faults().containsAll(written.faults())
-                && !capabilities.contains(Capability.LEADER)) {
-            scenario = Leaderless.of(scenario, leftOut::add);
+        if (builtIn != null && builtIn.faults().containsAll(written.faults())) {
+            if (!hasMinosNodes()) {
+                // Another store has other files.
+                scenario = FaultOmission.of(scenario, line -> line.replace(" raft/**", ""), any -> true, leftOut::add);
+            }
+            scenario = capabilities.contains(Capability.LEADER) ? scenario : Leaderless.of(scenario, leftOut::add);
         }
         if (builtIn == null
                 || written.workload().kind().isOfRegisters()

@@ -222,7 +222,7 @@ public final class VolatileDisk implements Disk {
                 Content.Torn half = content.tear(random, struck ? strike : Content.Strike.NONE);
                 if (half != null) {
                     torn = tree.path(inode) + ", write of bytes " + half.from() + " to " + half.to() + " torn at byte "
-                            + half.at() + (half.isInsideSector() ? DiskSteps.INSIDE_SECTOR : "");
+                            + half.at() + (half.isInsideSector() && !half.isAppend() ? DiskSteps.INSIDE_SECTOR : "");
                 }
             }
         }

@@ -80,6 +80,13 @@ final class PromisedTest {
     }
 
     @Test
+    void anyFileOfAnotherStoreCanBeTorn() throws IOException {
+        assertEquals(
+                "torn-write leader",
+                fitted(LED, "torn-write").scenarios().get(0).faults().get(0).line());
+    }
+
+    @Test
     void aStoreCanBeHeldToMoreAndTheRunRecordsThat() throws IOException {
         Scenario held = ScenarioBuilder.of(
                 Catalogue.scenario("kill-leader").orElseThrow(), draft -> draft.holdTo = Set.of("failover"));

@@ -216,7 +216,7 @@ public final class Content implements AutoCloseable {
     }
 
     /** Where a page was torn: bytes before {@code at} are new, those from it on up to {@code to} are old. */
-    public record Torn(long from, long at, long to) {
+    public record Torn(long from, long at, long to, boolean isAppend) {
         public boolean isInsideSector() {
             return at % SECTOR_BYTES != 0;
         }
@@ -283,7 +283,11 @@ public final class Content implements AutoCloseable {
         System.arraycopy(after, 0, mixed, 0, boundary);
         kept.put(page, mixed);
         long start = page * PAGE_BYTES;
-        return new Torn(start + change[0], start + boundary, start + change[1] + 1);
+        return new Torn(
+                start + change[0],
+                start + boundary,
+                start + change[1] + 1,
+                start + change[0] >= Math.min(durableSize, cut));
     }
 
     /**

@@ -100,7 +100,12 @@ public final class PowerEffect extends NodeEffect {
                     forgotten.addAll(fault.strict() ? steps.forgetUnsyncedNames() : Set.of());
                     unsynced.put(node, steps.unsynced());
                 }
-                losses.put(node, tears ? disk.tornPowerFailure(seed) : disk.powerFailure());
+                Disk.Loss loss = tears ? disk.tornPowerFailure(seed) : disk.powerFailure();
+                losses.put(node, loss);
+                if (fault.glob().equals("**") && String.valueOf(loss.torn()).endsWith(DiskSteps.INSIDE_SECTOR)) {
+                    // A store may rely on atomic sectors and refuse such a file, unless the scenario names it.
+                    cluster.process(node).damaged(true);
+                }
                 if (disk.showsOnlyWhatIsDurable()) {
                     verified.add(node);
                 }

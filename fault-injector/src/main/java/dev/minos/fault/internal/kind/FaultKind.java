@@ -66,7 +66,7 @@ public enum FaultKind {
     CRASH(FaultParser::failpoint, Impact.OTHER, Remains.STATE, Mechanism.FAILPOINTS, "snapshot-chunks n1 after 1"),
     UNSYNC_DROP(FaultParser::power, Impact.ENDS, Remains.ERRORS, Mechanism.FUSE, "n1"),
     TORN_WRITE(FaultParser::power, Impact.ENDS, Remains.ERRORS, Mechanism.FUSE, "n1"),
-    DISK_ERROR(FaultParser::disk, Impact.MAY_END, Remains.ERRORS, Mechanism.FUSE, "n1 write 20%"),
+    DISK_ERROR(FaultParser::disk, Impact.MAY_END, Remains.ERRORS, Mechanism.FUSE, "n1 write 20%", "n1 once"),
     DISK_FULL(FaultParser::disk, Impact.MAY_END, Remains.ERRORS, Mechanism.FUSE, "n1"),
     SLOW_FSYNC(FaultParser::disk, Impact.OTHER, Remains.STATE, Mechanism.FUSE, "n1 200ms"),
     CLOCK(
