@@ -40,7 +40,7 @@ public final class BoundedStaleness {
             if (history.invokedNanos(op) < 0
                     || (history.outcome(op) != Outcome.INFO && history.completedNanos(op) < 0)) {
                 String why = "a staleness bound needs timestamps, and the operation at index " + history.index(op)
-                        + " lacks one";
+                        + " lacks one, or its unit; state that with --time-unit, or in a header such as start_ms";
                 return CheckResult.of(new Verdict.Unknown(why, List.of(), 0));
             }
         }

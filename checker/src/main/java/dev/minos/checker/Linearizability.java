@@ -81,8 +81,8 @@ public final class Linearizability {
     }
 
     /**
-     * What makes a pass of this history doubtful, for {@link CheckResult#withWarning}: no write has a value, or a read of a
-     * set holds an element twice.
+     * What makes a pass of this history doubtful, for {@link CheckResult#withWarning}: no write has a value, a read of a
+     * set holds an element twice, a process releases another's lock, or a fencing token or a version falls.
      *
      * @throws IllegalArgumentException if an operation is malformed for the model
      */

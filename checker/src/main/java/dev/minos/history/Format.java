@@ -65,15 +65,16 @@ public enum Format {
      * @param file its name in error messages
      * @throws HistoryFormatException naming file, line and what was expected there
      */
-    History read(BufferedInputStream in, String file, ReadOptions.Keys keys, BlockOptions blocks) throws IOException {
+    History read(BufferedInputStream in, String file, ReadOptions reading, BlockOptions blocks) throws IOException {
         try {
             HistoryDraft draft = switch (this) {
-                case JSONL -> new JsonlReader(in, file, keys, blocks).read();
-                case PORCUPINE_KV -> new EdnHistoryReader(in, keys, EdnHistoryReader.Dialect.PORCUPINE, blocks).read();
-                case JEPSEN_EDN -> new EdnHistoryReader(in, keys, EdnHistoryReader.Dialect.JEPSEN, blocks).read();
-                case JEPSEN_TXT, JEPSEN_LOG -> new JepsenLineReader(in, keys, this, blocks).read();
-                case JSON -> new JsonHistoryReader(in, keys, blocks).read();
-                case CSV -> RowHistory.of(CsvTable.read(in), RowHistory.Cells.CSV, keys);
+                case JSONL -> new JsonlReader(in, file, reading, blocks).read();
+                case PORCUPINE_KV ->
+                    new EdnHistoryReader(in, reading, EdnHistoryReader.Dialect.PORCUPINE, blocks).read();
+                case JEPSEN_EDN -> new EdnHistoryReader(in, reading, EdnHistoryReader.Dialect.JEPSEN, blocks).read();
+                case JEPSEN_TXT, JEPSEN_LOG -> new JepsenLineReader(in, reading, this, blocks).read();
+                case JSON -> new JsonHistoryReader(in, reading, blocks).read();
+                case CSV -> RowHistory.of(CsvTable.read(in), RowHistory.Cells.CSV, reading);
                 case PLUME -> new PlumeReader(in, blocks).read();
             };
             if (this == PORCUPINE_KV || this == JEPSEN_EDN || this == JEPSEN_TXT || this == JEPSEN_LOG) {

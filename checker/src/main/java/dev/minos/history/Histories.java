@@ -53,7 +53,7 @@ public final class Histories {
             if (format == Format.JSONL && keys == ReadOptions.Keys.INDEPENDENT && content.hasKeysInValues()) {
                 format = Format.JSON;
             }
-            return format.read(in, file.toString(), keys, BlockOptions.DEFAULT);
+            return format.read(in, file.toString(), options.forFile(file), BlockOptions.DEFAULT);
         } catch (ZipException | EOFException e) {
             throw damaged(file, e);
         }

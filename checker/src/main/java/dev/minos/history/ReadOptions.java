@@ -2,6 +2,7 @@ package dev.minos.history;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -10,8 +11,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param format null to find out from the content
  * @param keys where the keys of a Jepsen history are
+ * @param timeUnit the unit of times that are bare numbers; null for nanoseconds in events, and for no unit in rows
  */
-public record ReadOptions(@Nullable Format format, Keys keys) {
+public record ReadOptions(
+        @Nullable Format format, Keys keys, @Nullable TimeUnit timeUnit) {
     private static final Pattern OF_RUN = Pattern.compile("(history\\.(edn|txt|json)|jepsen\\.log)(\\.gz)?");
 
     /** Where the keys of a Jepsen history are. */
@@ -24,6 +27,11 @@ public record ReadOptions(@Nullable Format format, Keys keys) {
         SINGLE
     }
 
+    /** Without a unit of time. */
+    public ReadOptions(@Nullable Format format, Keys keys) {
+        this(format, keys, null);
+    }
+
     /** Finds the format from the content; takes values as they are. */
     public static ReadOptions detect() {
         return new ReadOptions(null, Keys.NONE);
@@ -31,17 +39,17 @@ public record ReadOptions(@Nullable Format format, Keys keys) {
 
     /** The same for a known format: a file in another format is rejected. */
     public ReadOptions as(Format known) {
-        return new ReadOptions(known, keys);
+        return new ReadOptions(known, keys, timeUnit);
     }
 
     /** The same with each value read as {@code [key value]}. */
     public ReadOptions independent() {
-        return new ReadOptions(format, Keys.INDEPENDENT);
+        return new ReadOptions(format, Keys.INDEPENDENT, timeUnit);
     }
 
     /** The same with key fields ignored, as Knossos ignores them. */
     public ReadOptions singleKey() {
-        return new ReadOptions(format, Keys.SINGLE);
+        return new ReadOptions(format, Keys.SINGLE, timeUnit);
     }
 
     /**

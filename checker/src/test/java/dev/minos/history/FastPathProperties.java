@@ -67,7 +67,11 @@ class FastPathProperties {
             throws IOException {
         History history;
         try {
-            history = format.read(new BufferedInputStream(new ByteArrayInputStream(file)), "file", keys, blocks);
+            history = format.read(
+                    new BufferedInputStream(new ByteArrayInputStream(file)),
+                    "file",
+                    new ReadOptions(format, keys),
+                    blocks);
         } catch (HistoryFormatException e) {
             return List.of(String.valueOf(e.getMessage()));
         }

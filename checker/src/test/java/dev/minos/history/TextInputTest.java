@@ -151,7 +151,7 @@ class TextInputTest extends HistoryFileFixture {
         HistoryFormatException e = assertThrows(
                 HistoryFormatException.class,
                 () -> format.read(
-                        new BufferedInputStream(endless), "endless", ReadOptions.Keys.NONE, BlockOptions.DEFAULT));
+                        new BufferedInputStream(endless), "endless", ReadOptions.detect(), BlockOptions.DEFAULT));
         assertEquals("endless:" + lineOfValue(format) + ": " + Limits.TOO_LONG, e.getMessage());
     }
 

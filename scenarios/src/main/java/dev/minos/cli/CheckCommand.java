@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -89,7 +90,7 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--total",
             paramLabel = "N",
-            description = "Sum of all balances of a bank. Default: the sum that most reads have.")
+            description = "Sum of all balances of a bank. Default: the initial sum, as far as the reads show it.")
     private @Nullable Long total;
 
     @Option(names = "--negative-balances", description = "Allow negative balances in a bank.")
@@ -135,6 +136,13 @@ public final class CheckCommand implements Callable<Integer> {
             description = "Check bounded staleness instead of linearizability: no read may return a value that was"
                     + " overwritten more than TIME before the read began. Needs registers and timestamps.")
     private @Nullable String maxStaleness;
+
+    @Option(
+            names = "--time-unit",
+            paramLabel = "ns|us|ms|s",
+            description =
+                    "Unit of times that are bare numbers. Default: ns for events; for rows, the unit in the header.")
+    private @Nullable String timeUnit;
 
     @Option(
             names = "--engine",
@@ -278,7 +286,8 @@ public final class CheckCommand implements Callable<Integer> {
 
     private HistoryJudge judge(CheckProgress progress) {
         try {
-            ReadOptions reading = ReadOptions.detect();
+            ReadOptions reading =
+                    new ReadOptions(null, ReadOptions.Keys.NONE, timeUnit == null ? null : unit(timeUnit));
             reading = format.equals("auto") ? reading : reading.as(Format.of(format));
             if (independent && singleKey) {
                 throw new IllegalArgumentException("--independent and --single-key exclude each other.");
@@ -317,6 +326,16 @@ public final class CheckCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     e.getMessage() + " (for transactions: " + String.join(", ", TransactionChoice.MODELS) + ")", e);
         }
+    }
+
+    private static TimeUnit unit(String name) {
+        return switch (name) {
+            case "ns" -> TimeUnit.NANOSECONDS;
+            case "us" -> TimeUnit.MICROSECONDS;
+            case "ms" -> TimeUnit.MILLISECONDS;
+            case "s" -> TimeUnit.SECONDS;
+            default -> throw new IllegalArgumentException("--time-unit is '" + name + "', expected ns, us, ms or s.");
+        };
     }
 
     private NilRead nilRead() {

@@ -17,6 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code minos check}: the models of Jepsen's queue, set, counter and id tests, and the choice of a model. */
 class CheckModelsTest {
@@ -262,6 +265,131 @@ class CheckModelsTest {
         history("0 add 1 ok 1", "0 read nil fail nil");
         check(64);
         assertSays("--model set or --model counter");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0 enqueue 1 ok 1;1 dequeue nil fail :exhausted                  | 0 | dequeue at index 2 (exhausted)
+            0 enqueue 1 ok 1;1 dequeue nil fail nil,:error,:empty           | 0 | found the queue empty, the history is
+            0 enqueue 1 ok 1;1 dequeue nil fail nil;1 drain nil ok [1]      | 0 | found the queue empty, the history is
+            0 write 1 ok 1;1 read nil fail nil,:error,[:key-does-not-exist] | 0 | If they found nothing
+            0 write 1 ok 1;1 cas [1,2] fail nil,:error,:precondition-failed | 0 | --failed-cas observe
+            0 acquire nil ok nil;1 release nil ok nil                       | 0 | ignores who owns a lock
+            0 acquire nil ok 5;0 release nil ok nil;1 acquire nil ok 5      | 0 | ignores fencing tokens
+            0 acquire 1 ok {:fence,5};0 release 2 ok {:fence,0};1 acquire 3 ok {:fence,4} | 0 | returned 4 after
+            0 acquire nil ok nil,:token,5;0 release nil ok nil;1 acquire nil ok nil,:fence,4 | 0 | returned 4 after
+            0 acquire nil ok nil;0 acquire nil ok nil                       | 1 | reentrant
+            0 acquire 9 ok 9;0 release 9 ok 9;1 acquire 4 ok 4              | 0 | returned 4 after
+            0 add 1 ok 1;1 read nil ok [1];1 read nil fail :not-found       | 0 | If they found nothing
+            0 append "a" ok "a";1 read nil ok "a";1 read nil fail :missing  | 0 | If they found nothing
+            0 send [[:send,1,2]] ok [[:send,1,[0,2]]];1 subscribe [1] ok [1];1 poll [[:poll]] info nil | 1 | indeterminate polls
+            0 write nil ok 3;1 read nil ok 3                                | 1 | differs from that of its invocation
+            0 write [nil,3] ok [1,3];1 cas [nil,[3,4]] info nil;0 read [nil,nil] ok [2,4]      | 0 | [version value]
+            0 write [nil,3] ok [1,3];1 cas [nil,[3,4]] ok [2,[3,4]];0 read [nil,nil] ok [1,3]  | 1 | [version value]
+            0 write [nil,3] ok [1,3];1 write [nil,3] ok [2,3];0 read [nil,nil] ok [1,3]        | 0 | ignores versions
+            """)
+    void whatTheCheckIgnoresIsSaidInEveryOutput(String operations, int exit, String words) throws IOException {
+        history(operations.split(";", -1));
+        check(exit);
+        assertSays(words);
+        Path page = directory.resolve("page.html");
+        check(exit, "--json", "--report", page.toString());
+        assertSays(words);
+        assertTrue(Files.readString(page).contains(words));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "0 enqueue 1 ok 1;1 dequeue nil fail :timeout;1 dequeue nil ok 1;1 dequeue nil fail :exhausted",
+                "1 read nil fail :not-found;0 write 1 ok :ok;1 cas [2,3] fail nil,:error,:cas-failed;1 read nil ok 1",
+                "0 acquire nil ok 4;1 release nil fail nil;0 release nil ok nil;1 acquire nil ok 5",
+                "2 acquire 2 ok 2;2 release 2 ok 2;1 acquire 1 ok 1",
+                "0 acquire nil info nil;5 release nil ok nil"
+            })
+    void whatCannotChangeTheVerdictIsNotMentioned(String operations) throws IOException {
+        history(operations.split(";", -1));
+        check(0);
+        assertFalse(output.contains("ignores"), output);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1 subscribe [4] ok [4]                       | 0  | cannot check the order of polls
+            1 assign [4] ok [4],:seek-to-beginning?,true | 0  | valid
+            1 assign [4] ok [4]                          | 1  | nonmonotonic-poll
+            1 debug-topic-partitions [4] ok {}           | 1  | nonmonotonic-poll
+            2 txn [[:poll],[:send,4,8]] info nil         | 64 | kafka cannot check transactions
+            2 poll [[:poll],[:poll]] info nil            | 64 | kafka cannot check transactions
+            2 seek nil info nil                          | 64 | kafka has no operation "seek"
+            """)
+    void aPollMayRepeatOnlyIfTheConsumerWasMoved(String between, int exit, String words) throws IOException {
+        String poll = "1 poll [[:poll]] ok [[:poll,{4,[[0,7]]}]]";
+        history("0 send [[:send,4,7]] ok [[:send,4,[0,7]]]", poll, between, poll);
+        check(exit);
+        assertSays(words);
+    }
+
+    @Test
+    void aRefusalNamesTheModelThatWasMeant() throws IOException {
+        history("0 txn [[:poll],[:send,4,8]] info nil");
+        check(64);
+        assertSays("kafka cannot check transactions");
+        history("0 lock nil ok nil", "0 unlock nil ok nil");
+        check(64);
+        assertSays("acquire and release (model mutex)");
+    }
+
+    @Test
+    void aReleaseIsShownWithTheAcquireThatItEnds() throws IOException {
+        file = directory.resolve("lock.jsonl");
+        Histories.writeJsonl(
+                History.builder()
+                        .invoke(7, "acquire", null)
+                        .ok(7)
+                        .invoke(1, "acquire", null)
+                        .invoke(2, "acquire", null)
+                        .invoke(7, "release", null)
+                        .ok(7)
+                        .ok(1)
+                        .ok(2)
+                        .build(),
+                file);
+        check(1, "--json");
+        assertSays("\"operations\":[0,2,3,4]");
+    }
+
+    @Test
+    void longValuesAreAbridged() throws IOException {
+        String value = '"' + "x".repeat(50_000) + '"';
+        history("0 write " + value + " ok nil", "0 write 2 ok 2", "1 read nil ok " + value);
+        check(1, "--measure");
+        assertTrue(output.length() < 5_000);
+    }
+
+    @Test
+    void aStalenessBoundNeedsTheUnitOfTheTimes() throws IOException {
+        String events = """
+                {"process":0,"type":"invoke","f":"write","value":1,"time":0}
+                {"process":0,"type":"ok","f":"write","time":10}
+                {"process":1,"type":"invoke","f":"read","time":60000}
+                {"process":1,"type":"ok","f":"read","time":60010}
+                """;
+        file = Files.writeString(directory.resolve("times"), events);
+        check(2, "--max-staleness=2s");
+        assertSays("spans 60,000 nanoseconds");
+        check(1, "--max-staleness=0s");
+        assertSays("implausible");
+        String rows = "process,f,value,start,end\n0,write,1,0,10\n1,read,,60000,60010\n";
+        for (String text :
+                List.of(events, events.replace("}", ".5}"), "[" + events.replace("}\n{", "},{") + "]", rows)) {
+            Files.writeString(file, text);
+            check(1, "--max-staleness=2s", "--time-unit=ms");
+            check(0, "--max-staleness=59995ms", "--time-unit=ms");
+            assertFalse(output.contains("warning"), output);
+        }
+        Files.writeString(file, rows.replace("start", "start_us"));
+        check(65, "--time-unit=ms");
     }
 
     private void assertRecognized(String model, String... operations) throws IOException {

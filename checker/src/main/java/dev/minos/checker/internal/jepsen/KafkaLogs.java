@@ -5,6 +5,7 @@ import static dev.minos.checker.internal.jepsen.LogOperation.COMMIT;
 import static dev.minos.checker.internal.jepsen.LogOperation.CRASH;
 import static dev.minos.checker.internal.jepsen.LogOperation.POLL;
 import static dev.minos.checker.internal.jepsen.LogOperation.SEND;
+import static dev.minos.checker.internal.jepsen.LogOperation.SUBSCRIBE;
 
 import dev.minos.checker.internal.invariant.Invariant;
 import dev.minos.checker.internal.invariant.Invariant.Result;
@@ -33,7 +34,7 @@ public final class KafkaLogs implements Invariant {
 
     @Override
     public void validate(History history) {
-        Invariant.requireFunctions(engine(), history, List.of(SEND, POLL, COMMIT, ASSIGN, CRASH));
+
         Map<List<@Nullable Object>, Integer> sends = new HashMap<>();
         for (int op = 0; op < history.size(); op++) {
             LogOperation values = LogOperation.of(history.operation(op));
@@ -47,6 +48,10 @@ public final class KafkaLogs implements Invariant {
                                 + Tally.text(values.sent()));
             }
         }
+        Invariant.requireFunctions(
+                engine(),
+                history.select(op -> !history.f(op).startsWith("debug")),
+                List.of(SEND, POLL, COMMIT, ASSIGN, SUBSCRIBE, CRASH));
     }
 
     @Override
@@ -104,6 +109,13 @@ public final class KafkaLogs implements Invariant {
             tally.count("acknowledged", acknowledged);
             Result violation = findings.violation();
             if (violation != null) {
+                if (String.valueOf(violation.anomaly()).matches("(lost|unseen)-message")
+                        && history.functions().contains(SUBSCRIBE)
+                        && Arrays.stream(operations)
+                                .anyMatch(op -> history.f(op).equals(POLL) && history.outcome(op) == Outcome.INFO)) {
+                    tally.warn("the check ignores indeterminate polls, but after a subscribe one may have consumed the"
+                            + " message; end the test by polling every key from the beginning");
+                }
                 return violation;
             }
             if (untested > 0) {
@@ -148,8 +160,10 @@ public final class KafkaLogs implements Invariant {
                 if (shown != null) {
                     client.sent(op, key, log(key), shown);
                 }
+            } else if (f.equals(SUBSCRIBE) && history.outcome(op) != Outcome.FAIL) {
+                client.subscribed();
             } else if (f.equals(ASSIGN) && history.outcome(op) != Outcome.FAIL) {
-                client.assigned(values.keys());
+                client.assigned(op, values.keys());
                 if (values.hasOffsets()) {
                     commits.fetched(op, values);
                 }

@@ -20,16 +20,24 @@ final class LogClient {
 
     private final Map<String, Sighting> polled = new HashMap<>();
 
+    private boolean isSubscribed;
+
     LogClient(History history, LogFindings findings) {
         this.history = history;
         this.findings = findings;
     }
 
-    /** The process keeps its place only in the keys that it is assigned. */
-    void assigned(List<String> keys) {
+    /** The process keeps its place only in the keys that it is assigned. A final assign seeks to the beginning. */
+    void assigned(int op, List<String> keys) {
         Set<String> kept = new HashSet<>(keys);
         sent.keySet().retainAll(kept);
-        polled.keySet().retainAll(kept);
+        polled.keySet().retainAll(isSubscribed || history.isFinal(op) ? Set.of() : kept);
+        isSubscribed = false;
+    }
+
+    /** Until the next assign, a rebalance may move the process between any two polls. */
+    void subscribed() {
+        isSubscribed = true;
     }
 
     /** @param shown where the message is known to be; only a poll shows that for an indeterminate send */
@@ -66,6 +74,17 @@ final class LogClient {
     }
 
     private void follow(String key, KeyLog log, Sighting before, Sighting now) {
+        Sighting next = log.from(before.offset() + 1);
+        if (isSubscribed && before.op() != now.op()) {
+            if (next == null || next.offset() != now.offset()) {
+                findings.warn(
+                        "unchecked-poll-jump",
+                        () -> "the model kafka cannot check the order of polls after a subscribe, because a rebalance"
+                                + " may move the consumer: in " + LogFindings.key(key) + ", " + log.clause(before)
+                                + ", and next " + log.clause(now));
+            }
+            return;
+        }
         if (now.offset() <= before.offset()) {
             findings.add(
                     Kind.NONMONOTONIC_POLL,
@@ -75,7 +94,7 @@ final class LogClient {
                             + steps(proof, log, before, now));
             return;
         }
-        Sighting next = log.from(before.offset() + 1);
+
         if (next != null && next.offset() < now.offset()) {
             findings.add(Kind.POLL_SKIP, key, now.op(), (proof, subject) -> {
                 String steps = steps(proof, log, before, now);

@@ -29,6 +29,7 @@ record LogOperation(
     static final String POLL = "poll";
     static final String COMMIT = "commit";
     static final String ASSIGN = "assign";
+    static final String SUBSCRIBE = "subscribe";
     static final String CRASH = "crash";
 
     private static final Map<String, String> SHAPES = Map.of(
@@ -43,6 +44,15 @@ record LogOperation(
 
     /** @throws IllegalArgumentException if a value has another shape */
     static LogOperation of(Operation operation) {
+        boolean hasSteps = operation.f().equals(SEND) || operation.f().equals(POLL);
+        if (operation.f().equals("txn")
+                || (hasSteps
+                        && operation.argument() instanceof List<?> steps
+                        && steps.size() > 1
+                        && steps.get(0) instanceof List)) {
+            throw new IllegalArgumentException("the model kafka cannot check transactions, such as the " + operation.f()
+                    + " at index " + operation.index() + "; each operation must be one send or one poll");
+        }
         try {
             return read(operation);
         } catch (IllegalArgumentException e) {

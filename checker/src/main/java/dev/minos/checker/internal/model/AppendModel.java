@@ -3,6 +3,7 @@ package dev.minos.checker.internal.model;
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
+import dev.minos.history.Values;
 import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ public final class AppendModel implements Model<String> {
 
     @Override
     public String describe(String state) {
-        return Phrases.value(state);
+        return Values.text(state);
     }
 
     @Override

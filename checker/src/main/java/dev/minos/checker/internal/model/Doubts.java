@@ -7,16 +7,25 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
+import java.util.function.IntToLongFunction;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what a built-in model accepts although it suggests a fault of the store or of the file. */
 public final class Doubts {
     private static final Set<String> WRITES = Set.of(Operation.WRITE, Operation.CAS, "append", "add", "enqueue");
+    private static final Pattern TOKEN = Pattern.compile("(?i)fenc|token");
 
     private Doubts() {}
 
@@ -32,7 +41,86 @@ public final class Doubts {
                 && (base instanceof SetModel || base.name().equals("set-final"))) {
             duplicates(history, base instanceof InvariantModel, warnings);
         }
+        if (object instanceof MutexModel) {
+            foreignRelease(history, warnings);
+            falling(history, "fencing token", op -> token(history, op), warnings);
+        } else if (object instanceof RegisterModel) {
+            falling(history, "version", history::version, warnings);
+        }
         return warnings;
+    }
+
+    private static void foreignRelease(History history, List<String> warnings) {
+        // By key and process, the acquire that the process has not tried to release.
+        Map<Integer, Map<Integer, Integer>> held = new HashMap<>();
+        for (int op = 0; op < history.size(); op++) {
+            if (history.outcome(op) == Outcome.FAIL || Responses.isDeclined(history.operation(op))) {
+                continue;
+            }
+            Map<Integer, Integer> holders = held.computeIfAbsent(history.key(op), key -> new HashMap<>());
+            if (history.f(op).equals("acquire") && history.outcome(op) == Outcome.OK) {
+                holders.put(history.process(op), op);
+            } else if (holders.remove(history.process(op)) == null && history.outcome(op) == Outcome.OK) {
+                for (int acquire : holders.values()) {
+                    if (history.completed(acquire) < history.invoked(op)) {
+                        warnings.add("the check ignores who owns a lock, but " + name(history, op)
+                                + " succeeded while another process held it, after " + name(history, acquire));
+                        return;
+                    }
+                }
+            }
+        }
+    }
+
+    /** What an acquire returned: a number, or one in a map such as Hazelcast's; not positive if there is none. */
+    private static long token(History history, int op) {
+        Object result = history.values().get(history.result(op));
+        result = echoes(history, op) && Long.valueOf(history.process(op)).equals(result) ? null : result;
+        for (var entry : (result instanceof Map<?, ?> map ? map : Map.of()).entrySet()) {
+            result = TOKEN.matcher(String.valueOf(entry.getKey())).find() ? entry.getValue() : result;
+        }
+        return !history.f(op).equals("acquire") ? -1 : result instanceof Long token ? token : history.version(op);
+    }
+
+    /** Finds a number below that of an earlier operation, or a token that repeats. A delete may reset the numbers. */
+    private static void falling(History history, String noun, IntToLongFunction number, List<String> warnings) {
+        int[] highest = new int[history.keys().size() + 1];
+        Arrays.fill(highest, -1);
+        BitSet deleted = new BitSet();
+        IntStream.range(0, history.size())
+                .filter(op -> history.f(op).equals(Operation.DELETE))
+                .forEach(op -> deleted.set(history.key(op) + 1));
+        Queue<Integer> open = new PriorityQueue<>(Comparator.comparingInt(history::completed));
+        for (int op = 0; op < history.size(); op++) {
+            long now = number.applyAsLong(op);
+            if (now <= 0 || history.outcome(op) != Outcome.OK || deleted.get(history.key(op) + 1)) {
+                continue;
+            }
+            open.add(op);
+            while (history.completed(open.element()) < history.invoked(op)) {
+                int done = open.remove();
+                int key = history.key(done) + 1;
+                highest[key] = highest[key] < 0 || number.applyAsLong(done) > number.applyAsLong(highest[key])
+                        ? done
+                        : highest[key];
+            }
+            int before = highest[history.key(op) + 1];
+            long earlier = before < 0 ? 0 : number.applyAsLong(before);
+            if (now < earlier || (now == earlier && history.f(op).equals("acquire") && !echoes(history, op))) {
+                warnings.add("the check ignores " + noun + "s, but " + name(history, op) + " returned " + now
+                        + " after " + name(history, before) + " had returned " + earlier);
+                return;
+            }
+        }
+    }
+
+    /** A result that repeats the argument may be a token, as in a row, but also the owner or the length of a lease. */
+    private static boolean echoes(History history, int op) {
+        return history.result(op) != Values.NULL && history.result(op) == history.argument(op);
+    }
+
+    private static String name(History history, int op) {
+        return Phrases.operation(history.operation(op)) + " (index " + history.index(op) + ")";
     }
 
     private static boolean writesNoValue(History history, Model<?> object) {
@@ -85,8 +173,7 @@ public final class Doubts {
             Set<@Nullable Object> elements = new HashSet<>();
             for (Object element : history.values().get(history.result(read)) instanceof List<?> all ? all : List.of()) {
                 if (!elements.add(element)) {
-                    warnings.add(Phrases.operation(history.operation(read)) + " (index " + history.index(read)
-                            + ") holds " + Phrases.shortened(Phrases.value(element))
+                    warnings.add(name(history, read) + " holds " + Phrases.shortened(Phrases.value(element))
                             + " more than once; the check ignores duplicates, but a set has none");
                     return;
                 }

@@ -4,6 +4,7 @@ import dev.minos.checker.Model;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.history.Values;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -116,7 +117,7 @@ public final class QueueModel implements Model<QueueModel.State> {
 
     @Override
     public String describe(State state) {
-        return Phrases.value(state.elements()) + (state.draining().isEmpty() ? "" : " with a drain in progress");
+        return Values.text(state.elements()) + (state.draining().isEmpty() ? "" : " with a drain in progress");
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.minos.checker.Model;
 import dev.minos.checker.internal.invariant.FinalSet;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
+import dev.minos.history.Values;
 import java.util.ArrayList;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +72,6 @@ public final class SetModel implements Model<GrowingSet> {
 
     @Override
     public String describe(GrowingSet state) {
-        return Phrases.value(new ArrayList<>(state.elements()));
+        return Values.text(new ArrayList<>(state.elements()));
     }
 }

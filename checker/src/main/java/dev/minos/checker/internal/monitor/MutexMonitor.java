@@ -54,15 +54,16 @@ final class MutexMonitor implements Monitor {
         return Finding.yes(order.toArray());
     }
 
-    /** The operation that is stuck, the one that left the lock in its way, and the one before that if the two overlap. */
+    /** The operation that is stuck, the one that left the lock in its way, and the pair before that if they overlap. */
     @Override
     public Violation violation(Subject recorded) {
         int last = order.pop();
         int before = order.pop();
         boolean isPast = before >= 0 && subject.precedes(before, last);
+        int opening = isPast ? -1 : order.pop();
         boolean resumed = isPast || order.pop() >= 0;
         before = isPast ? -1 : before;
-        boolean start = last >= 0 && before < 0 ? !held : held;
+        boolean start = last >= 0 && (before < 0 || opening >= 0) ? !held : held;
         String state = held ? "held" : "free";
         String opposite = held ? "release" : "acquire";
         String cause = last < 0
@@ -73,7 +74,7 @@ final class MutexMonitor implements Monitor {
                         + " is needed for an earlier " + (held ? "acquire)" : "release)")
                 : "";
         return subject.violation(
-                new int[] {before, last, stuck},
+                new int[] {opening, before, last, stuck},
                 start,
                 resumed,
                 stuck,

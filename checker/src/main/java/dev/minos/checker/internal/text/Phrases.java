@@ -21,12 +21,20 @@ public final class Phrases {
 
     /** A value as the file has it, so its type can be seen: {@code 7}, {@code 7.0} and {@code "7"} differ. */
     public static String value(@Nullable Object value) {
-        return value == null ? "nothing" : Values.text(value);
+        return value == null ? "nothing" : abridged(Values.text(value));
     }
 
     /** A key: a string as it is, anything else as the file has it. */
     public static String key(@Nullable Object key) {
-        return key instanceof String text ? text : Values.text(key);
+        return abridged(key instanceof String text ? text : Values.text(key));
+    }
+
+    /** The hash tells apart long values that begin alike. */
+    private static String abridged(String text) {
+        return text.length() <= 2 * LONGEST
+                ? text
+                : shortened(text) + " (" + text.length() + " characters, hash " + Integer.toHexString(text.hashCode())
+                        + ")";
     }
 
     /** The beginning of a text that is too long for a sentence. */

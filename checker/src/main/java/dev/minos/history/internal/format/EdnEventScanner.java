@@ -54,8 +54,9 @@ final class EdnEventScanner implements Block.Scanner<EdnEventScanner.Scanned> {
     private boolean field(String field, JepsenEvents.Raw raw) {
         return switch (field) {
             case "time" -> {
-                raw.timeNanos = edn.whole();
-                yield raw.timeNanos != EdnScanner.NO_NUMBER;
+                long time = edn.whole();
+                raw.time = time;
+                yield time != EdnScanner.NO_NUMBER;
             }
             case "index" -> {
                 long index = edn.whole();

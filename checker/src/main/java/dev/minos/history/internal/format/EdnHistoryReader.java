@@ -34,13 +34,13 @@ public final class EdnHistoryReader {
         PORCUPINE
     }
 
-    public EdnHistoryReader(InputStream in, ReadOptions.Keys keys, Dialect dialect, BlockOptions options) {
+    public EdnHistoryReader(InputStream in, ReadOptions reading, Dialect dialect, BlockOptions options) {
         this.dialect = dialect;
         input = new ScannedInput<>(in, '}', options, EdnEventScanner::new);
         text = new RecordReader(input);
         edn = new EdnReader(text);
         events = new JepsenEvents(
-                keys,
+                reading,
                 dialect == Dialect.PORCUPINE
                         ? JepsenEvents.KeyField.ALWAYS_THE_KEY
                         : JepsenEvents.KeyField.MAYBE_THE_TESTS_OWN);

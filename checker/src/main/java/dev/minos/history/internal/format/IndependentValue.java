@@ -32,7 +32,7 @@ record IndependentValue(@Nullable Object key, @Nullable Object value) {
     /** Refuses an invocation that makes sense only with independent keys. */
     static void refuse(String f, @Nullable Object value) {
         if (value instanceof List<?> list
-                && ((f.equals(Operation.READ) && list.size() == 2 && list.get(1) == null)
+                && ((f.equals(Operation.READ) && list.size() == 2 && list.get(0) != null && list.get(1) == null)
                         || (f.equals(Operation.CAS) && list.size() == 3))) {
             throw new IllegalArgumentException("a " + f + " of " + BadInput.brief(Edn.print(value))
                     + ": these values are Jepsen's [key value]; read them with --independent");

@@ -8,13 +8,16 @@ import dev.minos.history.Values;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.edn.Edn;
 import dev.minos.history.internal.rows.IsoTime;
+import dev.minos.history.internal.rows.Timeline;
 import dev.minos.history.internal.text.BadInput;
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,10 +32,15 @@ import org.jspecify.annotations.Nullable;
  * Events that break the contract are refused with an {@link IllegalArgumentException}.
  */
 final class JepsenEvents {
+    /** A field whose name starts like this, such as {@code fencing_token}, is the field {@code token}. */
+    static final String FENCE = "fenc";
+
     private static final String TIMED_OUT = "timed-out";
 
     private final HistoryDraft to = new HistoryDraft();
     private final ReadOptions.Keys keys;
+    private final @Nullable TimeUnit timeUnit;
+    private final WriteResults writeResults = new WriteResults(to);
     private final @Nullable KeyFields keyFields;
     /** The operations whose invocation was {@code [key value]}. */
     private final BitSet keyInValue = new BitSet();
@@ -82,7 +90,10 @@ final class JepsenEvents {
         /** Whether a cas that failed without an error observed that the value differed. */
         boolean failedCasObserves;
 
-        long timeNanos = -1;
+        @Nullable
+        Object time;
+
+        long token = -1;
         long version = -1;
         int index = -1;
         long line;
@@ -93,7 +104,7 @@ final class JepsenEvents {
 
         /** Unknown fields are the test's own, and so are optional ones with an unexpected type. */
         void put(String field, @Nullable Object content) {
-            switch (field) {
+            switch (field.startsWith(FENCE) ? "token" : field) {
                 case "process" -> process = content;
                 case "type" -> type = content;
                 case "f" -> f = content;
@@ -102,10 +113,11 @@ final class JepsenEvents {
                 case "error" -> error = content;
                 case "node" -> node = scalar(content);
                 case "mode" -> mode = scalar(content);
-                case "time" -> timeNanos = nanos(content, "a number as :time");
+                case "time" -> time = content;
                 case "index" -> index = content instanceof Long n && n == n.intValue() ? n.intValue() : -1;
                 case "version" -> version = content instanceof Long n ? n : -1;
-                case "final?" -> isFinal = Boolean.TRUE.equals(content);
+                case "token" -> token = content instanceof Long n ? n : -1;
+                case "final?", "seek-to-beginning?" -> isFinal |= Boolean.TRUE.equals(content);
                 case "actual" -> {
                     actual = content;
                     actualKnown = true;
@@ -122,8 +134,9 @@ final class JepsenEvents {
         }
     }
 
-    JepsenEvents(ReadOptions.Keys keys, KeyField keyField) {
-        this.keys = keys;
+    JepsenEvents(ReadOptions reading, KeyField keyField) {
+        keys = reading.keys();
+        timeUnit = reading.timeUnit();
         keyFields = keyField == KeyField.MAYBE_THE_TESTS_OWN ? new KeyFields(to) : null;
     }
 
@@ -131,6 +144,7 @@ final class JepsenEvents {
         if (abbreviated != null) {
             abbreviated.replay(this::addInFull, to::note);
         }
+        writeResults.settle();
         if (keyFields != null && keys == ReadOptions.Keys.NONE) {
             keyFields.settle();
         }
@@ -142,8 +156,15 @@ final class JepsenEvents {
         return to;
     }
 
-    /** The time of an event: whole nanoseconds or ISO 8601. A fraction has some other unit, so it gives -1 (unknown). */
-    static long nanos(@Nullable Object time, String expected) {
+    private long nanos(Raw raw) {
+        return nanos(raw.time, timeUnit, "a number as :time");
+    }
+
+    /** The time of an event. Without a unit, a whole number is in nanoseconds, and a fraction gives -1 (unknown). */
+    static long nanos(@Nullable Object time, @Nullable TimeUnit unit, String expected) {
+        if (unit != null && time instanceof Number number && Double.isFinite(number.doubleValue())) {
+            return Timeline.nanos(new BigDecimal(number.toString()), unit.toNanos(1));
+        }
         if (time == null || time instanceof Number) {
             return time instanceof Long nanos ? nanos : -1;
         }
@@ -190,7 +211,7 @@ final class JepsenEvents {
                         "a :" + f + " by process " + brief(raw.process) + "; a client's process must be a number");
             }
             int index = raw.index < 0 ? to.events() : raw.index;
-            to.at(raw.timeNanos).event(index, name(raw.process), type, f == null ? "" : f, raw.value);
+            to.at(nanos(raw)).event(index, name(raw.process), type, f == null ? "" : f, raw.value);
             return;
         }
         if (process < 0 || process > Integer.MAX_VALUE) {
@@ -221,7 +242,7 @@ final class JepsenEvents {
             IndependentValue.refuse(f, value);
         }
         int position = to.events();
-        to.at(raw.timeNanos).in(text(raw.mode)).on(text(raw.node));
+        to.at(nanos(raw)).in(text(raw.mode)).on(text(raw.node));
         to.invoke(process, f, key, f.equals(Operation.READ) ? null : value);
         if (raw.index >= 0) {
             indexed++;
@@ -248,10 +269,17 @@ final class JepsenEvents {
         } else if (open >= 0 && raw.key != null && keys != ReadOptions.Keys.SINGLE) {
             compareKeyField(open, raw);
         }
-        String error = raw.error == null ? isTimedOut(value) ? TIMED_OUT : null : name(raw.error);
-        to.at(raw.timeNanos).in(text(raw.mode)).on(text(raw.node)).version(raw.version);
+        // Older tests give the reason as the value: :fail :dequeue :exhausted.
+        boolean isReason =
+                isTimedOut(value) || (value instanceof EdnText && (f.equals("dequeue") || f.equals(Operation.READ)));
+        String error = text(raw.error == null && isReason ? value : raw.error);
+        to.at(nanos(raw))
+                .in(text(raw.mode))
+                .on(text(raw.node))
+                .version(raw.token >= 0 && f.equals("acquire") ? raw.token : raw.version);
         if (type.equals("ok")) {
             to.ok(process, value);
+            writeResults.add(open, value, raw.line);
         } else if (type.equals("info") && abbreviated != null) {
             to.unknown(process, error);
         } else if (type.equals("info")) {

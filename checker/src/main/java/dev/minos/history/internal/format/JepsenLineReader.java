@@ -49,9 +49,9 @@ public final class JepsenLineReader {
     private boolean sawLogger;
 
     /** The format is {@link Format#JEPSEN_TXT} or {@link Format#JEPSEN_LOG}. */
-    public JepsenLineReader(InputStream in, ReadOptions.Keys keys, Format format, BlockOptions options) {
+    public JepsenLineReader(InputStream in, ReadOptions reading, Format format, BlockOptions options) {
         this.format = format;
-        events = new JepsenEvents(keys, JepsenEvents.KeyField.ALWAYS_THE_KEY);
+        events = new JepsenEvents(reading, JepsenEvents.KeyField.ALWAYS_THE_KEY);
         lines = new LineSource<>(in, options, () -> new JepsenLineScanner(format));
     }
 

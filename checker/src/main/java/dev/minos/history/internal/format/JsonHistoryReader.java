@@ -38,7 +38,7 @@ public final class JsonHistoryReader {
     private final ScannedInput<JsonElementScanner.Scanned> input;
     private final RecordReader text;
     private final JsonParser parser;
-    private final ReadOptions.Keys keys;
+    private final ReadOptions reading;
     private final JepsenEvents events;
     private final Table table = new Table('.');
     private final Map<List<String>, Header> headers = new HashMap<>();
@@ -47,12 +47,12 @@ public final class JsonHistoryReader {
     /** The line ends that the parser did not see. */
     private long linesScanned;
 
-    public JsonHistoryReader(InputStream in, ReadOptions.Keys keys, BlockOptions options) throws IOException {
-        this.keys = keys;
+    public JsonHistoryReader(InputStream in, ReadOptions reading, BlockOptions options) throws IOException {
+        this.reading = reading;
         input = new ScannedInput<>(in, '}', options, JsonElementScanner::new);
         text = new RecordReader(input);
         parser = Json.lenientParser(text);
-        events = new JepsenEvents(keys, JepsenEvents.KeyField.ALWAYS_THE_KEY);
+        events = new JepsenEvents(reading, JepsenEvents.KeyField.ALWAYS_THE_KEY);
     }
 
     /** Whether an object is a whole operation: it has a start time, and is neither an invocation nor a nemesis event. */
@@ -85,7 +85,7 @@ public final class JsonHistoryReader {
                 throw new BadInput(parser.currentLocation().getLineNr() + linesScanned, JsonErrors.describe(e));
             }
         }
-        return ofRows ? RowHistory.of(table, RowHistory.Cells.JSON, keys) : events.build();
+        return ofRows ? RowHistory.of(table, RowHistory.Cells.JSON, reading) : events.build();
     }
 
     private void array() throws IOException {

@@ -40,14 +40,15 @@ final class JsonLine {
     static final int ERROR = 10;
     static final int ACTUAL = 11;
     static final int FINAL = 12;
+    static final int TOKEN = 13;
     /** The two elements of VALUE when that is a list of two scalars. */
-    static final int FIRST = 13;
+    static final int FIRST = 14;
 
-    static final int SECOND = 14;
+    static final int SECOND = 15;
     /** Takes the value of any field that has no meaning here. */
-    private static final int IGNORED = 15;
+    private static final int IGNORED = 16;
 
-    private static final int FIELDS = 16;
+    private static final int FIELDS = 17;
 
     static final byte ABSENT = 0;
     static final byte NULL = 1;
@@ -61,13 +62,15 @@ final class JsonLine {
 
     static final List<String> NAMES = List.of(
             "index", "time", "process", "type", "f", "key", "value", "mode", "node", "version", "error", "actual",
-            "final?");
+            "final?", "token");
 
     /** Each name and its closing quote as a word of at most eight bytes. */
     private static final long[] NAME_WORDS = NAMES.stream()
             .mapToLong(name -> ByteSearch.word(Arrays.copyOf((name + '"').getBytes(StandardCharsets.US_ASCII), 8), 0))
             .toArray();
 
+    private static final int FENCE =
+            (int) ByteSearch.word(Arrays.copyOf(JepsenEvents.FENCE.getBytes(StandardCharsets.US_ASCII), 8), 0);
     private static final byte[] FIELD_BY_HASH = fieldByHash();
     /** No event is shorter, and scanning shorter lines would take many times their size in memory. */
     private static final int SHORTEST_EVENT = 24;
@@ -171,7 +174,7 @@ final class JsonLine {
         }
         int close = ByteSearch.endOfPlainText(buffer, from, end);
         at = close + 1;
-        return close == end || buffer[close] != '"' ? -1 : IGNORED;
+        return close == end || buffer[close] != '"' ? -1 : (int) word == FENCE ? TOKEN : IGNORED;
     }
 
     private static int hash(long name) {
@@ -299,7 +302,9 @@ final class JsonLine {
                 throw new IllegalArgumentException("expected a JSON object on each line");
             }
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                int field = NAMES.indexOf(parser.currentName());
+                int field = parser.currentName().startsWith(JepsenEvents.FENCE)
+                        ? TOKEN
+                        : NAMES.indexOf(parser.currentName());
                 parser.nextToken();
                 if (field < 0) {
                     parser.skipChildren();

@@ -16,11 +16,14 @@ import dev.minos.history.internal.text.Limits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Reads {@code history.jsonl}. One thread, one file. */
 public final class JsonlReader {
     private final String file;
     private final ReadOptions.Keys keys;
+    private final @Nullable TimeUnit timeUnit;
     private final LineSource<JsonLine> lines;
     private final JsonLine parsed = new JsonLine();
     private final HistoryDraft to = new HistoryDraft();
@@ -33,9 +36,10 @@ public final class JsonlReader {
     private final short info = types.id("info");
     private JsonLine line = parsed;
 
-    public JsonlReader(InputStream in, String file, ReadOptions.Keys keys, BlockOptions options) {
+    public JsonlReader(InputStream in, String file, ReadOptions reading, BlockOptions options) {
         this.file = file;
-        this.keys = keys;
+        keys = reading.keys();
+        timeUnit = reading.timeUnit();
         lines = new LineSource<>(in, options, JsonLine::scanner);
     }
 
@@ -158,6 +162,9 @@ public final class JsonlReader {
         if (line.kind(JsonLine.VERSION) == JsonLine.LONG) {
             columns.version.set(row, line.number(JsonLine.VERSION));
         }
+        if (line.kind(JsonLine.TOKEN) == JsonLine.LONG && "acquire".equals(line.object(JsonLine.F))) {
+            columns.version.set(row, line.number(JsonLine.TOKEN));
+        }
         if (type != ok) {
             columns.error.set(row, error());
             if (line.kind(JsonLine.ACTUAL) != JsonLine.ABSENT) {
@@ -266,9 +273,9 @@ public final class JsonlReader {
     }
 
     private long time() {
-        return line.kind(JsonLine.TIME) == JsonLine.LONG
+        return line.kind(JsonLine.TIME) == JsonLine.LONG && timeUnit == null
                 ? line.number(JsonLine.TIME)
-                : JepsenEvents.nanos(line.object(JsonLine.TIME), "a whole number as \"time\"");
+                : JepsenEvents.nanos(line.object(JsonLine.TIME), timeUnit, "a whole number as \"time\"");
     }
 
     private int index(int position) {

@@ -61,13 +61,13 @@ public final class RowHistory {
     private final Deque<Integer> freeLanes = new ArrayDeque<>();
     private int lanes;
 
-    private RowHistory(Table table, Cells cells, ReadOptions.Keys keys) {
+    private RowHistory(Table table, Cells cells, ReadOptions reading) {
         this.cells = cells;
-        this.keys = keys;
+        keys = reading.keys();
         rows = table.rows();
         hasAppends = cells == Cells.CSV && keys != ReadOptions.Keys.INDEPENDENT && table.hasAppends();
         hasBrackets = hasAppends && rows.stream().anyMatch(RowHistory::addsBracket);
-        timeline = new Timeline(table);
+        timeline = new Timeline(table, reading.timeUnit());
         processes = new ProcessNumbers(rows);
         rowPerLine = IntStream.range(1, rows.size())
                 .allMatch(r -> rows.get(r - 1).line() < rows.get(r).line());
@@ -80,10 +80,10 @@ public final class RowHistory {
         return text != null && text.startsWith("[") && !row.word(Column.F).matches("read|get");
     }
 
-    public static HistoryDraft of(Table table, Cells cells, ReadOptions.Keys keys) {
+    public static HistoryDraft of(Table table, Cells cells, ReadOptions reading) {
         table.requireColumns();
         OutcomeWords.refuseIgnoredColumn(table.rows());
-        RowHistory history = new RowHistory(table, cells, keys);
+        RowHistory history = new RowHistory(table, cells, reading);
         table.notes().forEach(history.to::note);
         return history.build();
     }

@@ -55,7 +55,7 @@ public record IsoTime(BigDecimal seconds, Kind kind) {
 
     /** In nanoseconds; -1 (unknown) if that is negative or does not fit. */
     public long nanos() {
-        return Timeline.nanos(seconds, 9);
+        return Timeline.nanos(seconds, 1_000_000_000);
     }
 
     private static int number(Matcher time, int group) {

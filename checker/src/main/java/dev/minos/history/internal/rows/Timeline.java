@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -27,16 +28,20 @@ public final class Timeline {
     private final List<Row> rows;
     private final @Nullable String[] texts;
     private final @Nullable BigDecimal[] times;
-    private final int unitExponent;
+    private final long unitNanos;
     private final int[] order;
 
     /** Refuses a time that is malformed, ambiguous or before its start with a {@link BadInput}. */
-    public Timeline(Table table) {
+    public Timeline(Table table, @Nullable TimeUnit stated) {
         rows = table.rows();
         texts = texts(rows);
         IsoTime first = rows.isEmpty() ? null : IsoTime.parse(Objects.requireNonNull(texts[0]));
         times = first == null ? numbers(Notation.of(table.likelyDecimalMark())) : instants(first.kind());
-        unitExponent = first == null ? table.unitExponent() : 9;
+        int named = first == null ? table.unitExponent() : 9;
+        unitNanos = named >= 0 ? (long) Math.pow(10, named) : stated == null ? -1 : stated.toNanos(1);
+        if (first == null && stated != null && stated.toNanos(1) != unitNanos && !rows.isEmpty()) {
+            throw bad(0, "the file names another unit than --time-unit");
+        }
         order = sorted(times);
         if (first != null && first.kind() == IsoTime.Kind.TIME_OF_DAY) {
             refuseMidnight();
@@ -59,13 +64,12 @@ public final class Timeline {
 
     /** Nanoseconds since the first start; -1 if the event has no time or the times have no unit. */
     public long nanos(int event) {
-        return unitExponent < 0 || times[event] == null
-                ? -1
-                : nanos(time(event).subtract(time(order[0])), unitExponent);
+        return unitNanos < 0 || times[event] == null ? -1 : nanos(time(event).subtract(time(order[0])), unitNanos);
     }
 
-    static long nanos(BigDecimal time, int unitExponent) {
-        BigDecimal nanos = time.movePointRight(unitExponent);
+    /** -1 if the time is negative or too large. */
+    public static long nanos(BigDecimal time, long unitNanos) {
+        BigDecimal nanos = time.multiply(BigDecimal.valueOf(unitNanos));
         return nanos.signum() < 0 || nanos.compareTo(MOST_NANOS) > 0 ? -1 : nanos.longValue();
     }
 

@@ -40,9 +40,9 @@ final class ModelCounterexampleTest {
     void aLockThatIsNeverQuietIsShownFromTheLastCertainStateOn() {
         HistoryBuilder clients = handedOn(60).invoke(2, "acquire", null).invoke(3, "release", null);
         Counterexample found = of(clients.ok(1).ok(3).ok(2), "mutex");
-        assertEquals("held", found.start());
-        assertEquals(3, found.operations().size(), () -> found.operations().toString());
-        assertTrue(found.sentence().contains("begins as held"), found.sentence());
+        assertEquals("free", found.start());
+        assertEquals(4, found.operations().size(), () -> found.operations().toString());
+        assertTrue(found.sentence().contains("begins as free"), found.sentence());
     }
 
     @Test

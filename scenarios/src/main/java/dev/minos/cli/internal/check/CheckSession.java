@@ -2,6 +2,7 @@ package dev.minos.cli.internal.check;
 
 import dev.minos.cli.ExitCode;
 import dev.minos.history.HistoryFormatException;
+import dev.minos.scenario.internal.result.AnomalyText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -77,7 +78,8 @@ public record CheckSession(
         }
     }
 
-    private int unchecked(Path file, String sentence, int code) {
+    private int unchecked(Path file, String message, int code) {
+        String sentence = AnomalyText.plain(message);
         judge.progress().end();
         if (output.json()) {
             output.out().println(CheckJson.unreadable(file.toString(), sentence));

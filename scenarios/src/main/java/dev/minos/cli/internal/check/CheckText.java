@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** What was found of a file, as a person reads it. It avoids {@code String.format}, whose locale data is slow to load. */
 public record CheckText(PrintWriter out) {
     private static final int KEYS_NAMED = 5;
+    private static final int LONGEST_LINE = 900;
 
     public void print(JudgedHistory judged) {
         out.println(judged.file() + ": " + count(judged.operations(), "operation") + ", " + count(judged.keys(), "key")
@@ -47,10 +48,10 @@ public record CheckText(PrintWriter out) {
         String name = name(mode.mode());
         long tenths = Math.round(10 * mode.result().size().millis());
         String engines = mode.engines().isEmpty() ? (mode.unknown() ? "no engine" : judged.model()) : mode.engines();
-        out.println("  " + (width == 0 ? "" : name + " ".repeat(width - name.length() + 2)) + word + "  (" + tenths / 10
+        printCut("  " + (width == 0 ? "" : name + " ".repeat(width - name.length() + 2)) + word + "  (" + tenths / 10
                 + "." + tenths % 10 + " ms, " + engines + expected + ")");
         if (mode.unknown()) {
-            out.println("    " + mode.reason());
+            printCut("    " + mode.reason());
         }
         List<Counterexample> found = mode.counterexamples();
         List<Anomaly> anomalies = mode.check().anomalies();
@@ -60,18 +61,18 @@ public record CheckText(PrintWriter out) {
                         AnomalyText.names(anomalies, mode.check().details()),
                         found.get(0).sentence());
         (judged.isOfRun() ? ViolationText.unquoted(judged.verdict(), lines) : lines)
-                .forEach(line -> out.println(indented(line)));
+                .forEach(line -> printCut(indented(line)));
         if (!found.isEmpty()) {
             draw(found);
         }
         String undecided = mode.undecidedNote();
         if (undecided != null) {
-            out.println("    " + undecided);
+            printCut("    " + undecided);
         }
-        mode.figureLines().forEach(line -> out.println(indented(line)));
-        AnomalyText.details(mode.check().details()).forEach(line -> out.println(indented(line)));
-        mode.hints().forEach(hint -> out.println("    hint: " + hint));
-        mode.warnings().forEach(warning -> out.println("    warning: " + warning));
+        mode.figureLines().forEach(line -> printCut(indented(line)));
+        AnomalyText.details(mode.check().details()).forEach(line -> printCut(indented(line)));
+        mode.hints().forEach(hint -> printCut("    hint: " + hint));
+        mode.warnings().forEach(warning -> printCut("    warning: " + warning));
         ModeConsistency measures = mode.result().measures();
         if (measures != null) {
             new MeasuresText(out).print(measures);
@@ -81,13 +82,18 @@ public record CheckText(PrintWriter out) {
     private void draw(List<Counterexample> found) {
         out.println();
         for (String line : OperationPicture.draw(found.get(0))) {
-            out.println("      " + line);
+            printCut("      " + line);
         }
         out.println();
         if (found.size() > 1) {
             String names = AnomalyText.first(found.stream().skip(1).map(Counterexample::key), KEYS_NAMED);
-            out.println("    and " + (found.size() - 1) + (found.size() == 2 ? " more key: " : " more keys: ") + names);
+            printCut("    and " + (found.size() - 1) + (found.size() == 2 ? " more key: " : " more keys: ") + names);
         }
+    }
+
+    /** Keys and errors can have any length. */
+    private void printCut(String line) {
+        out.println(line.length() <= LONGEST_LINE ? line : line.substring(0, LONGEST_LINE) + "...");
     }
 
     void printWitness(JudgedHistory judged) {

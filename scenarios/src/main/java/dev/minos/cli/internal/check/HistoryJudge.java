@@ -13,6 +13,7 @@ import dev.minos.checker.measure.Consistency;
 import dev.minos.checker.measure.ModeConsistency;
 import dev.minos.checker.txn.MalformedTransactionException;
 import dev.minos.cli.internal.model.Hints;
+import dev.minos.cli.internal.model.IgnoredFailures;
 import dev.minos.cli.internal.model.ModelChoice;
 import dev.minos.cli.internal.model.Recognition;
 import dev.minos.fault.Durations;
@@ -139,6 +140,9 @@ public record HistoryJudge(
         RecordedRun run = !file.equals(HistoryFiles.STANDARD_INPUT) && RecordedRun.isRun(directory)
                 ? new RecordedRun(directory)
                 : null;
+        if (run != null && reading.timeUnit() != null) {
+            throw new IllegalArgumentException("--time-unit does not apply to a run, whose times are in nanoseconds");
+        }
         Judge own = run == null ? null : ownJudge(run);
         Results found;
         try {
@@ -153,6 +157,12 @@ public record HistoryJudge(
                 : own != null && mode == null ? run.verdict(history, results) : run.verdictOfOnly(results);
         List<String> notes = new ArrayList<>(history.notes());
         notes.addAll(found.notes());
+        if (maxStaleness != null
+                && reading.timeUnit() == null
+                && run == null
+                && (format == Format.JSONL || format == Format.JSON)) {
+            notes.add("without --time-unit, a number in an event's \"time\" is in nanoseconds");
+        }
         if (run != null
                 && run.stored().conclusion() != verdict.conclusion()
                 && (run.isFinished() || verdict.conclusion() == Conclusion.EXPECTED)) {
@@ -334,10 +344,12 @@ public record HistoryJudge(
                 : List.of();
         boolean invariant = Models.invariant(fitting.model());
         String vacuous = verdict instanceof Verdict.Violated ? null : gap(history, named, fitting);
-        if (verdict instanceof Verdict.Linearizable) {
-            for (String warning : Linearizability.warnings(history, fitting)) {
-                decided = decided.withWarning(warning);
-            }
+        if (verdict instanceof Verdict.Linearizable && vacuous == null && maxStaleness != null) {
+            String tooShort = TimeScale.tooShort(history, maxStaleness);
+            decided = tooShort == null ? decided : CheckResult.of(new Verdict.Unknown(tooShort, List.of(), 0));
+        }
+        for (String warning : warnings(history, fitting, decided.validity())) {
+            decided = decided.withWarning(warning);
         }
         String level = maxStaleness == null ? null : "fresh within " + Durations.text(maxStaleness);
         Found found = new Found(decided, keys, level, !invariant && level == null, vacuous);
@@ -345,6 +357,20 @@ public record HistoryJudge(
         Expectation expected = run == null || named == null || maxStaleness != null ? null : run.expectation(named);
         ModeResult result = Judge.measured(result(named, found, check, expected, verdict.nanos()), null, measures);
         return new JudgedMode(result, check, invariant ? null : history, vacuous, hints);
+    }
+
+    /** What the check ignored or assumed, if that could change its result. */
+    private List<String> warnings(History history, CheckOptions fitting, Validity validity) {
+        List<String> warnings = new ArrayList<>();
+        if (validity == Validity.VALID) {
+            warnings.addAll(Linearizability.warnings(history, fitting));
+            warnings.addAll(
+                    IgnoredFailures.warnings(history, fitting, (other, brief) -> decide(other, brief, done -> {})));
+        }
+        if (validity != Validity.UNKNOWN && maxStaleness != null) {
+            warnings.addAll(TimeScale.warnings(history));
+        }
+        return warnings;
     }
 
     private CheckResult decide(History history, CheckOptions fitting, IntConsumer keysDone) {

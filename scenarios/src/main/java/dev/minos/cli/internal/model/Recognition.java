@@ -5,6 +5,7 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +15,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The model that the operations of a history name. Of several models for one object it is the strictest, unless final
- * reads of a counter are marked.
+ * The model that the operations of a history name. Of several models for one object it is the linearizable one, unless
+ * final reads of a counter are marked.
  *
  * @param others the other models that fit, as a clause; empty if there are none
  */
@@ -41,7 +42,7 @@ public record Recognition(String model, String others) {
     /**
      * Null for registers, for transactions and for operations that no model has.
      *
-     * @throws IllegalArgumentException if two objects fit
+     * @throws IllegalArgumentException if two objects fit, or a model has these operations under other names
      */
     static @Nullable Recognition of(History history) {
         Set<String> functions = functions(history);
@@ -49,14 +50,14 @@ public record Recognition(String model, String others) {
             return null;
         } else if (functions.equals(Set.of(Operation.READ))) {
             return hasFinalReads(history) ? withoutAdds(results(history)) : null;
-        } else if (Set.of("enqueue", "dequeue", "drain").containsAll(functions)) {
+        } else if (!Collections.disjoint(functions, Set.of("enqueue", "dequeue", "drain"))) {
             return QUEUE;
-        } else if (Set.of("acquire", "release").containsAll(functions)) {
-            return new Recognition("mutex", "");
+        } else if (functions.contains("acquire") || functions.contains("release")) {
+            return new Recognition("mutex", "it allows one holder and is not reentrant");
         } else if (functions.equals(Set.of("generate"))) {
             return new Recognition("unique-ids", "");
-        } else if (functions.contains("send")
-                && Set.of("send", "poll", "commit", "assign", "crash").containsAll(functions)) {
+        } else if (!Collections.disjoint(functions, Set.of("send", "assign", "subscribe"))
+                || startsWithLogStep(history)) {
             return new Recognition("kafka", "");
         } else if (Set.of("broadcast", Operation.READ).containsAll(functions)) {
             return new Recognition("set-full", "");
@@ -64,6 +65,16 @@ public record Recognition(String model, String others) {
             return setOrCounter(history);
         } else if (Set.of("add", "inc", "dec", Operation.READ).containsAll(functions)) {
             return counter(history);
+        }
+        for (String f : functions) {
+            String advice = f.matches("(?i)(try|un)?[-_]?lock")
+                    ? "a lock, name the operations acquire and release (model mutex)"
+                    : f.matches("(?i)push|pop|offer|take|publish|consume")
+                            ? "a FIFO queue, name the operations enqueue and dequeue (model queue)"
+                            : null;
+            if (advice != null) {
+                throw new IllegalArgumentException("no model has the operation \"" + f + "\"; for " + advice);
+            }
         }
         boolean appends = functions.contains("append")
                 && Set.of("append", Operation.READ, Operation.WRITE).containsAll(functions)
@@ -103,6 +114,12 @@ public record Recognition(String model, String others) {
                         "the value of the " + op.f() + " at index " + op.index() + " looks like Jepsen's [key value],"
                                 + " but is not read as one; use --independent to check each key separately")
                 .toList();
+    }
+
+    private static boolean startsWithLogStep(History history) {
+        return history.f(0).matches("txn|poll")
+                && history.values().get(history.argument(0)) instanceof List<?> steps
+                && steps.stream().anyMatch(step -> String.valueOf(step).matches("(?s)\\[:?(send|poll)\\b.*"));
     }
 
     private static boolean isBalances(Object value) {

@@ -26,11 +26,16 @@ final class Rewrites {
 
     /** With the outcome of some operations unknown. */
     static History withIndeterminate(List<Operation> operations, Predicate<Operation> which) {
-        return rewrite(operations, which, value -> value);
+        return rewrite(operations, which, op -> false, value -> value);
+    }
+
+    /** With some failures as observations: a cas saw another value, and any other operation returned nil. */
+    static History withObserving(List<Operation> operations, Predicate<Operation> which) {
+        return rewrite(operations, op -> false, which, value -> value);
     }
 
     static History withOneNumberType(List<Operation> operations) {
-        return rewrite(operations, op -> false, Rewrites::oneNumberType);
+        return rewrite(operations, op -> false, op -> false, Rewrites::oneNumberType);
     }
 
     /** The same value for 7, 7.0 and "7", also inside collections. */
@@ -57,7 +62,10 @@ final class Rewrites {
 
     /** Each operation gets a process of its own: no built-in model looks at it, and none may go on after an info. */
     private static History rewrite(
-            List<Operation> operations, Predicate<Operation> indeterminate, UnaryOperator<@Nullable Object> values) {
+            List<Operation> operations,
+            Predicate<Operation> indeterminate,
+            Predicate<Operation> observing,
+            UnaryOperator<@Nullable Object> values) {
         long[] events = new long[2 * operations.size()];
         int count = 0;
         for (int i = 0; i < operations.size(); i++) {
@@ -72,7 +80,11 @@ final class Rewrites {
         for (int at = 0; at < count; at++) {
             int process = (int) events[at];
             Operation op = operations.get(process);
-            if ((int) (events[at] >>> 32) != op.invoked()) {
+            boolean ends = (int) (events[at] >>> 32) != op.invoked();
+            to.at(ends ? op.completedNanos() : op.invokedNanos());
+            if (ends && observing.test(op)) {
+                to.ok(process, op.f().equals(Operation.CAS) ? Boolean.FALSE : null);
+            } else if (ends) {
                 complete(to, process, op, values);
             } else if (op.f().equals(Operation.CAS)) {
                 to.invokeCas(process, op.key(), values.apply(op.expected()), values.apply(op.argument()));

@@ -1,0 +1,105 @@
+package dev.minos.cli.internal.model;
+
+import dev.minos.checker.CheckOptions;
+import dev.minos.checker.CheckResult;
+import dev.minos.checker.Engine;
+import dev.minos.checker.FailedCas;
+import dev.minos.checker.Models;
+import dev.minos.checker.Verdict;
+import dev.minos.history.History;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Models ignore failed operations, but many tests record a response such as "empty" as a failure. This checks a valid history
+ * again with such failures as observations, and warns if that changes the verdict.
+ */
+public final class IgnoredFailures {
+    private static final Pattern ABSENT = Pattern.compile(
+            "(?i)empty|exhausted|absent|missing|not.?(found|exist)|no.?(such.?)?(key|node|value|element)(?!s)");
+    private static final Pattern DIFFERENT = Pattern.compile("(?i)mismatch|precondition|(cas|compare).?fail");
+    private static final Pattern FAULT = Pattern.compile(
+            "(?i)time|deadline|conn|socket|network|closed|down|refused|unavail|unreach|leader|quorum|exception");
+    private static final int MAX_OPERATIONS = 100_000;
+    private static final Duration LIMIT = Duration.ofSeconds(2);
+
+    private IgnoredFailures() {}
+
+    /** At most one warning for a history that passed {@code check} with these options. */
+    public static List<String> warnings(
+            History history, CheckOptions options, BiFunction<History, CheckOptions, CheckResult> check) {
+        int[] suspects = IntStream.range(0, history.size())
+                .filter(op -> history.outcome(op) == Outcome.FAIL
+                        && !history.refused(op)
+                        && mayObserve(history.f(op), history.error(op), options))
+                .toArray();
+        if (suspects.length == 0 || Models.invariant(options.model())) {
+            return List.of();
+        }
+        if (history.size() <= MAX_OPERATIONS) {
+            List<Operation> all = IntStream.range(0, history.size())
+                    .mapToObj(history::operation)
+                    .toList();
+            Predicate<Operation> suspect =
+                    op -> op.outcome() == Outcome.FAIL && !op.refused() && mayObserve(op.f(), op.error(), options);
+            Verdict verdict = check.apply(
+                            Rewrites.withObserving(all, suspect),
+                            options.withEngine(Engine.AUTO).withTimeout(LIMIT))
+                    .verdict();
+            if (verdict instanceof Verdict.Violated violated) {
+                // In a rewritten history, the process is the number of the operation.
+                Operation shown = violated.counterexample().operations().stream()
+                        .map(op -> all.get(op.process()))
+                        .filter(suspect)
+                        .reduce((first, last) -> last)
+                        .orElse(all.get(suspects[0]));
+                return List.of(warning(shown, "is"));
+            } else if (verdict instanceof Verdict.Linearizable) {
+                return List.of();
+            }
+        }
+        // Nearly every test of a register has a failed cas, so that alone deserves no warning.
+        return IntStream.of(suspects)
+                .filter(op -> !history.f(op).equals(Operation.CAS))
+                .limit(1)
+                .mapToObj(op -> warning(history.operation(op), "may be"))
+                .toList();
+    }
+
+    private static boolean mayObserve(String f, @Nullable String error, CheckOptions options) {
+        return switch (f) {
+            case "dequeue" ->
+                error == null
+                        || ABSENT.matcher(error).find()
+                        || !FAULT.matcher(error).find();
+            case Operation.READ ->
+                error != null
+                        && ABSENT.matcher(error).find()
+                        && !FAULT.matcher(error).find();
+            case Operation.CAS ->
+                options.failedCas() == FailedCas.MISMATCH
+                        && error != null
+                        && DIFFERENT.matcher(error).find();
+            default -> false;
+        };
+    }
+
+    private static String warning(Operation failed, String verb) {
+        String consequence = switch (failed.f()) {
+            case Operation.CAS -> "saw another value, the history " + verb + " invalid; use --failed-cas observe";
+            case Operation.READ -> "found nothing, the history " + verb + " invalid; record them as :ok with nil";
+            default ->
+                "found the queue empty, the history " + verb + " invalid; record them as :ok with nil, or"
+                        + " look for lost elements with --model total-queue";
+        };
+        return "the check ignores failed operations, such as the " + failed.f() + " at index " + failed.index()
+                + (failed.error() == null ? "" : " (" + failed.error() + ")") + ". If they " + consequence;
+    }
+}
