@@ -129,7 +129,7 @@ client:
       def handle(request):
           kind, key = request['type'], KEYS + request.get('key', '').encode().hex()
           if kind == 'status':
-              cluster = call(API + 'STREAM.INFO.' + STREAM, patience=0.7)['cluster']
+              cluster = call(API + 'STREAM.INFO.' + STREAM, patience=0.7).get('cluster', dict(leader=server))
               return dict(id=server, leader=cluster.get('leader'), ready=bool(cluster.get('leader')))
           if kind == 'read':
               return dict(value=fetch(request['mode'], last_by_subj=key)[1])
@@ -148,10 +148,13 @@ client:
 
 
       # Only the setup creates the bucket: a client that did would hide its loss.
-      if sys.argv[3:] == ['setup']:
-          call(API + 'STREAM.CREATE.' + STREAM, patience=2, body=json.dumps(dict(
-              name=STREAM, subjects=[KEYS + '>'], num_replicas=3, storage='file', max_msgs_per_subject=1,
-              discard='new', allow_direct=True, allow_rollup_hdrs=True, deny_delete=True)))
+      if sys.argv[3:4] == ['setup']:
+          try:
+              call(API + 'STREAM.CREATE.' + STREAM, patience=2, body=json.dumps(dict(
+                  name=STREAM, subjects=[KEYS + '>'], num_replicas=min(3, len(sys.argv[4].split(','))), storage='file',
+                  max_msgs_per_subject=1, discard='new', allow_direct=True, allow_rollup_hdrs=True, deny_delete=True)))
+          except (Refused, OSError) as error:
+              sys.exit('JetStream did not create the stream: %s' % error.args[-1])
           sys.exit()
       for request in map(json.loads, sys.stdin):
           try:
@@ -163,4 +166,4 @@ client:
           print(json.dumps(dict(response, in_reply_to=request['msg_id'])), flush=True)
     - '{host}'
     - '{nats-port}'
-setup: [python3, -c, *client, '{host}', '{nats-port}', setup]
+setup: [python3, -c, *client, '{host}', '{nats-port}', setup, '{endpoints}']

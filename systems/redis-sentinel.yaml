@@ -1,4 +1,4 @@
-# Redis 7 or newer: a primary and its replicas, with a Sentinel on every node. A failover loses acknowledged writes:
+# A Redis primary and its replicas, with a Sentinel on every node. A failover loses acknowledged writes:
 #   ./minos run --system redis-sentinel isolated-leader
 # Replicas and Sentinels announce their addresses, so links are cut in network namespaces.
 name: redis-sentinel
@@ -38,7 +38,7 @@ join: ['REPLICAOF {first-host} {first-redis-port}', CONFIG REWRITE]
 
 sentinel:
   port: sentinel
-  # Sentinel takes up to 10 s to find a replica and 8 s to demote an old primary. This shortens both.
+  # Sentinel takes up to 10 s to find a replica and 8 s to demote an old primary. From Redis 7 on, this shortens both.
   connect: SENTINEL DEBUG info-period 500 publish-period 500
 
 requests:

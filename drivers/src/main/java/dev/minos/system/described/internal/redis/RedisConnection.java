@@ -55,12 +55,27 @@ final class RedisConnection implements AutoCloseable {
             socket.connect(address, millisUntil(deadlineNanos));
             RedisConnection connection = new RedisConnection(socket);
             for (Command command : greeting) {
-                connection.require(command, deadlineNanos);
+                connection.greet(command, deadlineNanos);
             }
             return connection;
         } catch (IOException e) {
             socket.close();
             throw new IOException(HttpExchange.reason(e), e);
+        }
+    }
+
+    /** Before Redis 6, AUTH takes no user. Before Redis 7, Sentinel has no DEBUG, and is only slower without it. */
+    private void greet(Command command, long deadlineNanos) throws IOException {
+        try {
+            require(command, deadlineNanos);
+        } catch (IOException e) {
+            String refusal = String.join(" ", command.words()) + " " + e.getMessage();
+            if (refusal.matches("(?is)AUTH default .*wrong number of arguments.*")) {
+                // A server without a password rejects this too. A wrong password shows in the next response.
+                send(Command.of("AUTH", command.words().get(2)), deadlineNanos);
+            } else if (!refusal.matches("(?is)SENTINEL DEBUG .*unknown (sentinel )?subcommand.*")) {
+                throw e;
+            }
         }
     }
 

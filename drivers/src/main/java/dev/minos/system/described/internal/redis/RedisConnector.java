@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
@@ -96,13 +97,19 @@ final class RedisConnector implements Connector {
     /** A fault that came before the Sentinels know the replicas and each other would cause no failover. */
     private void requireDiscovery(Links links, long deadlineNanos) throws IOException {
         int others = nodes.names().size() - 1;
+        RedisDriver.Sentinel sentinel = Objects.requireNonNull(driver.sentinel());
+        long peers = nodes.names().stream()
+                        .map(node -> sentinel.address(nodes, node))
+                        .distinct()
+                        .count()
+                - 1;
         for (String node : nodes.names()) {
             Map<String, String> view = links.sentinelsView(node, deadlineNanos);
             long replicas = RedisStatus.number(view, "num-slaves");
             long sentinels = RedisStatus.number(view, "num-other-sentinels");
-            if (replicas < others || sentinels < others) {
+            if (replicas < others || sentinels < peers) {
                 throw new IOException("the Sentinel of " + node + " knows " + replicas + " of " + others
-                        + " replicas and " + sentinels + " of " + others + " other Sentinels");
+                        + " replicas and " + sentinels + " of " + peers + " other Sentinels");
             }
         }
     }

@@ -202,6 +202,16 @@ final class RedisClientTest {
     }
 
     @Test
+    void aServerWithoutUsersGetsOnlyThePassword() throws IOException {
+        ScriptedServer server = server(command -> command.contains("default")
+                ? "-ERR wrong number of arguments for 'auth' command|"
+                : command.get(0).equals("ROLE") ? PRIMARY : "+OK|");
+        assertTrue(
+                connector("connect: AUTH default word\n", server).status("n1").ready());
+        assertEquals(List.of("AUTH", "word"), server.commands.get(1));
+    }
+
+    @Test
     void aRejectedPasswordIsReportedAndNotShown() throws IOException {
         ScriptedServer server = server(command -> "-WRONGPASS near 's3{cret}'|");
         Connector connector = connector("connect: 'AUTH s3{cret}'\n", server);
