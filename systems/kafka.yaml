@@ -55,6 +55,7 @@ setup:
     set -e
     SOURCE=${SOURCE:-$0}
     libs=${KAFKA_HOME:-$HOME/.cache/minos/kafka}/libs
+    [ -d "$libs" ] || { echo "The client needs Kafka's jars: set KAFKA_HOME (docs/reference/system.md)." >&2; exit 1; }
     classes=$HOME/.cache/minos/kafka-client-$( (ls "$libs"; printf %s "$SOURCE") | cksum | cut -d' ' -f1)
     if [ ! -d "$classes" ]; then
       # Only the setup has the time to compile. Minos starts the clients again.
@@ -66,7 +67,7 @@ setup:
       javac -J-XX:TieredStopAtLevel=1 --release 17 -proc:none -cp "$libs/*" "$work/Client.java"
       mv -T "$work" "$classes"
     fi
-    exec java -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djdk.net.hosts.file=/etc/hosts \
+    exec java -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djdk.net.hosts.file="${MINOS_HOSTS:-/etc/hosts}" \
       -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$classes:$libs/*" Client "$@"
   - client
   - '{endpoints}'
@@ -193,6 +194,13 @@ client:
               }
           }
 
+          /** In a Compose project, brokers advertise the names of their containers. */
+          static String address(String host, int port) {
+              InetAddress found = new InetSocketAddress(host, port).getAddress();
+              boolean isGiven = List.of(endpoints.split(",")).contains(host + ":" + port);
+              return (isGiven || found == null ? host : found.getHostAddress()) + ":" + port;
+          }
+
           static ObjectNode status(InetSocketAddress node) throws IOException {
               String id = node.getHostString() + ":" + node.getPort();
               ObjectNode status = ok("status").put("id", id).put("ready", false);
@@ -200,7 +208,7 @@ client:
               for (var partition : view.topics().find(PARTITION.topic()).partitions()) {
                   status.put("term", partition.leaderEpoch());
                   for (var broker : view.brokers()) {
-                      String address = broker.host() + ":" + broker.port();
+                      String address = address(broker.host(), broker.port());
                       if (broker.nodeId() == partition.leaderId()) status.put("leader", address);
                       if (address.equals(id)) status.put("ready", partition.isrNodes().contains(broker.nodeId()));
                   }
@@ -241,7 +249,7 @@ client:
               Set<String> given = new TreeSet<>(List.of(endpoints.split(","))), advertised = new TreeSet<>();
               URI first = URI.create("tcp://" + given.iterator().next());
               view(new InetSocketAddress(first.getHost(), first.getPort())).brokers()
-                      .forEach(broker -> advertised.add(broker.host() + ":" + broker.port()));
+                      .forEach(broker -> advertised.add(address(broker.host(), broker.port())));
               // The client follows advertised addresses, and one such as localhost:9092 could be another cluster.
               if (!advertised.equals(given)) {
                   System.err.println("The brokers must advertise " + given + ", not " + advertised + ".");

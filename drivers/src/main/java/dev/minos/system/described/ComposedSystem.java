@@ -4,12 +4,16 @@ import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Effect;
 import dev.minos.fault.Fault;
 import dev.minos.fault.RaftControl;
+import dev.minos.system.Capability;
 import dev.minos.system.LogRules;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.Port;
+import dev.minos.system.Reply;
+import dev.minos.system.Request;
 import dev.minos.system.described.internal.admin.OperationEffect;
 import dev.minos.system.described.internal.driver.Connector;
 import dev.minos.system.described.internal.driver.DescribedCluster;
+import dev.minos.system.described.internal.driver.DriverClient;
 import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.described.internal.driver.StoreAccess;
 import dev.minos.system.described.internal.driver.Template;
@@ -24,12 +28,14 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Not API. A described store whose nodes are the containers of a Compose project. */
 public final class ComposedSystem extends ComposeSystem implements DescribedCluster {
     private final SystemDescription description;
+    private final Set<Capability> capabilities;
     private final Connector connector;
     private final StoreAccess access;
     private final Statuses statuses;
@@ -37,10 +43,11 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
     public ComposedSystem(SystemDescription description, Site site) throws IOException {
         super(site);
         this.description = description;
+        this.capabilities = site.layout().restricted(description.capabilities(), line -> {});
         Nodes containers = new Containers(site.directory().toAbsolutePath(), site.layout());
         this.connector = description.driver().connect(containers);
         this.statuses = description.statuses(connector, containers);
-        this.access = description.access(connector, containers, client -> client);
+        this.access = description.access(connector, containers, client -> new Masking(client, containers));
     }
 
     /** @param nodes as {@code --compose-nodes} gives them */
@@ -71,6 +78,11 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
     }
 
     @Override
+    public Set<Capability> capabilities() {
+        return capabilities;
+    }
+
+    @Override
     public LogRules logRules() {
         return description.log();
     }
@@ -98,16 +110,43 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
         }
     }
 
+    /** An error goes into the history, and may quote a secret. */
+    private record Masking(DriverClient client, Nodes nodes) implements DriverClient {
+        @Override
+        public Completion attempt(Request request) {
+            Completion done = client.attempt(request);
+            Reply raw = done.reply();
+            String error = raw.error() == null || raw.decided() ? raw.error() : nodes.masked(raw.error());
+            Reply reply = new Reply(
+                    raw.outcome(),
+                    raw.value(),
+                    raw.version(),
+                    error,
+                    raw.refusal(),
+                    raw.node(),
+                    raw.page(),
+                    raw.data());
+            return new Completion(reply, done.exchange());
+        }
+
+        @Override
+        public void close() {
+            client.close();
+        }
+    }
+
     /** This cluster, for its driver. */
     private final class Containers implements Nodes {
         /** An image or a mounted directory may hold data already. */
         private final String prefix = "minos-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + "-";
 
+        private final Layout layout;
         private final Path directory;
         private final Map<String, String> logins = new HashMap<>();
         private final Map<String, Map<String, String>> values = new ConcurrentHashMap<>();
 
         Containers(Path directory, Layout layout) {
+            this.layout = layout;
             this.directory = directory;
             String store = description.compose().store();
             for (Port port : store.isEmpty() ? List.<Port>of() : description.ports()) {
@@ -142,6 +181,7 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
                 all.putIfAbsent("home", directory.resolve(node).toString());
                 all.put("data", directory(node).toString());
                 all.put("here", Placeholders.HERE);
+                all.put("compose.hosts", hosts().toString());
                 all.putAll(logins);
                 return Map.copyOf(all);
             });
@@ -178,6 +218,11 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
         @Override
         public boolean isAt(String node, InetSocketAddress announced) {
             return resolve(announced.getHostString(), announced.getPort()).equals(address(node));
+        }
+
+        @Override
+        public String masked(String text) {
+            return layout.roles.masked(text);
         }
 
         @Override

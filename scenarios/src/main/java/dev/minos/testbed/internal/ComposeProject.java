@@ -58,6 +58,7 @@ public record ComposeProject(
         Set<String> said = ConcurrentHashMap.newKeySet();
         Consumer<String> told =
                 line -> Stream.of(line).filter(said::add).forEach(once -> System.err.println("compose  " + once));
+        roles.notes().forEach(told);
         List<String> chosen = nodes;
         if (!layout.doubtful().isEmpty()) {
             chosen = new Trial(engine, roles, contents, told).nodes(layout.entries(layout.nodes()), layout.doubtful());
@@ -65,6 +66,10 @@ public record ComposeProject(
         }
         SystemDescription description = place.store().description();
         told.accept((description == null ? Places.MINOS : description.name()) + ": " + layout);
+        if (description != null) {
+            contents =
+                    new Contents(contents.known(), layout.restricted(contents.capabilities(), told), contents.maker());
+        }
         List<String> arguments = Stream.concat(
                         files.stream().map(file -> FILE + file.toAbsolutePath()),
                         chosen.stream().map(node -> NODE + node))

@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -24,6 +25,12 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 /** The user's project as Compose resolves it, with absolute paths and without inactive services. Never modified. */
 public final class ComposeFile {
     private static final String MERGED = "** merged:";
+    /** An extension in which Compose interpolates the variables that Minos asks for. */
+    private static final String ASKED = "x-minos";
+
+    private static final String PROFILES = "COMPOSE_PROFILES";
+    private static final String FILES = "COMPOSE_FILE";
+
     /** "n2" before "n10". */
     private static final Comparator<String> NATURAL = Comparator.comparing(name -> Pattern.compile("\\d+")
             .matcher(name)
@@ -32,6 +39,7 @@ public final class ComposeFile {
     private final Path file;
     private final Path directory;
     private final ObjectNode root;
+    final List<String> notes = new ArrayList<>();
     private final List<Service> services = new ArrayList<>();
 
     /** @param file the first one, to which paths are relative */
@@ -39,7 +47,7 @@ public final class ComposeFile {
         this.file = file;
         this.directory = file.toAbsolutePath().normalize().resolveSibling("");
         this.root = root;
-        List<String> profiles = List.of(variable("COMPOSE_PROFILES").split(",", -1));
+        List<String> profiles = List.of(variable(PROFILES).split(",", -1));
         for (String name :
                 Service.names(root.path("services")).stream().sorted(NATURAL).toList()) {
             if (!(root.path("services").get(name) instanceof ObjectNode json)) {
@@ -59,15 +67,71 @@ public final class ComposeFile {
         }
     }
 
-    public static ComposeFile resolve(Engine engine, List<Path> files) throws IOException {
+    /** One file stands for all that {@code docker compose up} merges with it; several are taken as by {@code -f}. */
+    public static ComposeFile resolve(Engine engine, List<Path> given) throws IOException {
+        Path first = given.get(0);
+        List<Path> override = Stream.of("compose", "docker-compose")
+                .flatMap(name -> Stream.of(name + ".override.yml", name + ".override.yaml"))
+                .map(first::resolveSibling)
+                .filter(file -> Files.exists(file) && first.toString().matches("(.*/)?(docker-)?compose\\.ya?ml"))
+                .limit(1)
+                .toList();
+        List<Path> files = given.size() > 1
+                ? given
+                : Stream.concat(given.stream(), override.stream()).toList();
+        ObjectNode root = config(engine, files, List.of());
+        List<Path> listed = Stream.of(root.path(ASKED).path(FILES).asText().split(":", -1))
+                .map(first::resolveSibling)
+                .toList();
+        boolean isListed = given.size() == 1 && has(listed, first);
+        List<String> variables = Commands.concat(
+                root.path("secrets").findValuesAsText("environment"),
+                root.path("configs").findValuesAsText("environment"));
+        if (isListed && listed.size() > 1) {
+            ComposeFile project = resolve(engine, listed);
+            project.notes.add(FILES + " names the files " + listed);
+            return project;
+        }
+        List<Path> used = isListed ? given : files;
+        root = isListed || !variables.isEmpty() ? config(engine, used, variables) : root;
+        if (!engine.isPodmanCompose()) {
+            // It has printed only the active services.
+            root.withObjectProperty(ASKED).put(PROFILES, "*");
+        }
+        ComposeFile project = new ComposeFile(first, root);
+        override.forEach(file -> project.notes.add(file + (has(used, file) ? " is merged" : " is not merged")));
+        return project;
+    }
+
+    private static boolean has(List<Path> files, Path file) {
+        return Roles.any(
+                files,
+                one -> one.toAbsolutePath()
+                        .normalize()
+                        .equals(file.toAbsolutePath().normalize()));
+    }
+
+    private static ObjectNode config(Engine engine, List<Path> files, List<String> variables) throws IOException {
+        ObjectNode asked = Engine.JSON.createObjectNode();
+        Commands.concat(variables, List.of(PROFILES, FILES)).forEach(name -> asked.put(name, "${" + name + ":-}"));
+        Path question = Files.writeString(
+                Files.createTempFile("minos-compose", ".yaml"), "services: {}\n" + ASKED + ": " + asked);
         List<String> command = new ArrayList<>(engine.compose());
         files.forEach(file -> command.addAll(List.of("-f", file.toAbsolutePath().toString())));
-        Path first = files.get(0);
+        try {
+            return printed(engine, Commands.concat(command, List.of("-f", question.toString())), files.get(0));
+        } finally {
+            Files.delete(question);
+        }
+    }
+
+    private static ObjectNode printed(Engine engine, List<String> command, Path first) throws IOException {
         Commands.Result result = Commands.run(Commands.concat(command, List.of("config")));
         String text = result.out();
         boolean lacksConfig = engine.isPodmanCompose() && result.err().contains("invalid choice: 'config'");
         if (lacksConfig) {
-            result = merged(command);
+            // podman-compose 1.0.3 prints the project whenever it merges files.
+            result = Commands.run(Commands.concat(command, List.of("--dry-run", "ps", "-q")));
             text = result.out()
                     .substring(result.out().contains(MERGED) ? result.out().indexOf(MERGED) + MERGED.length() : 0);
         }
@@ -85,22 +149,12 @@ public final class ComposeFile {
             if (root instanceof ObjectNode project) {
                 // Docker's Compose escapes its output, so that it can be read again.
                 Service.rewrite(project, word -> engine.isPodmanCompose() ? word : word.replace("$$", "$"));
-                return new ComposeFile(first, project);
+                return project;
             }
         } catch (JsonProcessingException | YamlEngineException e) {
             // Reported below.
         }
         throw new SystemFileException(first + ": Compose did not print a project: " + result.complaint());
-    }
-
-    /** podman-compose 1.0.3 has no {@code config}, but prints the project whenever it merges files. */
-    private static Commands.Result merged(List<String> command) throws IOException {
-        Path empty = Files.writeString(Files.createTempFile("minos-compose", ".yaml"), "services: {}\n");
-        try {
-            return Commands.run(Commands.concat(command, List.of("-f", empty.toString(), "--dry-run", "ps", "-q")));
-        } finally {
-            Files.delete(empty);
-        }
     }
 
     private void normalize(ObjectNode json) {
@@ -162,8 +216,11 @@ public final class ComposeFile {
                     "has 'network_mode: host', so it would collide with your own project and has no address to partition by."
                             + remedy);
         }
+        // Kafka only announces its further listeners, to clients outside the project.
+        String used = service.settings()
+                .replaceAll("(ADVERTISED_LISTENERS=[^,\\n]*),.*", json.has("extra_hosts") ? "$0" : "$1");
         Matcher host = Pattern.compile("(host|gateway)\\.(docker|containers)\\.internal")
-                .matcher(service.settings() + json.path("healthcheck"));
+                .matcher(used + json.path("healthcheck"));
         if (host.find()) {
             throw mistake(
                     service.name(),
@@ -213,20 +270,14 @@ public final class ComposeFile {
         return new SystemFileException(location + ": The service '" + service + "' " + sentence);
     }
 
-    /** From the environment or {@code .env}; empty if neither has it. */
-    String variable(String name) {
-        String value = System.getenv(name);
-        try {
-            return value != null
-                    ? value
-                    : Files.readAllLines(directory.resolve(".env")).stream()
-                            .filter(line -> line.startsWith(name + "="))
-                            .map(line ->
-                                    line.substring(name.length() + 1).strip().replaceFirst("^([\"'])(.*)\\1$", "$2"))
-                            .reduce("", (earlier, later) -> later);
-        } catch (IOException none) {
-            return "";
-        }
+    private String variable(String name) {
+        return root.path(ASKED).path(name).asText("");
+    }
+
+    /** The text of a secret or config that is not a file. */
+    String content(JsonNode declared) {
+        return declared.path("content")
+                .asText(variable(declared.path("environment").asText("")));
     }
 
     Path path(String text) {

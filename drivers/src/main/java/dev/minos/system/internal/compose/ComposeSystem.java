@@ -132,6 +132,8 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
                         () -> waiting.get(0).instance().name() + " still waits for "
                                 + waiting.get(0).instance().service().dependencies())
                 .await(() -> startNext(waiting, healthy), deadline);
+        // Health checks may have used up most of the time.
+        deadline = System.nanoTime() + SLOWER_START * patience.toNanos();
         startup(() -> {}, () -> "a post_start hook is still running").await(this::arePrepared, deadline);
         startup(this::whileNotReady, this::states).await(this::isReady, deadline);
         served = true;
@@ -185,8 +187,8 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
             Service service = other.instance().service();
             JsonNode declared = container.instance().service().json().path("depends_on");
             boolean isOver = code >= 0 && !service.restartsAfter(code);
-            if (!declared.path(service.name()).path("required").asBoolean(true)
-                    && (isOver || (condition.equals(Service.HEALTHY) && other.isUnhealthy()))) {
+            boolean isRequired = declared.path(service.name()).path("required").asBoolean(true);
+            if (!isRequired && (isOver || (condition.equals(Service.HEALTHY) && other.isUnhealthy()))) {
                 if (code != 0) {
                     project.warn("The optional dependency " + service.name() + " has failed.");
                 }
@@ -199,11 +201,13 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
                 throw new IOException("The service " + other.instance().name() + " failed (exit code " + code + "): "
                         + lastWords(other.name()));
             }
-            if (condition.equals(Service.HEALTHY)
-                    && !healthy.contains(other.name())
-                    && other.isAlive()
-                    && other.isHealthy()) {
-                healthy.add(other.name());
+            if (condition.equals(Service.HEALTHY) && !healthy.contains(other.name()) && other.isAlive()) {
+                if (other.isHealthy()) {
+                    healthy.add(other.name());
+                } else if (isRequired && other.isUnhealthy()) {
+                    throw new IOException(
+                            "The service " + service.name() + " is unhealthy: " + lastWords(other.name()));
+                }
             }
             if (condition.equals(Service.COMPLETED)
                     ? code != 0
@@ -266,6 +270,10 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
         return announced.computeIfAbsent(
                 InetSocketAddress.createUnresolved(host, port),
                 unseen -> project.subnet().resolve(layout, unseen));
+    }
+
+    protected final Path hosts() {
+        return project.hosts();
     }
 
     /** What a node calls itself. */

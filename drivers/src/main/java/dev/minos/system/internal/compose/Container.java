@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * log, and its exit code the container's. Thread-safe.
  */
 final class Container implements NodeProcess {
+    /** The default interval and timeout of a health check. */
+    private static final long HEALTH_NANOS = Duration.ofSeconds(30).toNanos();
+
     private static final Duration HOOK_PATIENCE = Duration.ofMinutes(30);
 
     private final Project project;
@@ -53,6 +56,7 @@ final class Container implements NodeProcess {
     /** One execution of the container. */
     private static final class Run {
         final Process attached;
+        volatile long checkedNanos = System.nanoTime();
         volatile long pid = -1;
         volatile @Nullable String startTime;
         volatile boolean terminated;
@@ -171,7 +175,9 @@ final class Container implements NodeProcess {
 
     /** Whether the engine has given up on its health check. */
     boolean isUnhealthy() throws IOException {
-        return state().at("/Health/Status").asText().equals("unhealthy");
+        JsonNode state = state();
+        return state.path("Running").asBoolean()
+                && state.at("/Health/Status").asText().equals("unhealthy");
     }
 
     private void launch() throws IOException {
@@ -268,9 +274,11 @@ final class Container implements NodeProcess {
                 && !Waiting.until(() -> !now.hasProcess(), Duration.ofSeconds(2));
     }
 
-    /** Runs its health check once. Podman does that by itself only under systemd. */
+    /** What the engine says. Podman checks only under systemd, so there Minos runs the check when it is due. */
     boolean isHealthy() throws IOException {
-        List<String> test = Service.texts(engine.inspect("container", container).at("/Config/Healthcheck/Test"));
+        JsonNode inspected = engine.inspect("container", container);
+        JsonNode settings = inspected.at("/Config/Healthcheck");
+        List<String> test = Service.texts(settings.path("Test"));
         if (test.size() < 2) {
             throw project.layout()
                     .file()
@@ -278,18 +286,23 @@ final class Container implements NodeProcess {
                             instance.service().name(),
                             "must be healthy before another one starts, but has no health check.");
         }
+        Run now = Objects.requireNonNull(run);
+        if (!engine.cli().contains("podman")
+                || System.nanoTime() - now.checkedNanos
+                        < settings.path("Interval").asLong(HEALTH_NANOS)) {
+            return inspected.at("/State/Health/Status").asText().equals("healthy");
+        }
         List<String> words = test.subList(1, test.size());
         // podman-compose turns every check into shell text, which an image without a shell cannot run.
         List<String> declared = Service.texts(instance.service().json().at("/healthcheck/test"));
         List<String> check = declared.size() > 1 && declared.get(0).equals("CMD")
                 ? declared.stream().skip(1).map(project.subnet()::rewrite).toList()
                 : test.get(0).equals("CMD") ? words : List.of("/bin/sh", "-c", String.join(" ", words));
-        return Commands.run(
-                                Commands.concat(engine.command("exec", container), check),
-                                Commands.PATIENCE,
-                                project::isClosing)
-                        .code()
-                == 0;
+        Duration timeout = Duration.ofNanos(settings.path("Timeout").asLong(HEALTH_NANOS));
+        ProcessBuilder exec = Commands.builder(Commands.concat(engine.command("exec", container), check));
+        Commands.Result result = Commands.attempt(exec, timeout, project::isClosing, pid -> {});
+        now.checkedNanos = System.nanoTime();
+        return result != null && result.code() == 0;
     }
 
     @Override

@@ -10,8 +10,6 @@ import dev.minos.fault.ssh.SshConnection;
 import dev.minos.fault.ssh.internal.Shell;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -68,14 +66,6 @@ public final class ContainerFaults {
                         + (tool.equals("nft") ? ": apt-get install nftables" : ""))
                 .findFirst()
                 .orElse(null);
-    }
-
-    static boolean isRoot() {
-        try {
-            return Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
-        } catch (IOException notLinux) {
-            return false;
-        }
     }
 
     /** Only for trying out queues, which {@link #shapingObstacles} does in a namespace of its own. */

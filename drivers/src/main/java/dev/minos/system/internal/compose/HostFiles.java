@@ -10,12 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -36,7 +37,7 @@ final class HostFiles {
             Pattern.compile("(?i)/var/lib/.*|.*/[^/]*(data|datalog|storage|wal|logs?)[-_]?\\d*/?|(/bitnami)?/data/.*");
     /** Files of a store, as opposed to programs, keys and configuration. */
     private static final Pattern STORED = Pattern.compile(
-            ".*\\.(wal|snap|rdb|aof|sst|db|wt|ibd|sqlite)|db|PG_VERSION|raft-meta|(log|snapshot)\\.[0-9a-f]+");
+            ".*\\.(wal|snap|rdb|aof|sst|db|wt|ibd|sqlite)|db|nodes[-_\\d]*\\.conf|PG_VERSION|raft-meta|(log|snapshot)\\.[0-9a-f]+");
 
     private static final Pattern PROGRAM =
             Pattern.compile(".*\\.(sh|py|rb|pl|php|lua|[cm]?js|ts|go|rs|java|jar|exs?)|(Docker|Container|Make)file");
@@ -46,6 +47,12 @@ final class HostFiles {
     private final UnaryOperator<String> rewrite;
     /** By original; none lies within another. */
     private final Map<Path, Path> copies = new LinkedHashMap<>();
+
+    /** The originals whose copies lack their modes, children first: a mode may forbid further writes. */
+    private final SortedSet<Path> copied = new TreeSet<>(Comparator.reverseOrder());
+
+    /** The files that must still be given to another user, each with its {@code UID:GID}. */
+    final Map<Path, String> owners = new LinkedHashMap<>();
 
     private final List<String> notes = new ArrayList<>();
 
@@ -75,7 +82,11 @@ final class HostFiles {
                         .findFirst()
                         .map(file -> " without stored data such as " + source.relativize(file))
                         .orElse("");
-                notes.add(source + " is replaced by " + (isData(source) ? "an empty directory" : "a copy" + without));
+                List<Path> kept = isData(source)
+                        ? named(source).stream().map(source::relativize).toList()
+                        : List.of();
+                String emptied = kept.isEmpty() ? "an empty directory" : "a directory with only " + kept;
+                notes.add(source + " is replaced by " + (isData(source) ? emptied : "a copy" + without));
             }
         }
         for (Path source : binds().map(HostFiles::source).toList()) {
@@ -83,6 +94,7 @@ final class HostFiles {
                 fill(source);
             }
         }
+        settle();
     }
 
     private Stream<ObjectNode> binds() {
@@ -152,6 +164,7 @@ final class HostFiles {
             empty.on(standIn(source));
         }
         fill(source);
+        settle();
     }
 
     private void fill(Path source) throws IOException {
@@ -159,11 +172,11 @@ final class HostFiles {
         boolean isData = isData(source);
         copy(source, true);
         long bytes = 0;
-        List<Path> files = Files.isDirectory(source) ? files(source) : List.of();
+        List<Path> files = isData ? named(source) : files(source);
         for (Path file : files) {
-            if (!isStored(file) && (!isData || isNamed(source, file))) {
+            if (!isStored(file)) {
                 bytes += Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) ? Files.size(file) : 0;
-                if (bytes > MAX_COPY_BYTES || (!isData && files.size() == MAX_FILES)) {
+                if (bytes > MAX_COPY_BYTES || files.size() == MAX_FILES) {
                     throw new SystemFileException(layout.file().file() + ": " + source
                             + " is mounted writable and is too large to copy. Mount it with ':ro', or use a volume.");
                 }
@@ -184,16 +197,31 @@ final class HostFiles {
         }
     }
 
-    /** Whether a file in a data directory is configuration: a service names its path. */
-    private boolean isNamed(Path source, Path file) {
-        return Files.isRegularFile(file)
-                && layout.file().services().stream()
-                        .anyMatch(service -> service.mounts().stream()
-                                .filter(mount -> source(mount).equals(source))
-                                .anyMatch(mount -> service.mentions(
-                                        Path.of(mount.path("target").asText())
-                                                .resolve(source.relativize(file))
-                                                .toString())));
+    /** The configuration in a data directory: the files that a service's command or variables name, or such a file does. */
+    private List<Path> named(Path source) throws IOException {
+        List<Path> files = Roles.where(files(source), file -> Files.isRegularFile(file) && !isStored(file));
+        Set<Path> named = new TreeSet<>();
+        for (Service service : layout.file().services()) {
+            for (ObjectNode mount :
+                    Roles.where(service.mounts(), one -> source(one).equals(source))) {
+                Path target = Path.of(mount.path("target").asText());
+                List<String> texts =
+                        new ArrayList<>(List.of(layout.roles.part(service).startup().own));
+                for (int i = 0; i < texts.size(); i++) {
+                    // A relative path may start in any working directory.
+                    List<Path> paths = Stream.of(texts.get(i).split("(?m)^\\s*#.*|\\becho [^;&|>\\n]*|[^\\w./-]"))
+                            .map(word -> Path.of(word).normalize())
+                            .distinct()
+                            .toList();
+                    for (Path file : files) {
+                        if (Roles.any(paths, target.resolve(source.relativize(file))::endsWith) && named.add(file)) {
+                            texts.add(text(file));
+                        }
+                    }
+                }
+            }
+        }
+        return List.copyOf(named);
     }
 
     private void copy(Path original, boolean isMounted) throws IOException {
@@ -201,7 +229,9 @@ final class HostFiles {
         if (!copy.startsWith(directory)) {
             return;
         }
-        Files.createDirectories(Objects.requireNonNull(copy.getParent()));
+        if (!Files.exists(Objects.requireNonNull(copy.getParent()))) {
+            copy(Objects.requireNonNull(original.getParent()), true);
+        }
         if (!isMounted && Files.isSymbolicLink(original)) {
             Files.createSymbolicLink(copy, Files.readSymbolicLink(original));
             if (binds().anyMatch(mount -> source(mount).startsWith(original))) {
@@ -216,6 +246,7 @@ final class HostFiles {
             }
             Files.copy(original, copy, StandardCopyOption.REPLACE_EXISTING);
             if (changes(original)) {
+                Files.delete(copy);
                 Files.writeString(copy, rewrite.apply(text(original)), StandardCharsets.ISO_8859_1);
             }
         } else if (Files.isDirectory(original) || isMounted) {
@@ -223,14 +254,28 @@ final class HostFiles {
         } else {
             return;
         }
-        if (Files.exists(original) && ContainerFaults.isRoot()) {
-            for (String attribute : List.of("unix:uid", "unix:gid", "unix:mode")) {
-                Files.setAttribute(copy, attribute, Files.getAttribute(original, attribute));
-            }
-        } else if (Files.isDirectory(copy) && Files.getOwner(copy).equals(Files.getOwner(directory))) {
-            // For whichever user the container has. The project's directory keeps other users out.
-            Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rwxrwxrwx"));
+        copied.add(original);
+    }
+
+    private void settle() throws IOException {
+        for (Path original : copied) {
+            imitate(original, standIn(original));
         }
+        copied.clear();
+    }
+
+    /** Gives a copy the mode and owner of its original, or those with which the engine creates a missing directory. */
+    void imitate(Path original, Path copy) throws IOException {
+        boolean exists = Files.exists(original);
+        String owner = exists ? owner(original) : "0:0";
+        if (!owner.equals(owner(copy))) {
+            owners.put(copy, owner);
+        }
+        Files.setAttribute(copy, "unix:mode", exists ? Files.getAttribute(original, "unix:mode") : 0755);
+    }
+
+    static String owner(Path file) throws IOException {
+        return Files.getAttribute(file, "unix:uid") + ":" + Files.getAttribute(file, "unix:gid");
     }
 
     private boolean changes(Path source) throws IOException {

@@ -1,14 +1,21 @@
 package dev.minos.system.internal.compose;
 
 import dev.minos.fault.internal.kind.Services;
+import dev.minos.system.Capability;
 import dev.minos.system.internal.compose.Roles.Part;
+import dev.minos.system.internal.spi.Promises;
+import dev.minos.system.internal.spi.Promises.Hazard;
 import dev.minos.system.internal.spi.SystemFileException;
 import dev.minos.yaml.internal.Suggestion;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,7 +25,7 @@ public final class Layout {
     private static final String OTHER = Services.PREFIX;
 
     private final ComposeFile file;
-    final Roles roles;
+    public final Roles roles;
     private final Store store;
     private final List<Part> nodes;
     private final List<Instance> instances = new ArrayList<>();
@@ -148,6 +155,34 @@ public final class Layout {
         return provider.isNode()
                 ? Product.named(system).login(primaryFirst.map(Part::startup).toList())
                 : Product.named(port).login(List.of(part(provider.id()).startup()));
+    }
+
+    /** A system's capabilities without the promises that this project's settings give up, each of which is told. */
+    public Set<Capability> restricted(Set<Capability> declared, Consumer<String> told) {
+        Set<Capability> all = new HashSet<>(declared);
+        shown("volatile").ifPresent(why -> {
+            all.addAll(new Promises(true, Promises.A_MINORITY, Set.of(Hazard.FAILOVER)).restrictions());
+            told.accept("writes need not survive a crash, because " + why + " (--hold-to crash tests that)");
+        });
+        int size = nodes().size();
+        boolean isSmall =
+                size > 1 && size <= 2 * Promises.of(declared, Set.of()).tolerates();
+        boolean lacksSentinels = !companions().isEmpty() && companions().size() < size;
+        Optional<String> few = Optional.of("the project has too few " + (isSmall ? "nodes" : "Sentinels"));
+        (isSmall || lacksSentinels ? few : shown("fragile").filter(why -> size > 1)).ifPresent(why -> {
+            all.addAll(new Promises(true, 0, Promises.DEFAULT.survives()).restrictions());
+            told.accept(
+                    "the store need only serve with all nodes, because " + why + " (--hold-to majority tests more)");
+        });
+        return Set.copyOf(all);
+    }
+
+    private Optional<String> shown(String key) {
+        return nodes.stream()
+                .flatMap(node -> Stream.of(node.product(), Product.UNKNOWN)
+                        .flatMap(product -> product.shown(key, node.startup()).stream())
+                        .map(why -> node.name() + " " + why))
+                .findFirst();
     }
 
     /** What a container beside the nodes is, such as {@code coordinator}, {@code proxy} or {@code job}; empty if unknown. */

@@ -67,10 +67,8 @@ final class Project implements AutoCloseable {
                         List.of("--label", OWNER + "=" + owner, "--label", DIRECTORY + "=" + directory));
                 Files.createDirectory(
                         directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                Files.write(hosts(), subnet.hosts(layout));
                 this.copy = new SafeCopy(layout, name, directory, subnet);
-                for (Map.Entry<Path, String> file : copy.owners().entrySet()) {
-                    sidecars.change(file.getKey().toString(), "chown " + file.getValue() + " /files");
-                }
             } catch (IOException | RuntimeException e) {
                 try (Project failed = this) {
                     throw e;
@@ -198,6 +196,7 @@ final class Project implements AutoCloseable {
             // Under the lock, or a removal after Ctrl-C could miss an image that is being imported.
             String ignored = sidecars.image();
         }
+        giveAway(copy.hostFiles().owners);
         List<String> command = new ArrayList<>(engine.compose());
         command.addAll(List.of("-p", name, "-f", copy.write().toString(), "up", "--no-start", "--no-recreate"));
         instances.forEach(instance -> command.add(instance.name()));
@@ -216,7 +215,8 @@ final class Project implements AutoCloseable {
                         .filter(line -> !line.contains("inspecting object"))
                         .findFirst()
                         .orElse(result.complaint());
-                throw new IOException("Compose could not create " + instance.name() + ": " + why.strip());
+                throw new IOException(
+                        "Compose could not create " + instance.name() + ": " + layout.roles.masked(why.strip()));
             }
             if (instance.service().hasAddress()) {
                 List<String> connect = new ArrayList<>(List.of(
@@ -275,9 +275,25 @@ final class Project implements AutoCloseable {
     /** A container may have taken the directory over, and written files that this user cannot delete. */
     private void empty(Path standIn) throws IOException {
         sidecars.empty(standIn.toString());
-        if (!Files.isWritable(standIn)) {
-            sidecars.change(standIn.toString(), "chmod 777 /files");
+        sidecars.change(standIn.toString(), "chmod 700 /files && chown " + HostFiles.owner(directory) + " /files");
+    }
+
+    /** Only root can change a file's owner. */
+    private void giveAway(Map<Path, String> owners) throws IOException {
+        if (!owners.isEmpty()) {
+            StringBuilder list = new StringBuilder();
+            owners.forEach((file, owner) -> list.append(owner + "/" + directory.relativize(file) + "\0"));
+            Files.writeString(directory.resolve("owners"), list);
+            sidecars.change(
+                    directory.toString(),
+                    "set -e; while IFS=/ read -rd '' id file; do chown -h $id \"/files/$file\"; done </files/owners");
+            owners.clear();
         }
+    }
+
+    /** The containers' names in the format of {@code /etc/hosts}. */
+    Path hosts() {
+        return directory.resolve("hosts");
     }
 
     synchronized void setArguments(Layout.Instance instance, List<String> arguments) {

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.fault.internal.support.Commands;
 import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,6 +25,9 @@ import java.util.stream.Stream;
  */
 public final class Roles {
     static final String SENTINEL = "sentinel";
+
+    /** A short secret may be part of an ordinary word, so it must stand alone, or follow {@code -p} or a color code. */
+    private static final String WORD = "(?=%s(?!\\w))(?:(?<!\\w)|(?<=-p|\\dm))%s";
 
     final ComposeFile file;
     private final List<Part> parts = new ArrayList<>();
@@ -85,10 +90,13 @@ public final class Roles {
         // In reverse order, a password comes before any shorter one with which it begins.
         Stream<String> words = parts.stream()
                 .flatMap(part -> part.startup.secrets())
+                .flatMap(word -> Stream.of(
+                        word, URLEncoder.encode(word, StandardCharsets.UTF_8), word.replaceAll("[\"\\\\]", "\\\\$0")))
                 .distinct()
                 .sorted(Comparator.reverseOrder());
-        String anyWord = words.map(word -> Pattern.quote(word) + "|").collect(Collectors.joining());
-        secrets = Pattern.compile("(?:(?<!\\w)|(?<=-p))(" + anyWord + "(?!))(?!\\w)");
+        secrets = Pattern.compile(words.map(
+                        word -> (word.length() < 10 ? WORD : "%s").replace("%s", Pattern.quote(word)) + "|")
+                .collect(Collectors.joining("", "", "(?!)")));
     }
 
     public static Roles of(Engine engine, List<Path> files) throws IOException {
@@ -102,8 +110,13 @@ public final class Roles {
         return new Roles(file, ports);
     }
 
-    /** A container's output without any service's passwords, where they are whole words or follow {@code -p}. */
-    String masked(String output) {
+    /** Which further files are merged. */
+    public List<String> notes() {
+        return List.copyOf(file.notes);
+    }
+
+    /** Text from the project or from a program that talks to it, without any service's secrets. */
+    public String masked(String output) {
         return secrets.matcher(output).replaceAll("***");
     }
 
@@ -156,6 +169,10 @@ public final class Roles {
                 throw file.mistake(part.name(), "uses " + feature + ", which needs your own file for --system.");
             }
         }
+        if (product.row().has("stores") && !any(group, part -> part.fits("stores"))) {
+            throw file.mistake(
+                    group.get(0).name(), product.row().path("stores-nothing").asText());
+        }
         if (product.row().has("alone") && !isVariant && size(group) > 1) {
             throw unclear("The servers " + names(group) + " show no cluster that a shipped system describes");
         }
@@ -171,7 +188,10 @@ public final class Roles {
         left = prefer(left, part -> part.startup.shows("^@port " + store.port() + "$"));
         // Without --system, a project with Minos' own nodes means those, whatever else it has.
         left = prefer(left, part -> part.kind.equals("minos"));
-        left = prefer(left, this::keepsData);
+        List<Part> known = prefer(left, this::keepsData);
+        // Unknown servers may be the store if all that is known is a coordinator, and they are at least as many.
+        boolean coordinates = known.stream().allMatch(part -> part.product.row().has("coordinates"));
+        left = where(left, one -> known.contains(one) || (coordinates && size(alike(one)) >= Math.max(2, size(known))));
         left = any(left, part -> part.kind.equals("patroni")) ? where(left, p -> !p.kind.equals("postgres")) : left;
         List<Part> shipped = where(left, Part::isShipped);
         List<Part> stores = where(left, part -> role(part, shipped).isEmpty());

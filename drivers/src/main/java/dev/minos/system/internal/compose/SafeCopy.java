@@ -8,9 +8,7 @@ import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +29,6 @@ final class SafeCopy {
     private final HostFiles hostFiles;
     private final ObjectNode root = Engine.JSON.createObjectNode();
     private final Set<String> notes = new LinkedHashSet<>();
-    private final Map<Path, String> owners = new LinkedHashMap<>();
 
     SafeCopy(Layout layout, String project, Path directory, Subnet subnet) throws IOException {
         this.layout = layout;
@@ -111,11 +108,6 @@ final class SafeCopy {
             Path original = Path.of(source);
             Path standIn = hostFiles.standIn(original);
             mount.put("source", standIn.toString());
-            // PostgreSQL must own its directory, and only root can give a copy away.
-            if (Files.isDirectory(original) && !Files.getOwner(original).equals(Files.getOwner(standIn))) {
-                Map<String, Object> ids = Files.readAttributes(original, "unix:uid,gid");
-                owners.put(standIn, ids.get("uid") + ":" + ids.get("gid"));
-            }
             // A private SELinux label would lock the user's own containers out.
             if (mount.get("bind") instanceof ObjectNode bind && bind.has("selinux") && standIn.equals(original)) {
                 bind.put("selinux", "z");
@@ -169,16 +161,13 @@ final class SafeCopy {
                         layout.file().file() + ": There is no file " + file + ", which '" + section + "' names.");
             }
             if (file == null || (subnet.hasMoved() && section.equals("configs") && Files.isRegularFile(file))) {
-                String text = file != null
-                        ? Files.readString(file)
-                        : declared.path("content")
-                                .asText(layout.file()
-                                        .variable(declared.path("environment").asText("")));
+                String text =
+                        file != null ? Files.readString(file) : layout.file().content(declared);
                 Path written = Files.writeString(Files.createTempFile(directory, section, ""), subnet.rewrite(text));
                 if (file == null) {
                     setAccess(written, use);
                 } else {
-                    Files.setPosixFilePermissions(written, PosixFilePermissions.fromString("rwxr-xr-x"));
+                    hostFiles.imitate(file, written);
                 }
                 file = written;
             }
@@ -214,14 +203,7 @@ final class SafeCopy {
                     + use.path("source").asText() + "' needs an octal mode, and numbers as uid and gid.");
         }
         Files.setAttribute(file, "unix:mode", Integer.parseInt(octal.replace("o", ""), 8));
-        if (use.has("mode") || use.has("uid") || use.has("gid")) {
-            owners.put(file, owner);
-        }
-    }
-
-    /** The files that must belong to another user, each with its {@code UID:GID}. */
-    Map<Path, String> owners() {
-        return Map.copyOf(owners);
+        hostFiles.owners.put(file, owner);
     }
 
     /**

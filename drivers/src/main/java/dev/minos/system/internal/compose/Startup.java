@@ -26,6 +26,12 @@ final class Startup {
     /** By their names in the container. */
     private final Map<String, Path> files = new HashMap<>();
 
+    /** Its command line and variables. */
+    final String own;
+
+    /** Compose's secrets by their names in the container, and the variables that hold one. */
+    private final Map<String, String> secrets = new HashMap<>();
+
     private final Map<String, Boolean> shown = new ConcurrentHashMap<>();
     private final StringBuilder text = new StringBuilder();
 
@@ -39,13 +45,18 @@ final class Startup {
         String entrypoint = json.hasNonNull("entrypoint") ? "" : last("^ENTRYPOINT (.*)", dockerfile);
         String command = service.commandLine().isBlank() ? last("^CMD (.*)", dockerfile) : service.commandLine();
         String line = entrypoint + " " + command;
-        String own = line + "\n" + service.settings() + "\n";
+        own = line + "\n" + service.settings() + "\n";
         text.append(own);
         for (String copy : find("^(?:COPY|ADD) +(.*\\S)", dockerfile).toList()) {
             String target = last("(\\S+)$", copy);
             find("(\\S+) ", copy).forEach(source -> add(context.resolve(source), target, own, true));
         }
+        Service.texts(json.path("tmpfs")).forEach(path -> text.append("@tmpfs " + path + "\n"));
         for (JsonNode mount : service.mounts()) {
+            text.append(
+                    mount.path("type").asText().equals("tmpfs")
+                            ? "@tmpfs " + mount.path("target").asText() + "\n"
+                            : "");
             if (mount.path("type").asText().equals("bind")) {
                 add(Path.of(mount.path("source").asText()), mount.path("target").asText(), own, false);
             }
@@ -54,11 +65,21 @@ final class Startup {
             for (JsonNode use : json.path(kind)) {
                 String name = use.path("source").asText(use.asText());
                 JsonNode source = project.section(kind).path(name);
-                text.append(source.path("content").asText("")).append('\n');
                 String target = use.path("target").asText(name);
+                String content = project.content(source);
+                if (kind.equals("secrets")) {
+                    content = source.has("file")
+                            ? whole(project.path(source.get("file").asText()))
+                            : content;
+                    secrets.put(target.replaceFirst(".*/", ""), content);
+                }
+                text.append(content).append('\n');
                 Service.texts(source.path("file")).forEach(file -> add(project.path(file), target, own, false));
             }
         }
+        Map<String, String> variables = service.environment();
+        variables.keySet().removeIf(name -> !(name + "=").matches("(?:" + Product.UNKNOWN.rule("secret") + ")="));
+        secrets.putAll(variables);
         commands("command", line);
         for (String script : find("([\\w.-]+)(?![\\w./-])", line).toList()) {
             if (files.containsKey(script) && !script.matches(Product.CONFIGURATION)) {
@@ -107,11 +128,15 @@ final class Startup {
         }
     }
 
-    /** Without comments and line continuations; empty unless it is a small text. */
+    /** Without comments and line continuations. */
     private static String read(Path file) {
+        return whole(file).replaceAll("(?m)^[ \\t]*#.*\\R|\\r", "").replace("\\\n", " ");
+    }
+
+    /** Empty unless it is a small text. */
+    private static String whole(Path file) {
         try {
-            String text = Files.isRegularFile(file) && Files.size(file) <= MOST_BYTES ? Files.readString(file) : "";
-            return text.replaceAll("(?m)^[ \\t]*#.*\\R|\\r", "").replace("\\\n", " ");
+            return Files.isRegularFile(file) && Files.size(file) <= MOST_BYTES ? Files.readString(file) : "";
         } catch (IOException e) {
             return "";
         }
@@ -133,24 +158,27 @@ final class Startup {
 
     /** The values of the settings whose names match, as a shell in the container would see them; variables first. */
     Stream<String> values(String name) {
-        Stream<String> secrets = find("^(?:" + name + ")_FILE=(.+)", text).map(file -> "$(cat " + file + ")");
+        Stream<String> filed = find("^(?:" + name + ")_FILE=(.+)", text).map(file -> "$(cat " + file + ")");
         Stream<String> others = find("(?<![\\w.@-])(?:" + name + ")[\"']?[ \\t]*[=: ][ \\t]*" + VALUE, text);
-        return Stream.concat(Stream.concat(find("^(?!-)(?:" + name + ")=(.+)", text), secrets), others)
+        return Stream.concat(Stream.concat(find("^(?!-)(?:" + name + ")=(.+)", text), filed), others)
                 .map(value -> expanded(value.replaceFirst("^([\"'])(.*)\\1$", "$2")))
                 .filter(value -> !value.isEmpty());
     }
 
-    /** Its passwords, except those that are too short or too common to be told from other text. */
+    /** Each line of its secrets, except those that are too short or too common to be told from other text. */
     Stream<String> secrets() {
-        return Stream.concat(values(Product.UNKNOWN.rule("secret")), find("://[^\\s:/@]*:([^\\s/@$]+)@", text))
+        Stream<String> inline = find(Product.UNKNOWN.rule("inline-secret"), text);
+        return Stream.of(secrets.values().stream(), values(Product.UNKNOWN.rule("secret")), inline)
+                .flatMap(values -> values.flatMap(String::lines).map(String::strip))
                 .filter(word -> !word.matches("(?i).{0,3}|true|false|null|none"));
     }
 
     private String expanded(String value) {
-        Path secret = files.get(last("^\\$\\(cat \\S*/([^\\s)]+)", value));
+        String name = last("^\\$\\(cat \\S*/([^\\s)]+)", value);
+        Path secret = files.get(name);
         String variable = last("^\\$\\{?([A-Z_][A-Z\\d_]*)(?::?-.*)?}?$", value);
         if (value.startsWith("$(cat ")) {
-            return secret == null ? "" : read(secret).strip();
+            return (secret == null ? secrets.getOrDefault(name, "") : whole(secret)).strip();
         }
         Stream<String> defined = find("^" + variable + "=([^$\\n].*)", text);
         return variable.isEmpty() ? value : defined.findFirst().orElse(last(":?-(.*)}", value));

@@ -137,6 +137,15 @@ final class Subnet {
         return Stream.concat(names.stream(), qualified).distinct().toList();
     }
 
+    /** Lines as in {@code /etc/hosts}. A single node may announce itself as localhost. */
+    List<String> hosts(Layout layout) {
+        return layout.instances().stream()
+                .map(one ->
+                        address(layout.owner(one).id()).getHostAddress() + " " + String.join(" ", names(layout, one))
+                                + (layout.nodes().equals(List.of(one.id())) ? " localhost" : ""))
+                .toList();
+    }
+
     /** The container that has this name or address, or else publishes this port on the host; unchanged if none. */
     InetSocketAddress resolve(Layout layout, InetSocketAddress announced) {
         String host = announced.getHostString();

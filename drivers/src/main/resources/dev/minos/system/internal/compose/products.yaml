@@ -4,6 +4,7 @@
 #   @command PROGRAM ARGUMENTS   for each command of its command line; there is none if the image decides
 #   @script PROGRAM ARGUMENTS    for each command of a script that the command line names
 #   @image NAME                  for its image and those that it is built from, without registry and tag
+#   @tmpfs PATH                  for each of its mounts in memory
 #   @port NUMBER                 for its 'ports' and 'expose', and then for the image's ports
 
 # Words that only lead up to the program of a command, and that program's directory.
@@ -32,9 +33,14 @@ rules:
   common-word: 'postgres(ql)?|redis|valkey|mongo(db)?|mariadb|mysql|etcd|consul|nats|db|data(base)?|app'
   addresses: '(?i)(host\w*\W{1,3}|-h |//|@|of |join\W+)<host>(?![\w-])|(?<![\w./-])<host>[: ]\d{4}'
   makes-arbiter: 'addArb\(\W+<host>[:"''\\]|["'']<host>[:"''\\][^{}]*arbiterOnly\W+true|arbiterOnly\W+true[^{}]*["'']<host>[:"''\\]'
-  # The settings whose values are masked in the logs of all containers and their hooks.
-  secret: "(?!\\w*(EMPTY|RANDOM))\\w*(PASSWORD|_PASS|_SECRET|PGPASSWORD_\\w+)|NATS_TOKEN|MYSQL_PWD|REDISCLI_AUTH\
-    |(--)?(requirepass|masterauth|primaryauth|password)|--?(pass|auth)|(pass|token)(?=[\"']?\\s*[:=])"
+  # The settings whose values are secrets: any with such a word in its name, unless the name says that it is about one.
+  # Prose has these words too, so most count only in an assignment or as an option.
+  secret: "(?i:(?=--?\\w|[\\w.-]++[\"']?[ \\t]*[:=])(?![\\w.-]*(empty|random|serializer|converter))\
+    (?=[\\w.-]*(passw(or)?d|secret|(pass(phrase)?|pwd?|token|key|auth|credential|cookie|salt|encrypt)s?(?![a-z])))[\\w.-]+\
+    (?<!file|path|dir|location|ttl|timeout|size|length|method|mode|type|plugin|encryption|enabled|host|port|user|name)\
+    |requirepass|masterauth|primaryauth|sentinel-pass|auth-pass \\S+|(password|identified by)(?= +['\"])|^[ \\t]*password)"
+  # A password in a URL, or in a rule of Redis' access control list.
+  inline-secret: '(?:://[^\s:/@]*:(?=[^\s/@$]+@)|\buser \S+ on .*?>(?!/))([^\s@"'']+)'
   # An arbiter may be appointed by hand, and look like any other member until it is asked.
   suspect-name: '(?i).*(arbit|witness).*|(.*\W)?arb\d*'
 
@@ -50,14 +56,19 @@ rules:
 # sharded     settings that select the third system
 # alone       the first system promises what only a single server keeps
 # stores      settings that make a server hold data; one that lacks them beside one that has them only routes
+#             'stores-nothing' is the message if no server has them
 # others      by role, the settings of a server that holds no data
 # unsupported by what they show, the settings that no shipped system fits
+# volatile    by reason, the settings with which a crash may lose acknowledged writes; those of 'unknown' apply to all
+# fragile     by reason, the settings with which the loss of one node may stop the store
 # cluster     settings that together name its cluster
 # ports       settings that hold a port, by the port's name in the system file; 'client' is the first
 # login       alternatives, of which the first complete one applies; each field lists settings, and '=' marks a default
 #
 # A setting is a variable, NAME_FILE with the path of a secret, an option, or a key in a file.
-unknown: {ports: {client: ['--http|-http-addr|--port|--listen(-addr(ess)?)?']}}
+unknown:
+  ports: {client: ['--http|-http-addr|--port|--listen(-addr(ess)?)?']}
+  volatile: {keeps its data in a tmpfs: '^@tmpfs (/var/lib/|/bitnami|\S*data)'}
 products:
 - names: [minos]
   runs: 'minos node.*|java .*dev\.minos\.kv.*'
@@ -73,6 +84,7 @@ products:
   signs: '^PATRONI_(NAME|CONFIGURATION)=|^\s*restapi:|\binstall\b.*\bpatroni\b'
   starts: 'launch\.sh.*|supervisord.*'
   tools: 'patronictl(\.py)?|psql|pg_isready|pgbench|etcdctl'
+  volatile: &postgres {turns synchronous_commit off: '(?i)synchronous.commit(_mode| to)?\W+(off|false|no|0)\b'}
   cluster: ['(PATRONI_)?SCOPE', PATRONI_CITUS_GROUP]
   ports: {client: [PATRONI_POSTGRESQL_LISTEN, PGPORT, '^postgresql:\n(?: .*\n|\n)*? +listen']}
   login:
@@ -92,7 +104,10 @@ products:
   tools: 'psql|pg_(isready|dump|dumpall|restore|basebackup|receivewal)|pgbench|createdb'
   several: true
   others: {arbiter: '^REPMGR_NODE_TYPE=witness'}
-  unsupported: {logical replication: '(?i)\bcreate\s+subscription\b'}
+  unsupported:
+    logical replication: '(?i)\bcreate\s+subscription\b'
+    failover by repmgr or pg_auto_failover: '^REPMGR_\w+=|^@image .*repmgr|\b(repmgrd|pg_autoctl)\b'
+  volatile: *postgres
   ports: {client: ['postgres (?:.* )?(?:-p|--port)', port, PGPORT, POSTGRESQL_PORT_NUMBER]}
   login:
     - user: ['POSTGRES(QL)?_USER(NAME)?', =postgres]
@@ -109,7 +124,10 @@ products:
   tools: '(mariadb|mysql)(-?admin|-?dump)?|mariabackup'
   variant: '(?i)gcomm://|wsrep|galera|xtradb-cluster'
   alone: true
-  unsupported: {asynchronous replication: '(?i)\bchange\s+master\s+to\b|^(MARIADB|MYSQL)_(MASTER_HOST|REPLICATION_MODE)='}
+  unsupported:
+    asynchronous replication: '(?i)\bchange\s+master\s+to\b|^(MARIADB|MYSQL)_(MASTER_HOST|REPLICATION_MODE)='
+    Percona XtraDB or MySQL in place of MariaDB: '^@image (?!.*mariadb).*(percona|xtradb|pxc|mysql)'
+  volatile: {sets innodb_flush_log_at_trx_commit to 0: 'flush.log.at.trx.commit\W+0'}
   cluster: ['(--)?wsrep.cluster.name|(MARIADB_GALERA_)?CLUSTER_NAME']
   ports: {client: ['(--)?port', MARIADB_PORT_NUMBER, MYSQL_TCP_PORT]}
   login:
@@ -123,6 +141,7 @@ products:
   tools: 'mongo(sh|import|restore|dump)?'
   others: {arbiter: '^MONGODB_REPLICA_SET_MODE=arbiter'}
   unsupported: {sharding: '--(shardsvr|configsvr)\b|clusterRole:|^MONGODB_SHARDING_MODE='}
+  volatile: {waits for no journal: '--nojournal|inMemory|ephemeralForTest|writeConcernMajorityJournalDefault\W+false'}
   cluster: ['--replSet|replSet(Name)?|MONGODB_REPLICA_SET_NAME']
   ports: {client: ['mongod (?:.* )?--port', '(--)?port', MONGODB_PORT_NUMBER]}
 
@@ -134,6 +153,8 @@ products:
   variant: '^@(command|script) (\w+-sentinel\b|.*--sentinel\b)'
   # A server may have the configuration of a Sentinel that runs in the same container, or from the same image.
   others: {sentinel: '(?s)\A(?!.*^@(command|script) \w+-server(?![^\n]*--sentinel)).*^\s*sentinel monitor\b'}
+  volatile:
+    lacks 'appendonly yes' with 'appendfsync always': '(?is)\A(?!(?=.*(appendonly|AOF_ENABLED)\W+yes).*appendfsync\W+always)'
   sharded: 'cluster-enabled\W+yes|^(REDIS|VALKEY)_NODES='
   ports: {client: ['\w+-server (?:.* )?--port', '(--)?port', '(REDIS|VALKEY)_PORT_NUMBER']}
   # 'AUTH default PASSWORD' also succeeds at a server that has no password.
@@ -165,6 +186,7 @@ products:
   coordinates: true
   # An agent is a server only if it says so; the image's own command is 'agent -dev'.
   others: {client: '(?s)^CONSUL_AGENT_MODE=client|\A(?=.*(\bagent\b|-join\b))(?!.*(\s--?(server(?!=false)|dev)(?![\w-])|\bserver"?\s*[:=]\s*true))'}
+  volatile: {runs in development mode: '\s--?dev(?![\w-])|(?s)\A(?!.*^(@command |CONSUL_(AGENT_MODE|BOOTSTRAP_EXPECT)=))'}
   cluster: ['-datacenter|-dc|datacenter']
   ports: {client: ['-http-port', 'ports"?\s*[:=]?\s*\{[^}]*?\bhttp']}
 
@@ -181,6 +203,7 @@ products:
   image: 'nats'
   tools: 'nats|nsc'
   stores: '(?i)(?<![\w/-])(--?js\b|-*jetstream\b)|^NATS_ENABLE_JETSTREAM=(yes|true)'
+  stores-nothing: does not enable JetStream, so it stores nothing. Add -js, or use --system nats if its image enables it.
   others: {leaf: '\bremotes"?\s*[:=]?\s*\['}
   cluster: ['-?-cluster_name|cluster\s*[:=]?\s*\{[^}]*?\bname']
   ports: {client: ['-p|-?-port', '^(port|listen)', NATS_CLIENT_PORT_NUMBER]}
@@ -189,6 +212,27 @@ products:
     - user: ['-?-user', NATS_USERNAME, '^authorization[^}]*?\buser']
       password: ['-?-pass', NATS_PASSWORD, '^authorization[^}]*?\bpass(word)?']
     - {password: ['-?-auth', NATS_TOKEN, '^authorization[^}]*?\btoken']}
+
+- names: [kafka]
+  runs: 'kafka-server-start(\.sh)?( .*)?|java .*kafka\.Kafka\b.*'
+  image: 'kafka(-native|-kraft)?|cp-server|confluent-local'
+  starts: 'start-kafka\.sh|launch'
+  tools: 'kafka-(?!server|storage)[\w.-]+|connect-[\w.-]+|cub'
+  others: {coordinator: '(?i)process.roles=\W?controller\W?$'}
+  unsupported:
+    only listeners with TLS or SASL: '(?i)advertised.listeners=(\s*(SASL|SSL)\w*://[^,\n]*,?)+$|protocol.map=(\s*(CONTROLLER:\w+|\w+:(SASL|SSL)\w*),?)+$'
+    a loopback address in place of its name as its advertised listener: '(?i)advertised.(listeners=\w+://|host.name=)127\.[^,\n]*$'
+  fragile: {is one of fewer than three controllers: '(?i)\A(?=[\s\S]*process.roles=.*controller)[\s\S]*quorum.voters=[^,\n]*(,[^,\n]*)?$'}
+  cluster: ['(KAFKA_(KRAFT_)?)?CLUSTER_ID']
+  ports:
+    # The first plain listener that is advertised under a container's name, or else any.
+    client:
+      - "(?i:(?:KAFKA_(?:CFG_)?)?advertised.listeners)=(?:.*?\\b(?!CONTROLLER|SSL|SASL)\\w+://(?!localhost|host\\.docker|\\d)\
+        |.*?://(?!127\\.|localhost)|.*?://)[\\w.-]*"
+
+- names: [cassandra]
+  image: cassandra
+  unsupported: {Cassandra in containers: '\A'}
 
 - names: [rqlite]
   runs: 'rqlited( .*)?'
@@ -203,4 +247,4 @@ products:
 # Stores without a shipped system. Beside one of these, an etcd or a Redis is not plainly what is to be tested.
 - role: store
   image: >-
-    kafka|clickhouse|solr|milvus|vault|nomad|stolon|mysql|cockroach|cassandra|scylla|tikv|pd|yugabyte|pulsar|bookkeeper|citus|keydb
+    clickhouse|solr|milvus|vault|nomad|stolon|mysql|cockroach|scylla|tikv|pd|yugabyte|pulsar|bookkeeper|citus|keydb

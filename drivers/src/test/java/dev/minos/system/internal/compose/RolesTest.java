@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.system.described.ComposedSystem;
 import dev.minos.system.described.ShippedSystems;
+import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,6 +138,74 @@ class RolesTest {
     }
 
     @Test
+    void aSecretIsKnownByItsNameOrItsPlace() throws IOException {
+        Files.writeString(directory.resolve("key"), "#line-one\nline-two\n");
+        Files.writeString(directory.resolve("r.conf"), "sentinel auth-pass m conf1\nuser app on ~* >conf2\n");
+        Files.writeString(directory.resolve("i.sql"), "CREATE USER u PASSWORD 'sql1'; PRIMARY KEY (name)");
+        Roles roles = Projects.roles(directory, """
+                services:
+                  a:
+                    image: shop
+                    command: shop --api-key flag1
+                    secrets: [key]
+                    volumes: ['./r.conf:/r.conf', './i.sql:/i.sql']
+                    environment: {HTTP_TOKEN: env1, DB_PASSWD: $ENV2, AWS_SECRET_ACCESS_KEY: /long/and+odd, apiKey: "env3\\nenv4",
+                                  TOKEN_TTL: 3600, TLS_KEY_FILE: /tls/pem, KEYSPACE: orders, AUTH_METHOD: trust}
+                secrets: {key: {file: key}}
+                """);
+
+        assertEquals(
+                "*** ".repeat(11) + "x***x",
+                roles.masked(
+                        "#line-one line-two conf1 conf2 sql1 flag1 env1 $ENV2 env3 env4 %2Flong%2Fand%2Bodd x/long/and+oddx"));
+        String plain = "3600 /tls/pem orders trust (name)";
+        assertEquals(plain, roles.masked(plain));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | 1 | a: {image: redis}
+            true | 1 | a: {image: redis, command: --appendonly yes --appendfsync always}
+            false | 3 | a: {image: redis, scale: 3} ~s: {image: redis-sentinel}
+            false | 2 | a: {image: redis, scale: 3} ~s: {image: redis-sentinel, scale: 3}
+            true | 1 | a: {image: postgres, tmpfs: /tmp}
+            false | 1 | a: {image: postgres, tmpfs: /var/lib/postgresql/data}
+            false | 1 | a: {image: postgres, command: -c synchronous_commit=off}
+            false | 1 | a: {image: consul}
+            true | 2 | a: {image: consul, command: agent -server, scale: 3}
+            true | 2 | a: {image: nats, command: -js, scale: 2}
+            """)
+    void aProjectPromisesOnlyWhatItsSettingsKeep(boolean survivesCrash, int quorum, String services)
+            throws IOException {
+        Layout layout = recognize(services.replace('~', '\n'));
+
+        Promises promises = Promises.of(
+                layout.restricted(ShippedSystems.named(system).orElseThrow().capabilities(), line -> {}), Set.of());
+
+        assertEquals(survivesCrash, promises.survives().contains(Promises.Hazard.CRASH));
+        assertEquals(quorum, promises.quorum(layout.nodes().size()));
+    }
+
+    @Test
+    void aBrokerIsReachedWhereItAdvertisesItsName() throws IOException {
+        Layout layout = recognize("""
+                a: {image: apache/kafka, ports: [9092], environment: {KAFKA_ADVERTISED_LISTENERS: 'OUT://localhost:9092,IN://a:19092'}}
+                b: {image: apache/kafka, environment: {KAFKA_PROCESS_ROLES: controller}}
+                c: {image: apache/kafka, command: kafka-topics.sh --create}
+                """);
+
+        assertEquals("kafka", system);
+        assertEquals("n1 is a:19092; beside them service.b (coordinator), service.c (job)", layout.toString());
+    }
+
+    @Test
+    void aLoneCoordinatorIsNotTheStoreBesideSeveralServers() throws IOException {
+        Layout layout = recognize("a: {image: zookeeper}\nb: {image: ledger, scale: 2, expose: [7000]}");
+
+        assertEquals(List.of("b:7000"), layout.entries(layout.nodes()));
+    }
+
+    @Test
     void theJobThatCreatesARedisClusterIsNoNode() throws IOException {
         Layout layout = recognize("""
                 a: {image: redis, command: redis-server --cluster-enabled yes --port 7000 --requirepass word}
@@ -235,7 +305,12 @@ class RolesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             could be a or b | a: {image: postgres} ~b: {image: redis}
-            could be a or b | a: {image: zookeeper, scale: 3} ~b: {image: apache/kafka, depends_on: [a]}
+            could be a or b | a: {image: zookeeper, scale: 3} ~b: {image: solr, depends_on: [a]}
+            could be a or b | a: {image: etcd, scale: 3} ~b: {image: ledger, scale: 3}
+            enable JetStream | a: {image: nats}
+            uses Percona | a: {image: percona/percona-xtradb-cluster}
+            failover by repmgr | a: {image: bitnami/postgresql-repmgr, scale: 2}
+            TLS or SASL | a: {image: kafka, environment: ['KAFKA_ADVERTISED_LISTENERS=SSL://a:9093']}
             separate clusters | a: {image: mongo, command: --replSet x, scale: 2} ~b: {image: mongo, command: --replSet y, scale: 2}
             uses sharding | a: {image: mongo, command: mongod --shardsvr}
             show no cluster | a: {image: mariadb} ~b: {image: mariadb, depends_on: [a]}

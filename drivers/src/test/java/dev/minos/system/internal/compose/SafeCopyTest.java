@@ -130,6 +130,26 @@ class SafeCopyTest {
     }
 
     @Test
+    void aDataDirectoryKeepsItsModeAndTheConfigurationThatIsNamed() throws IOException {
+        write("data/etc/a.conf", "include ./b.conf\ncluster-config-file nodes.conf\n# include c.conf");
+        for (String name : List.of("b.conf", "c.conf", "nodes.conf")) {
+            write("data/" + name, "");
+        }
+        Files.setPosixFilePermissions(users.resolve("data"), PosixFilePermissions.fromString("rwx--x---"));
+
+        SafeCopy copy = copy("services: {a: {image: etcd, command: etcd etc/a.conf, volumes: ['./data:/data']}}");
+
+        Path standIn = source(json(copy), 0);
+        assertEquals("rwx--x---", PosixFilePermissions.toString(Files.getPosixFilePermissions(standIn)));
+        assertEquals(
+                List.of("b.conf", "etc"),
+                Stream.of(standIn.toFile().list()).sorted().toList());
+        assertEquals(
+                List.of(users.resolve("data") + " is replaced by a directory with only [b.conf, etc/a.conf]"),
+                copy.notes());
+    }
+
+    @Test
     void aFolderOfSourcesIsCopiedWhateverItsFilesAreCalled() throws IOException {
         write("src/db/store.py", "code");
         write("src/local.sqlite", "rows");
@@ -176,7 +196,9 @@ class SafeCopyTest {
             modes.add(PosixFilePermissions.toString(Files.getPosixFilePermissions(source(project, i))));
         }
         assertEquals(List.of("r--r--r--", "r--r-----", "r-x------"), modes);
-        assertEquals(Map.of(source(project, 1), "70:0", source(project, 2), "0:0"), copy.owners());
+        assertEquals(
+                Map.of(source(project, 0), "0:0", source(project, 1), "70:0", source(project, 2), "0:0"),
+                copy.hostFiles().owners);
     }
 
     @ParameterizedTest

@@ -40,6 +40,7 @@ public final class ComposeDraft {
             out.println("found " + known.name() + ": " + project.layout());
             return fromShipped(known, names(project.layout()));
         }
+        roles.notes().forEach(out::println);
         Layout layout = new Layout(roles, Layout.Store.UNKNOWN.withNodes(nodes));
         if (!layout.doubtful().isEmpty()) {
             throw roles.unclear("These may or may not be nodes: " + String.join(", ", layout.doubtful()));

@@ -54,7 +54,13 @@ public interface DescribedCluster extends SystemUnderTest, Probeable, WriteModes
 
     @Override
     default List<UnexplainedResponses> unexplained() {
-        return access().unexplained().list();
+        return access().unexplained().list().stream()
+                .map(one -> new UnexplainedResponses(
+                        one.request(),
+                        one.status(),
+                        one.count(),
+                        access().nodes().masked(one.example())))
+                .toList();
     }
 
     @Override

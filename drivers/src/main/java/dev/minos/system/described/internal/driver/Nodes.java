@@ -35,6 +35,11 @@ public interface Nodes {
      */
     Map<String, String> values(String node);
 
+    /** A program's output or a server's message, without the secrets of a Compose project. */
+    default String masked(String text) {
+        return text;
+    }
+
     /** What clients put before every key; empty unless the cluster is external. */
     String keyPrefix();
 

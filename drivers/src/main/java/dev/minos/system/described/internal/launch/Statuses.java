@@ -164,7 +164,7 @@ public final class Statuses implements AutoCloseable {
                 throw new IOException("did not exit within " + patience.toSeconds() + " s");
             }
             String printed = new String(Files.readAllBytes(output), StandardCharsets.UTF_8).strip();
-            return new Commands.Result(process.exitCode().orElse(-1), printed, "");
+            return new Commands.Result(process.exitCode().orElse(-1), nodes.masked(printed), "");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** One process of a client program. It passes each line of its output to the {@link Session} that it is for. Thread-safe. */
 final class Program {
@@ -38,11 +38,12 @@ final class Program {
     private boolean hasEnded;
     private volatile boolean isKilled;
 
-    Program(Process process, boolean isShared, Consumer<String> log) {
+    /** @param log records a line of its stderr, and returns it as recorded */
+    Program(Process process, boolean isShared, UnaryOperator<String> log) {
         this.process = process;
         this.isShared = isShared;
         this.stderrReader = Threads.start(
-                "minos-client-stderr", () -> Lines.read(process.getErrorStream(), log.andThen(this::keep)));
+                "minos-client-stderr", () -> Lines.read(process.getErrorStream(), line -> keep(log.apply(line))));
     }
 
     /** Sends a request with its {@code msg_id}, which it returns. The first starts the reader, so no line is missed. */

@@ -101,7 +101,7 @@ final class Programs implements AutoCloseable {
     private Program start(ProcessBuilder builder, String node) throws IOException {
         String data = nodes.values(node).get("data");
         Path log = data == null ? null : Path.of(data).resolveSibling("client.log");
-        return new Program(start(builder), driver.isShared(), line -> append(log, line));
+        return new Program(start(builder), driver.isShared(), line -> append(log, nodes.masked(line)));
     }
 
     /** The process ends with the cluster at the latest. */
@@ -124,6 +124,7 @@ final class Programs implements AutoCloseable {
             builder.environment().put("MINOS_USER", values.getOrDefault("login.user", ""));
             builder.environment().put("MINOS_PASSWORD", values.getOrDefault("login.password", ""));
         }
+        builder.environment().put("MINOS_HOSTS", values.getOrDefault("compose.hosts", "/etc/hosts"));
         driver.environment().forEach((name, value) -> builder.environment().put(name, value.fill(values)));
         return builder;
     }
@@ -135,7 +136,7 @@ final class Programs implements AutoCloseable {
         return init.put("host", address.getHostString()).put("port", address.getPort());
     }
 
-    private static void append(@Nullable Path log, String line) {
+    private static String append(@Nullable Path log, String line) {
         try {
             if (log != null) {
                 Files.writeString(log, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
@@ -143,6 +144,7 @@ final class Programs implements AutoCloseable {
         } catch (IOException removed) {
             // The directory of a discarded cluster is gone. Messages quote stderr from memory.
         }
+        return line;
     }
 
     private synchronized ProcessGuard guard() throws IOException {

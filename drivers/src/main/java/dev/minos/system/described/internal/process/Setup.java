@@ -84,7 +84,7 @@ final class Setup {
         Thread reader = Threads.start(
                 "minos-setup-output",
                 () -> Lines.read(process.getInputStream(), line -> {
-                    output.addLast(line);
+                    output.addLast(nodes.masked(line));
                     if (output.size() > Lines.SHOWN) {
                         output.removeFirst();
                     }
