@@ -166,7 +166,8 @@ public final class EventLog {
             bytes -= record.length;
             return true;
         });
-        batch.deleteRange(new byte[] {Spaces.EVENT}, key(new Event.Cursor(last[0] + 1, 0)));
+        // RocksDB splits overlapping ranges into a quadratic number of fragments.
+        batch.deleteRange(key(new Event.Cursor(forgottenUpTo + 1, 0)), key(new Event.Cursor(last[0] + 1, 0)));
         forgottenUpTo = last[0];
     }
 
