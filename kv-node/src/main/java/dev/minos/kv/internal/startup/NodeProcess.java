@@ -11,8 +11,11 @@ import org.slf4j.LoggerFactory;
 
 /** The JVM around one node: its system properties, and how it exits. Any thread. */
 public final class NodeProcess implements Ending {
-    /** The leadership is handed over first; Ratis then waits for connections to close that are not needed any more. */
-    private static final Duration STOP_DEADLINE = Duration.ofSeconds(5);
+    /**
+     * Ratis waits for a hung disk, and for connections that are not needed any more. The process must be gone within five
+     * seconds, and halting takes a JVM up to some tenths of a second.
+     */
+    private static final Duration STOP_DEADLINE = Duration.ofSeconds(4);
 
     private volatile boolean stopping;
     /** The exit code when stopping takes too long. */
