@@ -20,9 +20,10 @@ find_java() {
   fi
 }
 
-# An older JVM would fail with exit code 1, which means a violation. JAVA is the path of $java without links.
+# An older JVM would fail with exit code 1, which means a violation. JAVA is the path of $java without links. Sets $version.
 require_java_17() {
-  local release=${1%/bin/java}/release version=
+  local release=${1%/bin/java}/release
+  version=
   if [[ -r $release ]]; then version=$(sed -n 's/^JAVA_VERSION="\([0-9][0-9.]*\).*/\1/p' "$release"); fi
   if [[ -z $version ]]; then
     version=$("$java" -XshowSettings:properties -version 2>&1 | sed -n 's/ *java.specification.version = //p') || true
@@ -146,6 +147,20 @@ tune_check() {
     "$later,*.internal.search.*::*,10.0")
 }
 
+# Adds the flags of a node, from the list that NodeJvm reads too.
+tune_node() {
+  local words list=${home:?}/lib/jvm-flags uses=(always serving)
+  [[ -f $list ]] || list=$home/kv-node/src/main/resources/dev/minos/kv/jvm-flags
+  require_java_17 "$(readlink -f "$java")"
+  if ((${version%%.*} >= 25)); then uses+=(java-25); fi
+  if ((${#serial[@]} > 0)); then uses+=(collector); fi
+  if (($(nproc 2>/dev/null || echo 4) < 4)); then uses+=(quick-compiler); fi
+  if grep -qsvF '[never]' /sys/kernel/mm/transparent_hugepage/enabled; then uses+=(huge-pages); fi
+  while read -ra words; do
+    if [[ " ${uses[*]} " == *" ${words[0]:-} "* ]]; then options+=("${words[@]:1}"); fi
+  done <"$list"
+}
+
 # launch ARGUMENT...: replaces this shell with the command.
 launch() {
   local main=dev.minos.cli.Main archive=$commands collector=("${serial[@]}") options=("-Dminos.node.archive=$nodes")
@@ -158,12 +173,7 @@ launch() {
   if [[ ${1:-} == node && ${2:-} != help ]]; then # straight to the node, which halves its start-up time
     main=dev.minos.kv.NodeMain
     archive=$nodes
-    options+=(-Xms64m -Xmx256m -XX:+ExitOnOutOfMemoryError) # what docs/reference/node.md advises
-    if grep -qsvF '[never]' /sys/kernel/mm/transparent_hugepage/enabled; then options+=(-XX:+UseTransparentHugePages); fi
-    if (($(nproc 2>/dev/null || echo 4) < 4)); then # as NodeJvm.servingFlags, which says why
-      options+=(-XX:TieredStopAtLevel=1 -XX:Tier0InvokeNotifyFreqLog=5 -XX:Tier3InvocationThreshold=60
-        -XX:Tier3MinInvocationThreshold=30 -XX:Tier3CompileThreshold=1000 -XX:Tier3BackEdgeThreshold=2000)
-    fi
+    tune_node
     shift
   fi
   # The optimizing compiler would take a tenth of two cores and more from the nodes, for the code of clients that mostly wait.

@@ -48,6 +48,7 @@ public final class Distribution {
         // With it the docs' ./minos and the systemd unit work as they do in a source tree.
         archive.addLink("minos", "bin/minos");
         copy("packaging/launcher.sh", "lib/launcher.sh");
+        copy("kv-node/src/main/resources/dev/minos/kv/jvm-flags", "lib/jvm-flags");
         copy("packaging/minos-node.service", "share/systemd/minos-node.service");
 
         Path target = source.resolve("scenarios/target");
