@@ -4,18 +4,19 @@ import dev.minos.kv.internal.cluster.ClusterIdentity;
 import dev.minos.kv.raft.internal.group.AppliedMessage;
 import dev.minos.kv.raft.internal.group.CheckedWrites;
 import dev.minos.kv.raft.internal.group.Debounce;
+import dev.minos.kv.raft.internal.group.Delays;
 import dev.minos.kv.raft.internal.group.HeavyWrites;
 import dev.minos.kv.raft.internal.group.Join;
 import dev.minos.kv.raft.internal.group.KvStateMachine;
 import dev.minos.kv.raft.internal.group.LeaderCheck;
+import dev.minos.kv.raft.internal.group.MemberCheck;
 import dev.minos.kv.raft.internal.group.PeerAddresses;
 import dev.minos.kv.raft.internal.group.ProgressMonitor;
 import dev.minos.kv.raft.internal.group.Proposal;
-import dev.minos.kv.raft.internal.group.QuorumCheck;
 import dev.minos.kv.raft.internal.group.WriteBatcher;
 import dev.minos.kv.raft.internal.read.LeaderLease;
 import dev.minos.kv.raft.internal.read.ReadIndex;
-import dev.minos.kv.raft.internal.storage.Checkpoints;
+import dev.minos.kv.raft.internal.transport.Observers;
 import dev.minos.kv.store.Command;
 import dev.minos.kv.store.Result;
 import dev.minos.kv.store.Store;
@@ -76,6 +77,8 @@ public final class KvGroup {
     private final CheckedWrites checked = new CheckedWrites(this::propose, this::term);
     private final ReadIndex index;
     private final LeaderLease lease;
+    private final AtomicLong silentTerm;
+    private final Delays delays;
     private final ProgressMonitor progress;
     private final PeerAddresses addresses;
     private final ClusterIdentity identity;
@@ -97,7 +100,7 @@ public final class KvGroup {
             RaftServer server,
             RaftServer.Division division,
             KvStateMachine machine,
-            ReadIndex index,
+            Observers.Group transport,
             Join.Context joins,
             Executor executor) {
         this.number = number;
@@ -109,16 +112,18 @@ public final class KvGroup {
         // the
         // division itself spares two changes of threads a write.
         this.submission = division instanceof RaftClientAsynchronousProtocol direct ? direct : server;
-        this.index = index;
+        this.index = transport.reads();
+        this.silentTerm = transport.silentTerm();
         this.addresses = joins.addresses();
         this.identity = joins.identity();
+        this.delays = new Delays(division.getId().toString(), settings.electionMax(), transport.strain());
         this.membership = new Membership(
                 server,
                 division,
                 callIds::incrementAndGet,
                 handingOver.writeLock(),
                 joins,
-                new QuorumCheck(division, index));
+                new MemberCheck(division, index, delays, this::barrier));
         this.snapshots = new Snapshots(server, division, machine, settings.snapshotEvery(), callIds::incrementAndGet);
         this.slowRound = new Debounce(SLOW_ROUND, index::askAll);
         this.confirmations = new SharedRounds(
@@ -142,13 +147,8 @@ public final class KvGroup {
                 followers -> ReadIndex.completesQuorum(division, followers),
                 System::nanoTime);
         LeaderCheck check = new LeaderCheck(
-                division,
-                settings,
-                lease,
-                index,
-                membership::stepDown,
-                () -> membership.handOver(RaftNode.HAND_OVER_TIMEOUT));
-        this.progress = new ProgressMonitor(division, settings, machine::appliedIndex, check);
+                division, settings, lease, transport, delays, membership::stepDown, membership::handOver);
+        this.progress = new ProgressMonitor(division, settings, machine::appliedIndex, check, delays, index);
     }
 
     void start() {
@@ -288,7 +288,11 @@ public final class KvGroup {
      */
     public boolean leads() {
         // Readiness last: a leader is ready once it has applied the entries of all earlier terms.
-        return division.getInfo().isLeader() && lease.isHeld() && isReadyLeader() && !awaitsIdentity();
+        return division.getInfo().isLeader()
+                && silentTerm.get() != term()
+                && lease.isHeld()
+                && isReadyLeader()
+                && !awaitsIdentity();
     }
 
     /**
@@ -304,6 +308,10 @@ public final class KvGroup {
     /** Whether this replica has not kept up with its group for several seconds, as with a hung disk. It does not block. */
     public boolean isStalled() {
         return progress.isStalled();
+    }
+
+    public Delays delays() {
+        return delays;
     }
 
     /** This replica has applied everything that it knew to be committed this long ago. */
@@ -385,6 +393,7 @@ public final class KvGroup {
         boolean ready = info.isAlive()
                 && !awaitsIdentity()
                 && !isStalled()
+                && delays.commits()
                 && (info.isLeader() ? leads() : isReachable(leader) && isMember());
         return new NodeStatus(
                 division.getId().toString(),
@@ -399,9 +408,9 @@ public final class KvGroup {
                 info.isAlive() && info.isLeader() ? followers() : List.of());
     }
 
-    /** A new member hears of its leader before it has the entry that says where that one is. */
+    /** A new member hears of its leader before it knows where that is, and a leader names itself while it steps down. */
     private boolean isReachable(@Nullable String leader) {
-        return leader != null && innerHttpAddress(leader) != null;
+        return leader != null && !leader.equals(division.getId().toString()) && innerHttpAddress(leader) != null;
     }
 
     /** A log that is closed tells nothing any more; what was applied of it is known. */
@@ -435,8 +444,7 @@ public final class KvGroup {
 
     /** On the leader: whether a follower could lead at once. Until it can, Ratis would reject every write. */
     public boolean isUpToDate(String follower) {
-        long last = division.getRaftLog().getNextIndex() - 1;
-        return index.matchIndex(RaftPeerId.valueOf(follower)) >= last - Checkpoints.NEAR_ENTRIES;
+        return delays.isWell(follower);
     }
 
     /** On the leader: everybody that it sends its log to, those that are to become members, too. */

@@ -4,10 +4,9 @@ import dev.minos.kv.internal.cluster.ChangeRejectedException;
 import dev.minos.kv.internal.cluster.JoinStatus;
 import dev.minos.kv.internal.cluster.Removal;
 import dev.minos.kv.raft.internal.group.Join;
-import dev.minos.kv.raft.internal.group.QuorumCheck;
+import dev.minos.kv.raft.internal.group.MemberCheck;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +16,6 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
@@ -48,6 +46,7 @@ public final class Membership {
     /** Who is asked to take over from a member that stops: it has not the time to ask all. */
     private static final int HEIRS = 2;
 
+    private static final Duration HAND_OVER_TIMEOUT = Duration.ofMillis(1500);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final RaftServer server;
@@ -56,7 +55,7 @@ public final class Membership {
     private final LongSupplier callIds;
     private final Lock withoutWrites;
     private final Join.Context joins;
-    private final QuorumCheck quorumCheck;
+    private final MemberCheck check;
     private volatile @Nullable Join lastJoin;
 
     /**
@@ -69,8 +68,8 @@ public final class Membership {
             LongSupplier callIds,
             Lock withoutWrites,
             Join.Context joins,
-            QuorumCheck quorumCheck) {
-        this.quorumCheck = quorumCheck;
+            MemberCheck check) {
+        this.check = check;
         this.joins = joins;
         this.server = server;
         this.division = division;
@@ -168,43 +167,54 @@ public final class Membership {
         if (next.voters().isEmpty()) {
             return refused(id + " is the only voter");
         }
-        if (next.voters().size() < current.voters().size() && !quorumCheck.responds(next.voters())) {
+        if (next.voters().size() < current.voters().size() && !check.responds(next.voters())) {
             return busy(
                     "without " + id + ", too few voters respond to form a quorum; remove those that are down first");
         }
         return timed(change(current, next)).thenApply(done -> current.has(id) ? Removal.REMOVED : Removal.NOT_A_MEMBER);
     }
 
-    /** Transfers the leadership to another member. */
+    /** Transfers the leadership to another member, if that keeps up with the log. */
     public CompletableFuture<Void> transfer(String id) {
         if (members().voters().stream()
                 .noneMatch(member -> member.getId().toString().equals(id))) {
             return refused(id + " is not a voter");
         }
-        return transfer(RaftPeerId.valueOf(id), TIMEOUT).exceptionallyCompose(thrown -> {
-            Throwable failure = Failure.unwrap(thrown);
-            return failure instanceof TransferLeadershipException
-                            && NOT_BEGUN
-                                    .matcher(String.valueOf(failure.getMessage()))
-                                    .find()
-                    ? busy("the leadership cannot move during a membership change or another transfer; try again")
-                    : CompletableFuture.failedFuture(failure);
-        });
+        if (id.equals(division.getId().toString()) || !division.getInfo().isLeader()) {
+            return transferNow(id);
+        }
+        return check.canLead(id)
+                .thenComposeAsync(can -> can
+                        ? transferNow(id)
+                        : busy(id + " has not synced a new log entry in time, so it cannot lead now; try again"));
     }
 
-    /** Transfers the leadership, trying the follower that responded most recently first. */
-    CompletableFuture<Void> handOver(Duration timeout) {
+    /** Ratis rejects all writes meanwhile. */
+    private CompletableFuture<Void> transferNow(String id) {
+        return transfer(RaftPeerId.valueOf(id), check.delays().limit().multipliedBy(2))
+                .exceptionallyCompose(thrown -> {
+                    Throwable failure = Failure.unwrap(thrown);
+                    return failure instanceof TransferLeadershipException
+                                    && NOT_BEGUN
+                                            .matcher(String.valueOf(failure.getMessage()))
+                                            .find()
+                            ? busy(
+                                    "the leadership cannot move during a membership change or another transfer; try again")
+                            : CompletableFuture.failedFuture(failure);
+                });
+    }
+
+    /** Transfers the leadership, trying the fastest follower first. */
+    CompletableFuture<Void> handOver() {
         // Where it has been removed it still calls itself leader.
         if (!division.getInfo().isAlive() || !division.getInfo().isLeader()) {
             return CompletableFuture.completedFuture(null);
         }
-        List<RaftPeerId> near = followers().stream()
-                .filter(follower -> follower.getLastRpcElapsedTimeMs() < timeout.toMillis())
-                .sorted(Comparator.comparingLong(ServerRpcProto::getLastRpcElapsedTimeMs))
+        List<RaftPeerId> near = check.successors().stream()
                 .limit(HEIRS)
-                .map(follower -> RaftPeerId.valueOf(follower.getId().getId()))
+                .map(RaftPeerId::valueOf)
                 .toList();
-        return near.isEmpty() ? CompletableFuture.completedFuture(null) : handOver(near, timeout);
+        return near.isEmpty() ? CompletableFuture.completedFuture(null) : handOver(near, HAND_OVER_TIMEOUT);
     }
 
     /** Makes this leader a follower, without choosing a successor. */
@@ -236,23 +246,9 @@ public final class Membership {
                 .thenCompose(next -> next);
     }
 
-    /** On the leader: the followers that responded within the last second. */
+    /** On the leader: the voters that have responded lately. */
     public List<String> nearFollowers() {
-        return followers().stream()
-                .filter(follower -> follower.getLastRpcElapsedTimeMs() < 1000)
-                .map(follower -> RaftPeerId.valueOf(follower.getId().getId()).toString())
-                .toList();
-    }
-
-    private List<ServerRpcProto> followers() {
-        return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
-                .filter(this::votes)
-                .toList();
-    }
-
-    private boolean votes(ServerRpcProto follower) {
-        RaftPeerId id = RaftPeerId.valueOf(follower.getId().getId());
-        return members().voters().stream().anyMatch(member -> member.getId().equals(id));
+        return division.getInfo().isLeader() ? check.successors() : List.of();
     }
 
     private CompletableFuture<Void> transfer(RaftPeerId target, Duration timeout) {

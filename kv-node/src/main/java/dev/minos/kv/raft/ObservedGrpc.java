@@ -11,6 +11,7 @@ import dev.minos.kv.raft.internal.transport.NodeAppender;
 import dev.minos.kv.raft.internal.transport.Observers;
 import dev.minos.kv.raft.internal.transport.RecipientCheck;
 import dev.minos.kv.raft.internal.transport.SerializingInterceptor;
+import dev.minos.kv.raft.internal.transport.Strain;
 import dev.minos.kv.security.Tls;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -47,6 +48,7 @@ public final class ObservedGrpc implements RpcType {
             NettyServerBuilder guarded = builder.intercept(
                             new BeforeSnapshots(observers::temporary, observers::isLoadingSnapshot))
                     .intercept(new SerializingInterceptor(id -> observers.of(id).turn()))
+                    .intercept(new Strain.Marking(observers))
                     .intercept(new FlushBeforeAck(observers::log))
                     .intercept(new RecipientCheck(observers::self));
             return (interfering == null ? guarded : interfering.customize(guarded, types))

@@ -32,6 +32,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
@@ -54,7 +55,6 @@ import org.slf4j.LoggerFactory;
 public final class RaftNode implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RaftNode.class);
     private static final Duration REPLAY_TIMEOUT = Duration.ofMinutes(10);
-    static final Duration HAND_OVER_TIMEOUT = Duration.ofMillis(1500);
 
     private final Peer self;
     private final KeyGroups keys;
@@ -125,7 +125,7 @@ public final class RaftNode implements AutoCloseable {
                         server,
                         server.getDivision(entry.getKey()),
                         entry.getValue(),
-                        observers.of(entry.getKey()).reads(),
+                        observers.of(entry.getKey()),
                         new Join.Context(
                                 identity,
                                 observers.gate(),
@@ -192,14 +192,18 @@ public final class RaftNode implements AutoCloseable {
             Map<RaftGroupId, KvStateMachine> machines,
             Observers observers)
             throws IOException {
+        RaftProperties keys = RatisKeys.of(settings, self.raft(), machines.size() > 1 ? 0 : turn(self, members));
         return RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(self.id()))
                 .setGroup(RaftGroup.valueOf(machines.keySet().iterator().next(), members))
                 // Makes the directory where there is none, and never formats one that is there.
                 .setOption(RaftStorage.StartupOption.RECOVER)
-                .setProperties(RatisKeys.of(settings, self.raft(), machines.size() > 1 ? 0 : turn(self, members)))
+                .setProperties(keys)
                 .setParameters(ObservedGrpc.parameters(observers, settings))
-                .setStateMachineRegistry(group -> Objects.requireNonNull(machines.get(group), "a foreign Raft group"))
+                .setStateMachineRegistry(group -> {
+                    RatisKeys.forGroups(keys);
+                    return Objects.requireNonNull(machines.get(group), "a foreign Raft group");
+                })
                 .build();
     }
 
@@ -374,7 +378,7 @@ public final class RaftNode implements AutoCloseable {
     public void handOver() {
         chores.forEach(Chore::close);
         CompletableFuture.allOf(groups.stream()
-                        .map(group -> group.membership().handOver(HAND_OVER_TIMEOUT))
+                        .map(group -> group.membership().handOver())
                         .toArray(CompletableFuture<?>[]::new))
                 .join();
     }

@@ -109,6 +109,50 @@ final class ProgressIT {
 
     @Test
     @TakesLong
+    void aTransferToAHungMemberOfAnIdleGroupIsRefused() throws Exception {
+        try (TestCluster cluster = start("--election-timeout", "1s..2s")) {
+            String leader = cluster.leader();
+            String hung = cluster.follower();
+            hangDisk(cluster, hung);
+
+            assertEquals(
+                    409,
+                    cluster.send(leader, "POST", "/transfer", "{\"to\":\"" + hung + "\"}")
+                            .statusCode());
+            assertEquals(200, cluster.send(leader, "PUT", "/key/k", "new").statusCode());
+        }
+    }
+
+    @Test
+    @TakesLong
+    void aPauseOfAllNodesWithinTheLeaseCausesNoElection() throws Exception {
+        try (TestCluster cluster = start("--election-timeout", "1s..2s", "--leader-lease", "20s")) {
+            String leader = cluster.leader();
+            long elections = leaderChanges(cluster, leader);
+            for (String id : cluster.ids()) {
+                cluster.node(id).process().pause();
+            }
+            long paused = System.nanoTime();
+            cluster.await("an election timeout to pass", () -> System.nanoTime() - paused > SECONDS.toNanos(3));
+            for (String id : cluster.ids()) {
+                cluster.node(id).process().resume();
+            }
+            cluster.put("k", "new");
+            cluster.awaitStale(leader, "k", "new");
+
+            assertEquals(elections, leaderChanges(cluster, leader));
+        }
+    }
+
+    private static long leaderChanges(TestCluster cluster, String id) throws IOException {
+        return cluster.log(id)
+                .lines()
+                .filter(line -> line.contains("leader changed"))
+                .count();
+    }
+
+    @Test
+    @TakesLong
     void theClientsOfAFollowerWhoseDiskHangsAreNotLeftWaiting() throws Exception {
         try (TestCluster cluster = start("--election-timeout", "2s..4s", "--on-follower", "forward")) {
             String hung = cluster.follower();

@@ -119,7 +119,7 @@ public record StatusHandler(RaftNode raft, Metrics metrics) {
         return body;
     }
 
-    /** Red while a group is without a leader, or stalled. */
+    /** Red while a group is without a leader, is stalled or commits too slowly. */
     void health(HttpServerExchange exchange) {
         if (raft.groups().stream().anyMatch(KvGroup::isStalled)) {
             Replies.sendError(
@@ -130,9 +130,16 @@ public record StatusHandler(RaftNode raft, Metrics metrics) {
                     true);
         } else if (raft.groups().stream().allMatch(group -> group.status().ready())) {
             Replies.sendJson(exchange, 200, Map.of("healthy", true));
+        } else if (raft.groups().stream().anyMatch(StatusHandler::hasLeaderButNoCommits)) {
+            Replies.sendError(exchange, 503, "not_ready", "writes do not commit in time; check the disks", true);
         } else {
             Replies.sendError(exchange, 503, "no_leader", "this node knows no ready leader", true);
         }
+    }
+
+    private static boolean hasLeaderButNoCommits(KvGroup group) {
+        return !group.delays().commits()
+                && (group.division().getInfo().isLeader() ? group.leads() : group.leader() != null);
     }
 
     void metrics(HttpServerExchange exchange) {

@@ -1,16 +1,18 @@
 package dev.minos.kv.raft.internal.group;
 
-import static dev.minos.kv.raft.internal.group.ProgressMonitor.PERIOD;
+import static dev.minos.kv.raft.internal.group.Delays.PERIOD;
 import static dev.minos.kv.raft.internal.group.ProgressMonitor.STALL;
 
 import dev.minos.kv.raft.RaftSettings;
 import dev.minos.kv.raft.internal.read.LeaderLease;
 import dev.minos.kv.raft.internal.read.ReadIndex;
 import dev.minos.kv.raft.internal.transport.NodeAppender;
+import dev.minos.kv.raft.internal.transport.Observers;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -21,8 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Ends a leadership that blocks its group. Ratis checks its quorum only while no writes arrive, and commits nothing that
- * the leader has not flushed. Every rule needs a complete standstill, so slowness alone deposes no leader. Runs on the
- * thread of the {@link ProgressMonitor}.
+ * the leader has not flushed. Runs on the thread of the {@link ProgressMonitor}.
  */
 public final class LeaderCheck {
     private static final Logger log = LoggerFactory.getLogger(LeaderCheck.class);
@@ -34,7 +35,8 @@ public final class LeaderCheck {
     private final Supplier<CompletableFuture<Void>> stepDown;
     private final Supplier<CompletableFuture<Void>> handOver;
     private final Standstill commits;
-    private final Standstill flushes = new Standstill(STALL, PERIOD);
+    private final AtomicLong silentTerm;
+    private final Delays delays;
     /** Longer, because taking a snapshot interrupts applying, on all members at about the same time. */
     private final Standstill applies = new Standstill(STALL.multipliedBy(3), PERIOD);
 
@@ -45,13 +47,16 @@ public final class LeaderCheck {
             RaftServer.Division division,
             RaftSettings settings,
             LeaderLease lease,
-            ReadIndex followers,
+            Observers.Group transport,
+            Delays delays,
             Supplier<CompletableFuture<Void>> stepDown,
             Supplier<CompletableFuture<Void>> handOver) {
         this.division = division;
         this.leaseLength = settings.leaderLease();
         this.lease = lease;
-        this.followers = followers;
+        this.delays = delays;
+        this.followers = transport.reads();
+        this.silentTerm = transport.silentTerm();
         this.stepDown = stepDown;
         this.handOver = handOver;
         // After a pause of the whole machine, one round of heartbeats renews the lease and no election is needed.
@@ -62,20 +67,34 @@ public final class LeaderCheck {
         boolean leads = division.getInfo().isLeader();
         long term = division.getInfo().getCurrentTerm();
         long committed = division.getRaftLog().getLastCommittedIndex();
-        long flushed = division.getRaftLog().getFlushIndex();
         boolean isCutOff = commits.observe(committed, leads && !lease.isHeld() && !expectsLease());
-        boolean logHangs = flushes.observe(flushed, leads && othersHave(flushed + 1));
-        boolean storeHangs = applies.observe(applied, leads && committed > applied && othersHave(committed));
+        boolean logHangs = leads && delays.holdsBack(this::isQuorum);
+        boolean storeHangs =
+                applies.observe(applied, leads && committed > applied && delays.othersHave(committed, this::isQuorum));
         if (!resignation.isDone()) {
             return;
         }
         if (isCutOff) {
             resign("its lease has expired", stepDown);
-        } else if (logHangs || storeHangs) {
-            // A transfer first, because this node could win an open election again.
-            resign(logHangs ? "its log hangs" : "its store hangs", handedOverTerm == term ? stepDown : handOver);
-            handedOverTerm = term;
+        } else if (leads && silentTerm.get() != term) {
+            if (delays.isStarvedAlone(this::isQuorum)) {
+                resign("it lacks CPU time", () -> fallSilent(term));
+            } else if (logHangs || storeHangs) {
+                resign(
+                        logHangs ? "its log hangs or is slow" : "its store hangs",
+                        handedOverTerm == term ? () -> fallSilent(term) : handOver);
+                handedOverTerm = term;
+            }
         }
+    }
+
+    /**
+     * Lets the others elect a leader. A transfer takes CPU time, and Ratis refuses it before a leader's first commit and
+     * during a membership change. If this node stepped down, it could win the election again.
+     */
+    private CompletableFuture<Void> fallSilent(long term) {
+        silentTerm.set(term);
+        return CompletableFuture.completedFuture(null);
     }
 
     /** A new leader has had no time to get one, and a follower is sent no heartbeats while it receives a snapshot. */
@@ -92,21 +111,18 @@ public final class LeaderCheck {
                 || division.getInfo().getRoleInfoProto().getRoleElapsedTimeMs() < leaseLength.toMillis();
     }
 
-    /** Whether a quorum without this node is reachable and has flushed the entry. Otherwise a new leader gains nothing. */
-    private boolean othersHave(long index) {
+    private boolean isQuorum(Set<String> members) {
         return ReadIndex.isQuorum(
                 division.getRaftConf(),
-                lease.supporters().stream()
-                        .filter(follower -> followers.matchIndex(follower) >= index)
-                        .collect(Collectors.toSet()));
+                members.stream().map(RaftPeerId::valueOf).collect(Collectors.toSet()));
     }
 
     private void resign(String reason, Supplier<CompletableFuture<Void>> way) {
+        // If it fails, the next check tries again. It comes first, because the process's log may be on the same disk.
+        resignation = way.get();
         log.atWarn()
                 .addKeyValue("group", division.getMemberId().getGroupId())
                 .addKeyValue("reason", reason)
                 .log("the leader steps down");
-        // If it fails, the next check tries again.
-        resignation = way.get();
     }
 }

@@ -2,8 +2,11 @@ package dev.minos.kv.raft.internal.group;
 
 import dev.minos.kv.raft.Chore;
 import dev.minos.kv.raft.RaftSettings;
+import dev.minos.kv.raft.internal.read.ReadIndex;
 import dev.minos.kv.raft.internal.read.Timeline;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.server.RaftServer;
@@ -12,13 +15,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects a replica that does not keep up with its group. Ratis does not: heartbeats need no disk, and a follower with an
- * unfinished append never gives up its leader. Each group has its own thread, because a hung disk can hold the lock of its
- * log. Any thread may ask, and never blocks.
+ * Samples the {@link Delays} of a group, and detects a stalled replica. Ratis does not: heartbeats need no disk, and a
+ * follower with an unfinished append never gives up its leader. Each group has its own thread, because a hung disk can hold
+ * the lock of its log. Any thread may ask, and never blocks.
  */
 public final class ProgressMonitor extends Chore {
-    static final Duration PERIOD = Duration.ofMillis(200);
     static final Duration STALL = Duration.ofSeconds(5);
+
+    /** Not a multiple of the 100 ms of a CPU quota, or each look would find the quota just renewed. */
+    private static final Duration SLEEP = Delays.PERIOD.plusMillis(10);
 
     private static final Logger log = LoggerFactory.getLogger(ProgressMonitor.class);
 
@@ -27,18 +32,27 @@ public final class ProgressMonitor extends Chore {
     private final LeaderCheck leader;
     private final long longestSilenceMillis;
     private final Timeline commits = new Timeline();
-    private final Standstill flushes = new Standstill(STALL, PERIOD);
+    private final Delays delays;
+    private final ReadIndex followers;
     private volatile long currentAtNanos = System.nanoTime();
     private volatile long lookedNanos = System.nanoTime();
+    private long sleptNanos = System.nanoTime();
     private volatile boolean isLooking;
     private volatile boolean isStalled;
 
     public ProgressMonitor(
-            RaftServer.Division division, RaftSettings settings, LongSupplier applied, LeaderCheck leader) {
-        super("minos-progress", PERIOD);
+            RaftServer.Division division,
+            RaftSettings settings,
+            LongSupplier applied,
+            LeaderCheck leader,
+            Delays delays,
+            ReadIndex followers) {
+        super("minos-progress", SLEEP);
         this.division = division;
         this.applied = applied;
         this.leader = leader;
+        this.delays = delays;
+        this.followers = followers;
         this.longestSilenceMillis =
                 Math.max(STALL.toMillis(), 2 * settings.electionMax().toMillis());
     }
@@ -57,6 +71,7 @@ public final class ProgressMonitor extends Chore {
         if (!division.getInfo().isAlive()) {
             return;
         }
+        delays.woke(Duration.ofNanos(System.nanoTime() - sleptNanos).minus(SLEEP));
         lookedNanos = System.nanoTime();
         isLooking = true;
         try {
@@ -68,6 +83,7 @@ public final class ProgressMonitor extends Chore {
             }
         } finally {
             isLooking = false;
+            sleptNanos = System.nanoTime();
         }
     }
 
@@ -80,7 +96,15 @@ public final class ProgressMonitor extends Chore {
         commits.reach(applied.getAsLong()).ifPresent(nanos -> currentAtNanos = nanos);
         RaftLog entries = division.getRaftLog();
         long flushed = entries.getFlushIndex();
-        boolean stalled = flushes.observe(flushed, entries.getNextIndex() - 1 > flushed)
+        Map<String, Long> synced = new HashMap<>(Map.of(division.getId().toString(), flushed));
+        if (division.getInfo().isLeader()) {
+            followers
+                    .acknowledgements()
+                    .within(delays.limit())
+                    .forEach(id -> synced.put(id.toString(), followers.matchIndex(id)));
+        }
+        delays.sample(entries.getNextIndex() - 1, applied.getAsLong(), synced);
+        boolean stalled = delays.unsynced().compareTo(STALL) > 0
                 || lookedNanos - currentAtNanos > STALL.toNanos()
                 || followsSilentLeader();
         if (stalled != isStalled) {

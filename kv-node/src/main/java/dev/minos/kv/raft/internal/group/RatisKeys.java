@@ -39,6 +39,12 @@ public final class RatisKeys {
         return keys;
     }
 
+    /** Call it after the server has read the keys, and before a group does: one key has another meaning for each. */
+    public static void forGroups(RaftProperties keys) {
+        // For this long an ex-leader does not campaign, even when only it has all entries.
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(keys, time(Duration.ofSeconds(1)));
+    }
+
     private static void rpc(RaftProperties keys, InetSocketAddress raft) {
         keys.set(RaftConfigKeys.Rpc.TYPE_KEY, ObservedGrpc.class.getName());
         // Without a host Ratis listens on every interface.
@@ -64,8 +70,8 @@ public final class RatisKeys {
         Duration first = FIRST_ELECTION.multipliedBy(turn + 1L);
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(keys, time(first));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(keys, time(first.plus(FIRST_ELECTION.dividedBy(2))));
-        // The default of 10 s keeps an ex-leader from campaigning even when only it has all entries.
-        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(keys, time(Duration.ofSeconds(1)));
+        // The server deposes its leaders after a pause of this length. See forGroups.
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(keys, time(settings.leaderLease()));
         // A cluster may begin with one member and grow.
         RaftServerConfigKeys.LeaderElection.setMemberMajorityAdd(keys, true);
         // A process that was stopped for long should take part again, not close.

@@ -1,5 +1,6 @@
 package dev.minos.kv.raft.internal.read;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,13 @@ public final class Acknowledgements {
             requests.reach(reply.getServerReply().getCallId())
                     .ifPresent(sent -> sentNanos.merge(follower, sent, (a, b) -> a - b > 0 ? a : b));
         }
+    }
+
+    /** The followers that have acknowledged a request of at most this age, newest first. */
+    public List<RaftPeerId> within(Duration age) {
+        return since(System.nanoTime() - age.toNanos()).stream()
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** The followers whose time is later than this one, newest first. */

@@ -24,7 +24,7 @@ public final class Checkpoints {
     private static final Logger log = LoggerFactory.getLogger(Checkpoints.class);
     private static final long LEAST_ENTRIES = 100;
     /** A follower that lacks no more than this is not waited for. */
-    public static final long NEAR_ENTRIES = 1000;
+    private static final long NEAR_ENTRIES = 1000;
     /** Ratis keeps some 270 bytes in the heap for each entry that is in the log; a quarter of the heap is for them. */
     private static final long MOST_KEPT = Runtime.getRuntime().maxMemory() / 4 / 300;
 

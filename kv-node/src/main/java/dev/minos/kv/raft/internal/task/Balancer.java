@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Spreads the leadership of several groups over the members: whoever leads two groups more than a member that it has
- * heard of just now lets that one lead one of them. Every such step makes the largest share smaller, so it comes to an
+ * Spreads the leadership of several groups over the members: whoever leads two groups more than a member that has
+ * kept up for a while lets that one lead one of them. Every such step makes the largest share smaller, so it comes to an
  * end. Nothing is moved soon after an election: whoever was elected may have had reason to be.
  */
 public final class Balancer extends Chore {
@@ -22,6 +22,7 @@ public final class Balancer extends Chore {
 
     private final List<KvGroup> groups;
     private final Map<KvGroup, Leadership> leaderships = new HashMap<>();
+    private final Map<String, Long> behindNanos = new HashMap<>();
     private CompletableFuture<Void> moving = CompletableFuture.completedFuture(null);
 
     /** Who has led a group since when. */
@@ -41,12 +42,18 @@ public final class Balancer extends Chore {
         Map<String, Integer> shares = new HashMap<>();
         boolean settled = true;
         for (KvGroup group : groups) {
+            if (group.leads()) {
+                group.members().stream()
+                        .filter(member -> !group.isUpToDate(member.id()))
+                        .forEach(member -> behindNanos.put(member.id(), now));
+            }
             String leader = group.leader();
             settled &= leader != null && hasLedForLong(group, leader, now);
             if (leader != null) {
                 shares.merge(leader, 1, Integer::sum);
             }
         }
+        behindNanos.values().removeIf(nanos -> now - nanos >= SETTLED_NANOS);
         if (!settled) {
             return;
         }
@@ -65,7 +72,7 @@ public final class Balancer extends Chore {
     private void pass(KvGroup group, Map<String, Integer> shares) {
         String self = group.division().getId().toString();
         Optional<String> poorest = group.membership().nearFollowers().stream()
-                .filter(group::isUpToDate)
+                .filter(id -> !behindNanos.containsKey(id))
                 .min(Comparator.comparingInt((String id) -> shares.getOrDefault(id, 0))
                         .thenComparing(Comparator.naturalOrder()));
         if (poorest.isPresent() && shares.getOrDefault(self, 0) - shares.getOrDefault(poorest.get(), 0) >= 2) {

@@ -18,14 +18,17 @@ import java.util.concurrent.CompletableFuture;
  * On the leader of a group, proposes that keys whose time is over go. They go when that is applied, so every replica
  * sees them go at the same place of the log, and no replica's clock matters for what is read.
  *
- * <p>A lease that is overdue before its leader has led for one time to live gets a grace period instead, since its holder
- * may have found no leader to renew it. The store records that, and a lease gets no second one until its holder has
- * renewed it, so repeated elections cannot keep it alive.
+ * <p>A lease that is overdue before its leader has committed promptly for one time to live gets a grace period instead,
+ * since its holder may have been unable to renew it. The store records that, and a lease gets no second one until its holder
+ * has renewed it, so neither repeated elections nor slow disks can keep it alive.
  */
 public final class Expirer extends Chore {
     private static final Duration PERIOD = Duration.ofMillis(250);
     /** A process that stood still for this long has served no request, even if it still leads in the same term. */
     private static final Duration STALL = Duration.ofSeconds(2);
+    /** A renewal that waits for this long loses much of the shortest lease. */
+    private static final Duration SLOW_COMMIT = Duration.ofMillis(800);
+
     /** As many as one {@link Command.Expire} removes. */
     private static final int LEASES_AT_ONCE = 1000;
     /** Each is a log entry that a small write may have to wait for. */
@@ -35,6 +38,7 @@ public final class Expirer extends Chore {
     private final InstantSource clock;
     private final Map<KvGroup, CompletableFuture<?>> proposed = new HashMap<>();
     private final Map<KvGroup, Tenure> tenures = new HashMap<>();
+    private final Map<KvGroup, Long> lastApplied = new HashMap<>();
     private volatile long lookedNanos = System.nanoTime();
 
     /** Since when this node has served as the leader without a break, by its own clock. */
@@ -61,6 +65,14 @@ public final class Expirer extends Chore {
             // A leader whose own lease has lapsed refuses renewals, and may recover in the same term.
             tenures.remove(group);
             return;
+        }
+        long applied = group.appliedIndex();
+        boolean standsStill = Objects.equals(lastApplied.put(group, applied), applied);
+        if (group.delays().pending().compareTo(SLOW_COMMIT) >= 0) {
+            tenures.remove(group);
+            if (standsStill) {
+                return; // A grace period would run out while it waits in the log.
+            }
         }
         Tenure tenure = tenures.merge(
                 group,

@@ -21,6 +21,7 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
@@ -40,6 +41,7 @@ public final class NodeAppender extends GrpcLogAppender {
     private final ClusterIdentity identity;
     private final ChunkBuffers buffers;
     private final Timeline calls;
+    private final PauseTolerance pauses;
     private final AtomicLong chunks = new AtomicLong();
     private final AppenderSignal signal = new AppenderSignal();
     private final Pacing pacing = new Pacing(this::mayWait, System::nanoTime);
@@ -53,36 +55,41 @@ public final class NodeAppender extends GrpcLogAppender {
             LeaderState leader,
             FollowerInfo follower,
             Observers observers,
-            Timeline calls) {
+            Timeline calls,
+            PauseTolerance pauses) {
         super(division, leader, follower);
         this.calls = calls;
+        this.pauses = pauses;
         this.group = observers.of(division.getMemberId().getGroupId());
         this.identity = observers.identity();
         this.buffers = new ChunkBuffers(GrpcConfigKeys.Server.installSnapshotRequestElementLimit(
                 division.getRaftServer().getProperties()));
     }
 
-    public static NodeAppender create(
+    public static LogAppender create(
             RaftServer.Division division, LeaderState leader, FollowerInfo follower, Observers observers) {
         Observers.Group group = observers.of(division.getMemberId().getGroupId());
         long term = division.getInfo().getCurrentTerm();
         boolean isFirst = observers.isFirst(division.getMemberId().getGroupId());
         BackoffReset backoff = new BackoffReset(follower.getErrorState(), System::nanoTime);
         Timeline calls = new Timeline();
+        PauseTolerance pauses = new PauseTolerance();
         Consumer<AppendEntriesReplyProto> replies = reply -> {
             backoff.replied();
+            pauses.responded();
+            group.strain().replied(follower.getId().toString(), reply);
             group.reads().acknowledgements().replied(follower.getId(), term, calls, reply);
             if (isFirst) {
                 observers.gate().replied(follower.getId().toString(), term, reply);
             }
         };
         NodeAppender appender = new NodeAppender(
-                division, new ObservedLeader(leader, group.reads(), replies), follower, observers, calls);
+                division, new ObservedLeader(leader, group.reads(), replies), follower, observers, calls, pauses);
         group.reads().appending(leader, appender);
         if (!appender.isForMember()) {
             group.joining().add(new Appenders.Staged(leader, appender, appender.chunks));
         }
-        return appender;
+        return pauses.around(appender);
     }
 
     private boolean isForMember() {
@@ -173,11 +180,13 @@ public final class NodeAppender extends GrpcLogAppender {
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
             throws RaftLogIOException {
         sendsSnapshot = false;
-        AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+        boolean isSilent = group.silentTerm().get() == getServer().getInfo().getCurrentTerm();
+        AppendEntriesRequestProto request = isSilent ? null : super.newAppendEntriesRequest(callId, heartbeat);
         hadNothingToSend = request == null;
         if (request == null) {
             return null;
         }
+        pauses.asking(this);
         calls.add(callId, System.nanoTime());
         if (request.getEntriesCount() > 0) {
             pacing.sent();

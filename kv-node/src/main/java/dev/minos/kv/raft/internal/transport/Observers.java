@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -65,11 +66,25 @@ public final class Observers {
      * @param transfers is told of snapshots that are sent
      * @param overtaken is told of snapshots that were received
      * @param turn see {@link SerializingInterceptor}
+     * @param silentTerm in which this leader sends no more entries or heartbeats, so that the others replace it
      */
     public record Group(
-            ReadIndex reads, Transfers transfers, OvertakenEntries overtaken, Lock turn, Appenders joining) {
+            ReadIndex reads,
+            Transfers transfers,
+            OvertakenEntries overtaken,
+            Lock turn,
+            Appenders joining,
+            Strain strain,
+            AtomicLong silentTerm) {
         Group() {
-            this(new ReadIndex(), new Transfers(), new OvertakenEntries(), new ReentrantLock(), new Appenders());
+            this(
+                    new ReadIndex(),
+                    new Transfers(),
+                    new OvertakenEntries(),
+                    new ReentrantLock(),
+                    new Appenders(),
+                    new Strain(),
+                    new AtomicLong(-1));
         }
     }
 
