@@ -86,6 +86,9 @@ suites:
   - name: machine
     description: Power loss, clock skew and packet faults, which need support from the machine; see 'minos list faults'.
     scenarios: [unsync-drop, unsync-drop-all, read-before-sync, torn-write, failing-disk, failed-fsync, clock-skew, lossy-links]
+  - name: sick
+    description: One node has a slow or hung disk, or a slow processor; for a store that is meant to recover from that within five seconds.
+    scenarios: [sick-node, sick-node-groups]
   - name: drawn
     description: Faults in a random order, different for every seed.
     scenarios: [swizzle, swarm]

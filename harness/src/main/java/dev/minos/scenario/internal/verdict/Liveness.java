@@ -42,14 +42,26 @@ public final class Liveness {
     /**
      * @param kinds the kinds of request whose gaps count
      * @param isAsserted whether a stall is a failure; otherwise it is an outage, which is only reported
+     * @param outlastsSlowNodes whether service is also owed while some nodes have a slow disk or processor
      */
-    public record Rule(Set<String> kinds, Duration bound, boolean isAsserted, Promises promises) {
+    public record Rule(
+            Set<String> kinds, Duration bound, boolean isAsserted, Promises promises, boolean outlastsSlowNodes) {
+        public Rule(Set<String> kinds, Duration bound, boolean isAsserted, Promises promises) {
+            this(kinds, bound, isAsserted, promises, false);
+        }
+
         /** Of an external cluster whose faults it does not control, Minos cannot know whether a majority was healthy. */
         public static Rule of(Scenario scenario, SystemUnderTest system) {
             Promises promises = Promises.of(system.capabilities(), scenario.holdTo());
             return system.isExternal() && !scenario.breaks()
                     ? new Rule(TrafficKinds.served(scenario, 1), SHORTEST_OUTAGE, false, promises)
-                    : new Rule(TrafficKinds.owed(scenario), scenario.timing().recoverWithin(), true, promises);
+                    : new Rule(
+                            TrafficKinds.owed(scenario),
+                            scenario.timing().recoverWithin(),
+                            true,
+                            promises,
+                            // Few stores promise to replace a slow leader, so the author of a scenario must ask for it.
+                            scenario.timing().statesRecovery() && !scenario.generated());
         }
 
         /** The stalls, with the entry of this check. */
@@ -191,17 +203,20 @@ public final class Liveness {
     /** The times beyond the bound in which the store owed service throughout. */
     private Stream<MajorityHealth.Stretch> owed(List<FaultTimeline.Span> faults, long fromNanos, long toNanos) {
         List<FaultTimeline.Span> known =
-                faults.stream().map(Liveness::withHungLogAsPause).toList();
+                faults.stream().map(this::withSicknessAsPause).toList();
         return MajorityHealth.stretches(nodes, rule.promises().quorum(nodes.size()), known, fromNanos, toNanos).stream()
                 .filter(healthy ->
                         healthy.toNanos() - healthy.fromNanos() > rule.bound().toNanos());
     }
 
     /** Only for this rule: elsewhere a majority must serve within an election, and detecting a hung disk takes longer. */
-    private static FaultTimeline.Span withHungLogAsPause(FaultTimeline.Span fault) {
-        boolean isBlock =
-                fault.impact() == Impact.OTHER && FaultKind.find(fault.fault()).orElse(null) == FaultKind.BLOCK;
-        return isBlock && Targets.isLogSync(Fault.parse(fault.fault()))
+    private FaultTimeline.Span withSicknessAsPause(FaultTimeline.Span fault) {
+        FaultKind kind =
+                fault.impact() == Impact.OTHER ? FaultKind.find(fault.fault()).orElse(null) : null;
+        boolean isOnLog =
+                (kind == FaultKind.BLOCK || kind == FaultKind.DELAY) && Targets.isLogSync(Fault.parse(fault.fault()));
+        boolean isSlow = isOnLog || kind == FaultKind.SLOW_FSYNC || kind == FaultKind.CPU;
+        return (isOnLog && kind == FaultKind.BLOCK) || (isSlow && rule.outlastsSlowNodes())
                 ? new FaultTimeline.Span(
                         fault.id(),
                         fault.fault(),

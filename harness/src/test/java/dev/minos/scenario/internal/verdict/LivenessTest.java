@@ -110,6 +110,23 @@ final class LivenessTest {
         assertEquals(List.of(), stalls(hungLogs("n1", "n2"), bound));
     }
 
+    @Test
+    void aSlowMinorityExcusesAStallUnlessTheScenarioAsksForProgress() {
+        Duration bound = Duration.ofNanos(50);
+        Liveness.Rule asked = new Liveness.Rule(Set.of("write", "consistent"), bound, true, Promises.DEFAULT, true);
+        for (String line : List.of("slow-fsync %s 3s", "delay log-sync %s 3s", "cpu %s 2%%")) {
+            for (List<String> slow : List.of(List.of("n1"), List.of("n1", "n2"))) {
+                List<FaultTimeline.Span> faults = List.of(
+                        new FaultTimeline.Span(1, line.formatted(String.join(",", slow)), 0, 500, List.of(), slow));
+
+                assertEquals(List.of(), stalls(faults, bound));
+                assertEquals(
+                        slow.size() == 1 ? stalls(List.of(), bound) : List.of(),
+                        new Liveness(NODES, asked).stalls(history(), WORKLOAD.kind(), faults, 0, 500));
+            }
+        }
+    }
+
     private static List<FaultTimeline.Span> hungLogs(String... nodes) {
         String line = "block log-sync " + String.join(",", nodes);
         return List.of(new FaultTimeline.Span(1, line, 0, 500, List.of(), List.of(nodes)));
