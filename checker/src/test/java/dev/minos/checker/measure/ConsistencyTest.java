@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The drawn histories of docs/design/measures.md. */
+/** Drawn histories for the measures of docs/design/measures.md. */
 class ConsistencyTest {
     private final HistoryBuilder history = History.builder();
     private long now;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * exhausting the space. Exact for any history; may run out of budget.
  *
  * <p>A configuration is (moment, state, open operations in effect, optional operations used). Each is visited once. The
- * rules that prune, with their names in docs/design/checker.md: observations at once (R1), stay with a value that cannot
+ * rules that prune: observations at once (R1), stay with a value that cannot
  * recur while it is demanded (R2), do not enter one while an operation must come before its last demand (R3), let a
  * blind or optional operation take effect only if an open one is waiting for what it leads to (R4), forget uses that no
  * longer matter (R6), blind writes hide behind other mutators (R7), of operations that do the same the best (R8).
