@@ -8,7 +8,9 @@ import dev.minos.scenario.Timing;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Fits a built-in scenario to a store that reports no leader. */
@@ -29,10 +31,16 @@ public final class Leaderless {
             draft.reach = aimed.reach().stream()
                     .filter(condition -> condition.kind() != Condition.Kind.FAILOVER)
                     .toList();
+            // Such a step repeats itself for as many nodes as it needs.
+            Set<List<String>> seen = new HashSet<>();
+            draft.schedule = aimed.schedule().stream()
+                    .filter(step ->
+                            scenario.schedule().contains(step) || step.reach().isEmpty() || seen.add(step.faults()))
+                    .toList();
             if (aimed.until() != null) {
                 // Its time is only the limit of a wait for a stale read.
                 draft.schedule =
-                        aimed.schedule().stream().map(Leaderless::shortened).toList();
+                        draft.schedule.stream().map(Leaderless::shortened).toList();
                 Duration once = draft.schedule.stream().map(Step::length).reduce(Duration.ZERO, Duration::plus);
                 Timing old = aimed.timing();
                 draft.timing = new Timing(
